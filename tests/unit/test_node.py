@@ -297,6 +297,38 @@ def test_a_member_that_comes_up_out_of_sync_is_restarted(three):
     assert any("n2: out of sync." in line and "(start 2)" in line for line in said)
 
 
+class Unlucky(Host):
+    """After each of its first ``unlucky`` starts, the node has no connection to n5."""
+
+    unlucky = 1
+
+    def __call__(self, module, options):
+        self.made.heal()
+        done = super().__call__(module, options)
+        if len(self.calls) <= self.unlucky:
+            self.made.cut([self.name], ["n5"])
+        return done
+
+
+def test_a_member_that_lacks_one_connection_gets_one_more_start():
+    with SimCluster(5) as five:
+        five.start_all()
+        n4 = Unlucky(five, "n4", content="new")
+        result = change(five, n4, timeout=2)
+        assert result["starts"] == 2 and result["missing_in"] == []
+        five.wait_for_quiet()
+        n4.calls, n4.unlucky = [], 9
+        error = fails(five, n4, timeout=2)
+        assert "After 2 starts" in error.message and "network between them" in error.message
+
+
+def test_no_second_start_for_a_connection_if_the_others_need_the_member(three):
+    three.cut(["n3"], ["n1", "n2"])
+    three.wait(lambda: three.connected("n1") == three.connected("n2") == 1, "n3 to be dropped")
+    error = refused(three, name="n2", timeout=0.5)
+    assert "n2 does not see n3" in error.message and error.data["reason"] == ""
+
+
 def test_a_member_that_never_gets_ready_gets_its_former_files_back(three):
     n2, step = Host(three, "n2"), {"peers": THREE, "former": "old", "release": "new"}
     error = fails(three, n2, content="broken", timeout=1, attempts=1, step=step)

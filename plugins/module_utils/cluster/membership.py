@@ -27,12 +27,19 @@ def why_no_member(
     missing = missing_in(look, node, among, unlisted)
     if missing:
         found.append("%s is not on duty in the views of %s." % (node, ", ".join(missing)))
-    others = [v.id for v in _in_sync(look, among) if v.ready and v.id != node]
-    unseen = [i for i in others if i not in view.peers]
-    if unseen and view.ready and view.has_lifecycle:
+    unseen = unseen_by(look, node, among)
+    if unseen:
         text = "%s does not see %s. Is the network between them blocked?"
         found.append(text % (node, ", ".join(unseen)))
     return found
+
+
+def unseen_by(look: Look, node: str, among: Collection[str] = ()) -> list[str]:
+    """Members in sync to which ``node`` is not connected, though it is ready."""
+    view = look.view(node)
+    if not (view and view.ready and view.has_lifecycle):
+        return []
+    return [v.id for v in _in_sync(look, among) if v.ready and v.id not in view.peers | {node}]
 
 
 def missing_in(

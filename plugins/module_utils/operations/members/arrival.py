@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 
 from ...api.client import EndpointTrouble
 from ...cluster.look import Look
-from ...cluster.membership import held_by, missing_in, why_no_member
+from ...cluster.membership import held_by, missing_in, unseen_by, why_no_member
 from ...cluster.model import DECOMMISSIONED, ON_DUTY, Data
 from ...cluster.placement import only_host_of
 from ...cluster.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
@@ -31,7 +31,7 @@ class Arrival:
     """How a started node came up.
 
     ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
-    ``unconnected`` (it does not see all that started before it) or ``not_ready``. Else empty.
+    ``unconnected`` (it does not see all that run) or ``not_ready``. Else empty.
     """
 
     look: Look | None = None
@@ -71,9 +71,12 @@ def wait_for_sync(
         return not lacks or is_final, " ".join(lacks) or "%s is a member in sync." % node
 
     arrival.waited = session.wait(poll, timeout, longest_pause=SOON)
-    trouble = arrival.look.members[node].trouble if arrival.look else ""
-    if not arrival.waited.met and trouble == "not ready":
-        arrival.restart = "not_ready"
+    last = arrival.look
+    if last and not arrival.waited.met:
+        if last.members[node].trouble == "not ready":
+            arrival.restart = "not_ready"
+        elif unseen_by(last, node, among) and last.survives({node}):
+            arrival.restart = "unconnected"
     return arrival
 
 

@@ -235,8 +235,11 @@ class NodeChange:
             raise self.undone(done, error) from error
 
     def wait_until_in_sync(self, done: Mapping[str, Any], led: bool = False) -> Arrival:
-        """Restart the node until it is in sync. Raises AetherError after the last attempt."""
-        node = self.name
+        """Restart the node until it is in sync. Raises AetherError after the last attempt.
+
+        A connection that is missing after two starts in a row is the fault of the network.
+        """
+        node, before = self.name, ""
         while True:
             verify_start(self.session, node, done["start"], self.wanted)
             arrival = self.wait_for_arrival(led)
@@ -251,11 +254,12 @@ class NodeChange:
                 )
                 self.session.say("%s %s" % (reason, text))
                 return arrival
-            if self.starts > self.params["attempts"] or not arrival.restart:
+            is_blocked = before == arrival.restart == "unconnected" and self.step.action != "form"
+            if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
                 text = "After %d starts: %s" % (self.starts, reason)
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
             self.session.say("%s Restarting %s (start %d)" % (reason, node, self.starts + 1))
-            done = self.as_it_is(soon=arrival.restart == "out_of_sync")
+            done, before = self.as_it_is(soon=arrival.restart == "out_of_sync"), arrival.restart
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step
