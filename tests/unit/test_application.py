@@ -80,6 +80,15 @@ def test_migrations_are_tried_again_or_skipped(tmp_path):
         assert not asked(cluster, baseline="database", version=0)["changed"]
 
 
+def test_the_version_of_a_migration_may_be_a_date(tmp_path):
+    with members(tmp_path) as cluster:
+        release(cluster, tmp_path, "1.0.0")
+        slice_jar(tmp_path / "cart-1.1.0.jar", "org.example:cart:1.1.0")
+        jar = blueprint_jar(tmp_path / "shop.jar", SHOP % ("1.1.0", "1.1.0"), "V20260131__a.sql")
+        release(cluster, tmp_path, "1.1.0", src=str(jar))
+        assert asked(cluster)["databases"][0]["version"] == 20260131
+
+
 def test_a_cluster_without_a_majority_is_no_error():
     with SimCluster(3) as cluster:
         cluster.start("n1")

@@ -49,7 +49,7 @@ def schemas(client: Client, endpoint: Endpoint) -> dict[str, Schema]:
     """Section of a database -> its last migration. Raises EndpointTrouble."""
     return {
         e.text("datasource"): Schema(
-            e.count("currentVersion"), e.text("lastMigration"), e.text("status")
+            e.whole("currentVersion") or 0, e.text("lastMigration"), e.text("status")
         )
         for e in read(client, endpoint, MIGRATIONS).objects("datasources")
     }
