@@ -40,7 +40,7 @@ SYMPTOMS = {
     "wrong_id": "The endpoint of %s (%s) answers as %s. Correct its address or its node id.",
     "down": "%s: no endpoint answers.",
     "not_ready": "%s answers but is not ready.",
-    "no_state": "%s is out of sync: it differs from the others in %s.",
+    "no_state": "%s is out of sync: %s.",
     "no_quorum": "%s has no quorum: it sees too few ready members.",
     "no_leader": "%s knows no leader.",
     "dead_leader": "%s follows %s, which does not answer.",
@@ -129,11 +129,10 @@ def _of_member(look: Look, view: View) -> Iterator[Finding]:
     if not member.ready:
         yield _found("not_ready", node)
     if not member.has_state:
-        what = (
-            shorten(", ".join(look.differences(view)), LONGEST)
-            or "everything, or no member shows any state"
-        )
-        yield _found("no_state" if view.has_lifecycle else "split_views", node, what)
+        what = shorten(", ".join(look.differences(view)), LONGEST)
+        why = "it differs from the others in " + what if what else "no member shows any state"
+        code, words = ("no_state", why) if view.has_lifecycle else ("split_views", what)
+        yield _found(code, node, words)
         return
     if not member.has_quorum:
         yield _found("no_quorum", node)
