@@ -12,7 +12,7 @@ import time
 import zipfile
 
 from client import Repeated, failure
-from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, Slice
+from cluster import APPLICATION_PORT, Cluster, ScenarioFailed, Slice
 from release import measured, release_well
 from slice_versions import CANNOT_START, next_version
 from upgrade import build
@@ -64,17 +64,8 @@ def release_large(
     if requests.failed:
         raise ScenarioFailed("%d requests failed" % requests.failed)
     ended = "well" if 0 < start.seconds <= STARTED_WITHIN else "not all ran in time"
-    judged(cluster, "`deploy`: %s, until every instance runs" % what, ended, start.seconds)
+    cluster.judged("`deploy`: %s, until every instance runs" % what, ended, start.seconds)
     return start.seconds
-
-
-def judged(cluster: Cluster, what: str, ended: str, seconds: float) -> None:
-    """Report a time that is not that of a play. Raises ScenarioFailed unless it ended well."""
-    record = dict(dict.fromkeys(MEASURED), what=what, ended=ended, seconds=round(seconds, 1))
-    cluster.settings.report(record)
-    if ended != "well":
-        cluster.keep(what, "", record)
-        raise ScenarioFailed(ended)
 
 
 def large_slice(cluster: Cluster) -> None:
@@ -142,9 +133,9 @@ def answers_after_a_power_cut(cluster: Cluster) -> None:
             break
         time.sleep(0.5)
     seconds, what = time.monotonic() - booted, "no play: 5 hosts lose power; "
-    judged(cluster, what + "until the last one has booted", "well", booted - powered)
+    cluster.judged(what + "until the last one has booted", "well", booted - powered)
     ended = "well" if seconds <= 30 else "the application answered after %.0f s" % seconds
-    judged(cluster, what + "from then until the application answers on each", ended, seconds)
+    cluster.judged(what + "from then until the application answers on each", ended, seconds)
 
 
 def corrected_first_release(cluster: Cluster) -> None:
@@ -161,7 +152,7 @@ def corrected_first_release(cluster: Cluster) -> None:
     }
     wrong = {node: both for node, both in found.items() if both != ([good.artifact],) * 2}
     ended = "shown and saved: %s" % wrong if wrong else "well"
-    judged(cluster, "no play: only the corrected first version stays", ended, WATCHED)
+    cluster.judged("no play: only the corrected first version stays", ended, WATCHED)
     cluster.wipe()  # the next scenario needs the first version
 
 

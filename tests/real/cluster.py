@@ -226,13 +226,15 @@ class Cluster:
         while faults and time.monotonic() - began < seconds:
             time.sleep(2)
             faults = self.faults(self.members)
-        record = dict.fromkeys(MEASURED)
-        record.update(what=what, ended="; ".join(faults) or "well", seconds=round(time.monotonic() - began, 1))
-        self.keep(what + time.strftime(" failed %H%M%S") if faults else what, "", record)
+        self.judged(what, "; ".join(faults) or "well", time.monotonic() - began)
+
+    def judged(self, what: str, ended: str, seconds: float) -> None:
+        """Report a time that is not that of a play. Raises ScenarioFailed unless it ended well."""
+        record = dict(dict.fromkeys(MEASURED), what=what, ended=ended, seconds=round(seconds, 1))
         self.settings.report(record)
-        if faults:
-            self.members = {}
-            raise ScenarioFailed(record["ended"])
+        if ended != "well":
+            self.keep(what + time.strftime(" failed %H%M%S"), "", record)
+            raise ScenarioFailed(ended)
 
     def faults(self, members: Mapping[str, str]) -> List[str]:
         """What is not as it must be after a play, each with the nodes that show it."""
