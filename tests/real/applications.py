@@ -105,9 +105,18 @@ def changes_in_a_row(cluster: Cluster) -> None:
 
 
 def whole(cluster: Cluster, what: str, *arguments, **options) -> None:
+    """Measure a play after which no request has failed, and no instance less is wanted."""
+    before = wanted(cluster)
     record = cluster.measure(what + ", an instance on each", *arguments, **options)
     if record["failed_requests"]:
         raise ScenarioFailed("%d requests failed" % record["failed_requests"])
+    if wanted(cluster) < before:
+        raise ScenarioFailed("%d instances are wanted, not %d" % (wanted(cluster), before))
+
+
+def wanted(cluster: Cluster) -> int:
+    shown = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
+    return sum(int(entry["targetInstances"]) for entry in shown)
 
 
 def scale(cluster: Cluster, instances: int) -> None:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Slices that the product left on fewer instances than wanted."""
+"""Slices that the product left on another number of instances than wanted."""
 
 from __future__ import annotations
 
@@ -15,6 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint,
     missing_instances,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from fakes import parameters, run
 from simnode.testing import SimCluster
@@ -24,9 +27,14 @@ CART = "org.example:cart:1.0.0"
 SHOP = {"id": "org.example:shop:1.0.0", "slices": [{"artifact": CART, "instances": 2}]}
 
 
-def instances(cluster):
-    shown = cluster.get("n1", "/api/slices").get("slices", [])
+def instances(cluster, node="n1"):
+    shown = cluster.get(node, "/api/slices").get("slices", [])
     return {s["artifact"]: [i["state"] for i in s["instances"]] for s in shown}
+
+
+def numbers(cluster):
+    (shown,) = cluster.get("n1", "/api/slices")["slices"]
+    return shown["targetInstances"], shown["minInstances"]
 
 
 def started(cluster):
@@ -97,3 +105,29 @@ def test_the_next_restart_waits_until_they_run_again(shop):
     on_host.name = "n3"
     change(shop, on_host)
     assert at_the_stop[0] == ["ACTIVE"] * 3
+
+
+def test_a_number_that_the_autoscaler_lowers_during_a_restart_comes_back(shop):
+    shop.set("n1", autoscaler_caps=True)
+    before, n3, said = numbers(shop), Host(shop, "n3"), []
+
+    def on_host(*given):
+        shop.stop("n3")
+        n3.running = False
+        shop.wait(lambda: numbers(shop) == (2, 2), "the autoscaler")
+        shop.wait_for_quiet()
+        return n3(*given)
+
+    on_host.name = "n3"
+    change(shop, on_host, progress=said.append)
+    assert numbers(shop) == before == (3, 1) and instances(shop)[CART] == ["ACTIVE"] * 3
+    assert any("the autoscaler set %s to 2 of 3 instances" % CART in line for line in said)
+
+
+def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
+    run(blueprint, shop, artifact=CART, instances=1)
+    shop.set("n2", forgets_scaling=True)
+    shop.stop("n1")
+    shop.wait(lambda: len(instances(shop, "n2").get(CART, ())) == 2, "one instance too many")
+    said = run(quorum_check, shop, timeout=20, settle_timeout=20)["msg"]
+    assert "had 2 of 1 instances" in said and instances(shop, "n2")[CART] == ["ACTIVE"]

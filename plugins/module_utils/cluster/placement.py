@@ -38,16 +38,29 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
 
 
 def given_up(look: Look) -> dict[str, int]:
-    """Slices with fewer instances than wanted, and none on its way -> how many they have."""
-    seen = look.layout
+    """Slices with fewer or more instances than wanted, and none on its way -> how many they have.
+
+    A drain starts an instance before it stops one, so only those on duty can be too many.
+    """
+    seen, found = look.layout, {}
     if seen is None:
         return {}
-    counts = {artifact: len(seen.active(artifact)) for artifact in seen.targets}
-    return {
-        artifact: count
-        for artifact, count in counts.items()
-        if len(seen.hosts[artifact]) == count < min(seen.targets[artifact], len(seen.on_duty))
-    }
+    for artifact, wanted in seen.targets.items():
+        active = seen.active(artifact)
+        is_short = len(active) < min(wanted, len(seen.on_duty))
+        is_wrong = is_short or len(seen.on_duty.intersection(active)) > wanted
+        if is_wrong and len(active) == len(seen.hosts[artifact]):
+            found[artifact] = len(active)
+    return found
+
+
+def capped(before: Look, now: Look) -> dict[str, int]:
+    """Slices that were wanted on every member, and are wanted less often now -> how often."""
+    was, seen = before.layout, now.layout
+    if was is None or seen is None:
+        return {}
+    everywhere = {a: count for a, count in was.targets.items() if count >= len(was.on_duty)}
+    return {a: count for a, count in seen.targets.items() if 0 < count < everywhere.get(a, 0)}
 
 
 def not_activated(look: Look) -> list[str]:

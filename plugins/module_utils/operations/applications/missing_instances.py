@@ -2,18 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Starts instances that the product has given up.
+"""Gives slices their number of instances back.
 
-After a restart of the leader, a slice may stay on fewer instances than wanted, for good. Only its
-blueprint, applied again, ends that (docs/product.md 6).
+After a restart of the leader, a slice may stay on another number than wanted, for good. While a
+member is away, the autoscaler may lower the wanted one. The blueprint, applied again, ends both
+(docs/product.md 6).
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ...cluster.failures import not_started
 from ...cluster.look import Look
 from ...cluster.model import AetherError
-from ...cluster.placement import given_up
+from ...cluster.placement import capped, given_up
 from ..session import Session
 from ..through import write_through
 from .released import former_blueprint, read_documents
@@ -23,23 +26,36 @@ STARTED_EARLY = "Consensus operation timed out"
 
 
 def start_missing(session: Session, look: Look) -> list[str]:
-    """Apply the blueprints again whose slices lack instances, with none on its way.
+    """Apply the blueprints again whose slices stay on another number of instances than wanted.
 
-    Returns a sentence for each of these slices. An error is only said: the next look tries again.
+    Returns a sentence for each of these slices.
+    """
+    wrong = _may_start(session, given_up(look)) if session.dialect.CAN_APPLY else {}
+    return _apply_again(session, look, wrong, "%s had %d of %d instances.")
+
+
+def undo_capping(session: Session, before: Look) -> list[str]:
+    """Want as many instances again as ``before`` a member was away. Returns sentences."""
+    text = "While a member was away, the autoscaler set %s to %d of %d instances."
+    return _apply_again(session, before, capped(before, session.last), text)
+
+
+def _apply_again(session: Session, look: Look, counts: Mapping[str, int], text: str) -> list[str]:
+    """Apply the blueprints of some slices with the numbers that ``look`` shows as wanted.
+
+    ``counts``: the numbers that they have instead, for ``text``. An error is only said.
     """
     dialect, done = session.dialect, list[str]()
     try:
-        short = _may_start(session, given_up(look)) if dialect.CAN_APPLY else {}
-        for document in read_documents(session) if short else ():
-            lacking = sorted(set(short) & set(document.slices))
-            if lacking:
-                whole, *scaled = former_blueprint(session, document).steps
+        for document in read_documents(session) if counts else ():
+            own = sorted(set(counts) & set(document.slices))
+            said = [text % (a, counts[a], look.reliable[0].targets[a]) for a in own]
+            if said:
+                whole, *scaled = former_blueprint(session, document, look).steps
                 requests = [dialect.apply(whole["content"]), *(dialect.scale(**s) for s in scaled)]
                 for request in requests:
-                    why = "%s lacks instances" % ", ".join(lacking)
-                    write_through(session, request, why, lambda: False)
-            said = "%s had %d of %d instances. Its blueprint is applied again."
-            done += [said % (a, short[a], look.reliable[0].targets[a]) for a in lacking]
+                    write_through(session, request, " ".join(said), lambda: False)
+            done += [sentence + " Its blueprint is applied again." for sentence in said]
     except AetherError as error:
         session.say(error.message)
     return done

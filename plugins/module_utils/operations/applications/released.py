@@ -19,6 +19,7 @@ from dataclasses import dataclass, field
 from ...api.client import Client, Endpoint
 from ...api.dialects.v1 import documents
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
+from ...cluster.look import Look
 from ...cluster.model import Data
 from ...cluster.names import base
 from ...saving.blueprint_files import as_note, note_of
@@ -69,11 +70,16 @@ class Former:
         return [whole, *({"artifact": a, "instances": n} for a, n in scaled)]
 
 
-def former_blueprint(session: Session, document: Document | None) -> Former:
-    """``document``: the blueprint in the cluster, before it is changed."""
+def former_blueprint(
+    session: Session, document: Document | None, look: Look | None = None
+) -> Former:
+    """``document``: the blueprint in the cluster, before it is changed.
+
+    ``look``: has the numbers of instances; by default the last one.
+    """
     if document is None or not document.slices:
         return Former()
-    view, kept = session.last.reliable[0], kept_file(session, document)
+    view, kept = (look or session.last).reliable[0], kept_file(session, document)
     counts = {a: view.targets.get(a, n) for a, n in document.slices.items()}
     if kept is None or not kept.more:
         minimums = {a: max(1, min(n, view.minimums.get(a, 1))) for a, n in counts.items()}

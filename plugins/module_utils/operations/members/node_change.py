@@ -24,6 +24,7 @@ from ...cluster.placement import given_up, only_on, replaced
 from ...cluster.plan import Step
 from ...cluster.waiting import SOON, Polled
 from ..applications.jars import complete_jars, upload_again
+from ..applications.missing_instances import undo_capping
 from ..session import Session, common_result
 from ..through import write_through
 from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync
@@ -84,14 +85,17 @@ class NodeChange:
         starts = state != "stopped" and not session.check_mode
         if starts:
             self.prepare()
-        leads = self.check() and not session.check_mode
+        leads, before = self.check() and not session.check_mode, session.last
         done = self.restart_leader() if leads and state == "restarted" else self.on_host()
         if session.disk_lists:
             session.disk_lists[node] = list(step.peers)
         text = "%s %s %s." % (node, "would be" if session.check_mode else "is", state)
         if starts:
             arrival = self.start(done, leads)
-            if leads and not step.count:  # after a plan, the play does it for all members
+            said = undo_capping(session, before)
+            for sentence in said:
+                session.say(sentence)
+            if said or leads and not step.count:  # after a plan, the play does it for all members
                 make_whole(session, SETTLE_TIMEOUT)
             text = "%s Starts: %d." % (arrival.waited.last, self.starts)
         elif leads:

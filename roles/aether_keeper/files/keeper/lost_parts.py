@@ -79,7 +79,7 @@ class LostParts:
             return
         if self.host.all_keepers(look).restorers(copy.version)[:1] != [self.host.me]:
             return  # another keeper does it
-        log("The cluster lacks %s. The keeper starts it again." % ", ".join(sorted(lacks)))
+        log("%s does not run as wanted. The keeper applies it again." % ", ".join(sorted(lacks)))
         if removed:
             self.restore(copy.path)
         with self.host.connect() as session:

@@ -164,6 +164,8 @@ class Duties:
                 self._register()
             elif kind == "blueprint" and value is not None:
                 self.slices.failing.applied(name, [entry["artifact"] for entry in value["slices"]])
+            elif kind == "target":
+                self.slices.believed.pop(name, None)
             elif kind == "instance" and value is not None:
                 self._tell_instance(*name.rsplit("/", 1), value)
 

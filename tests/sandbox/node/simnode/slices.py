@@ -24,6 +24,7 @@ class SliceEngine:
         self.node = node
         self.drains: Dict[str, Any] = {}  # node and time of its drain -> (when this leader first saw it, what was there to move)
         self.failing = Failing(node)
+        self.believed: Dict[str, dict] = {}  # artifact -> the number that this leader goes by, until the slice is set again
         self._timers: Dict[str, float] = {}
 
     def _after(self, what: str, span) -> bool:
@@ -57,7 +58,9 @@ class SliceEngine:
                 changes["instance/" + key] = self._left_behind(key) if host in members else None
         on_duty = self.on_duty()
         for artifact, target in targets.items():
-            self._towards(artifact, target, on_duty, members, changes)
+            if self.node.switches.autoscaler_caps and target["instances"] > len(members):
+                changes["target/" + artifact] = dict(target, instances=len(members), min=len(members))
+            self._towards(artifact, dict(target, **self.believed.get(artifact, {})), on_duty, members, changes)
         self._drain(targets, on_duty, changes)
         return changes
 
@@ -111,6 +114,8 @@ class SliceEngine:
         for identity, blueprint in self.node.store.items("blueprint/"):
             for entry in blueprint["slices"]:
                 artifact = entry["artifact"]
+                if self.node.switches.forgets_scaling:
+                    self.believed[artifact] = {"instances": entry["instances"]}
                 if artifact not in by_name.values():
                     beside = by_name.get(artifact.rsplit(":", 1)[0])
                     taken["target/" + artifact] = dict({"instances": entry["instances"], "min": entry["min"], "owner": identity}, **({"beside": beside} if beside else {}))

@@ -46,6 +46,8 @@ class Switches:
     stuck_drain: bool = False  # a drain never ends (v1: set it on the leader; runbook: on the node that is drained)
     ghosts: bool = False  # an instance that left with a drain stays UNLOADING in the state (set it on the leader)
     phantoms: int = 0  # so many instances are still shown as active after their blueprint has gone (set it on the leader)
+    autoscaler_caps: bool = False  # it is busy: no slice is wanted more often than nodes are connected (set it on the leader)
+    forgets_scaling: bool = False  # as a new leader, it goes by the numbers in the blueprints
     reject_blueprint: bool = False  # answered "applied", but its slices are not taken
     lost_activations: int = 0  # so many instances stay LOADED, as the write that activates them is lost (set it on the leader)
     slice_fail: str = ""  # artifacts that contain this text cannot start: the product removes their blueprint
