@@ -24,6 +24,7 @@ REPORTS = ROOT / ".dev" / "reports"
 QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
 LINT = "tests/tree/test_lint.py"  # takes long, so it runs beside the plays
+LARGE = "tests/unit/test_large_cluster.py"
 # The longest file begins: that of the members, then that of the applications.
 PLAYS = sorted((str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")), reverse=True)
 # A play alone keeps one core busy, with a rest for the nodes: two clusters at once fill two cores.
@@ -44,11 +45,12 @@ class Part:
 
 PARTS = (
     Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
-    Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "-m", "not every_core", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "6", "--dist", "worksteal", *ONCE_MORE)),
+    Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "6", "--dist", "worksteal", *ONCE_MORE)),
     Part(
         "plays", "each play of README on simulated nodes, on the oldest and the newest ansible-core. Beside them ansible-lint",
         ("pytest", *PLAYS, LINT, *TWO_AT_A_TIME, "--dist", "loadfile", "--no-loadscope-reorder", *ONCE_MORE),
     ),
+    Part("large", "simulated nodes grow from 3 to 15 members, and shrink again", ("pytest", LARGE), always=False),
     Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
     Part(
         "faults", "everything that may go wrong, and the Molecule scenarios; writes docs/faults.md",
