@@ -12,7 +12,7 @@ import time
 import zipfile
 
 from client import Repeated, failure
-from cluster import APPLICATION_PORT, Cluster, ScenarioFailed, Slice
+from cluster import APPLICATION_PORT, BLUEPRINT, Cluster, ScenarioFailed, Slice
 from release import measured, release_well
 from slice_versions import CANNOT_START, next_version
 from upgrade import build
@@ -120,7 +120,12 @@ def wanted(cluster: Cluster) -> int:
 
 
 def scale(cluster: Cluster, instances: int) -> None:
-    options = ("-e", "artifact=" + cluster.slice.artifact, "-e", "instances=%d" % instances)
+    """Fewer instances need a blueprint: the autoscaler may have raised the minimum."""
+    options = ["-e", "artifact=" + cluster.slice.artifact, "-e", "instances=%d" % instances]
+    if instances < wanted(cluster):
+        file, text = cluster.lab.folder / "fewer.toml", BLUEPRINT % cluster.slice.artifact
+        file.write_text(text.replace("instances = 2", "instances = %d" % instances), "utf-8")
+        options = ["-e", "blueprint=%s" % file]
     cluster.play_first("scale_slices", cluster.members, *options)
 
 

@@ -11,6 +11,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprin
     from_data,
     to_toml,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placement import autoscaled
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     missing_instances,
@@ -19,9 +20,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from builders import cluster as cluster_of
+from builders import member
 from fakes import parameters, run
 from simnode.testing import SimCluster
 from test_node import Host, change
+from test_plan_info import planned
 
 CART = "org.example:cart:1.0.0"
 SHOP = {"id": "org.example:shop:1.0.0", "slices": [{"artifact": CART, "instances": 2}]}
@@ -121,7 +125,7 @@ def test_a_number_that_the_autoscaler_lowers_during_a_restart_comes_back(shop):
     on_host.name = "n3"
     change(shop, on_host, progress=said.append)
     assert numbers(shop) == before == (3, 1) and instances(shop)[CART] == ["ACTIVE"] * 3
-    assert any("the autoscaler set %s to 2 of 3 instances" % CART in line for line in said)
+    assert any("the autoscaler set %s to 2 instances, not 3" % CART in line for line in said)
 
 
 def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
@@ -131,3 +135,34 @@ def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
     shop.wait(lambda: len(instances(shop, "n2").get(CART, ())) == 2, "one instance too many")
     said = run(quorum_check, shop, timeout=20, settle_timeout=20)["msg"]
     assert "had 2 of 1 instances" in said and instances(shop, "n2")[CART] == ["ACTIVE"]
+
+
+def test_an_instance_that_the_autoscaler_adds_for_a_member_that_leaves_is_taken_back():
+    with SimCluster(5) as five:
+        five.start_all()
+        run(blueprint, five, **SHOP)
+        first, *_others = planned(five, "remove", remove=["n4", "n5"])["steps"]
+        more = [{"artifact": CART, "instances": 4, "min_available": 4}]
+        run(blueprint, five, id=SHOP["id"], slices=more)
+        five.wait_for_quiet()
+        host = Host(five, first["node"])
+        host.peers = first["peers"]
+        change(five, host, step=first)
+        assert numbers(five) == (2, 1) and instances(five)[CART] == ["ACTIVE"] * 2
+
+
+@pytest.mark.parametrize(
+    ("before", "now", "room", "is_undone"),
+    [
+        (3, (2, 2), 3, True),
+        (3, (2, 1), 3, False),  # somebody has scaled it
+        (3, (1, 1), 3, False),  # there is little to do
+        (2, (3, 3), 3, False),  # there is much to do, and room
+        (2, (3, 3), 2, True),
+        (4, (3, 3), 3, False),  # the former number has no room
+    ],
+)
+def test_which_numbers_come_from_the_change_of_members(before, now, room, is_undone):
+    ids, shown = ["n1", "n2", "n3"], {"targets": {CART: now[0]}, "minimums": {CART: now[1]}}
+    look = cluster_of(*(member(node, ids, **shown) for node in ids))
+    assert bool(autoscaled({CART: [before, 1]}, look, room)) is is_undone

@@ -9,13 +9,14 @@ A node runs one instance of a slice at most (docs/product.md 6).
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 
 from .look import Look
 from .model import ACTIVE
 
 FAILED, LOADED = "FAILED", "LOADED"
 LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
+Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers
 
 
 def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
@@ -54,13 +55,25 @@ def given_up(look: Look) -> dict[str, int]:
     return found
 
 
-def capped(before: Look, now: Look) -> dict[str, int]:
-    """Slices that were wanted on every member, and are wanted less often now -> how often."""
-    was, seen = before.layout, now.layout
-    if was is None or seen is None:
-        return {}
-    everywhere = {a: count for a, count in was.targets.items() if count >= len(was.on_duty)}
-    return {a: count for a, count in seen.targets.items() if 0 < count < everywhere.get(a, 0)}
+def wanted_numbers(look: Look) -> dict[str, list[int]]:
+    """Artifact -> [wanted instances, minimum]."""
+    seen = look.layout
+    return {a: [n, seen.minimums.get(a, 1)] for a, n in seen.targets.items()} if seen else {}
+
+
+def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
+    """Slices whose number the autoscaler has fitted to members that were there for a while.
+
+    It takes an instance when a member is away, and adds one for a member that leaves. Then the
+    minimum is the new number, too (docs/product.md 6). ``room``: how many members stay.
+    """
+    found = {}
+    for artifact, (count, least) in wanted_numbers(look).items():
+        former = before.get(artifact, [count])[0]
+        is_capped = len(look.answering) - 1 <= count < former
+        if count == least and former <= room and (is_capped or count > room):
+            found[artifact] = count
+    return found
 
 
 def not_activated(look: Look) -> list[str]:

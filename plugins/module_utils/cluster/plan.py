@@ -29,7 +29,8 @@ class Step:
     must be as good as the others. ``entries``: the value of --peers. ``endpoints``: of the same
     nodes. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
     that has ``release``, if this one lacks it. ``running``, ``disk_lists``: before this step, the
-    members that answer, and the peer list of each one, for an API that shows none.
+    members that answer, and the peer list of each one, for an API that shows none. ``numbers``:
+    wanted instances and minimum of each slice before the first step.
     """
 
     node: str
@@ -51,6 +52,7 @@ class Step:
     release_from: str = ""
     running: tuple[str, ...] = ()
     disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
+    numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
 
     def as_data(self) -> Data:
         return {k: list(v) if isinstance(v, tuple) else v for k, v in vars(self).items()}

@@ -4,8 +4,8 @@
 
 """Gives slices their number of instances back.
 
-After a restart of the leader, a slice may stay on another number than wanted, for good. While a
-member is away, the autoscaler may lower the wanted one. The blueprint, applied again, ends both
+After a restart of the leader, a slice may stay on another number than wanted, for good. While
+members change, the autoscaler may set another wanted one. The blueprint, applied again, ends both
 (docs/product.md 6).
 """
 
@@ -16,7 +16,7 @@ from collections.abc import Mapping
 from ...cluster.failures import not_started
 from ...cluster.look import Look
 from ...cluster.model import AetherError
-from ...cluster.placement import capped, given_up
+from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ..session import Session
 from ..through import write_through
 from .released import former_blueprint, read_documents
@@ -31,27 +31,34 @@ def start_missing(session: Session, look: Look) -> list[str]:
     Returns a sentence for each of these slices.
     """
     wrong = _may_start(session, given_up(look)) if session.dialect.CAN_APPLY else {}
-    return _apply_again(session, look, wrong, "%s had %d of %d instances.")
+    return _apply_again(session, wanted_numbers(look), wrong, "%s had %d of %d instances.")
 
 
-def undo_capping(session: Session, before: Look) -> list[str]:
-    """Want as many instances again as ``before`` a member was away. Returns sentences."""
-    text = "While a member was away, the autoscaler set %s to %d of %d instances."
-    return _apply_again(session, before, capped(before, session.last), text)
+def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
+    """Want as many instances as ``before`` members changed, of which ``room`` stay.
+
+    Returns a sentence for each slice that has another number.
+    """
+    text = "While members changed, the autoscaler set %s to %d instances, not %d."
+    now = wanted_numbers(session.last)
+    wrong = autoscaled(before, session.last, room)
+    return _apply_again(session, {**now, **{a: before[a] for a in wrong}}, wrong, text)
 
 
-def _apply_again(session: Session, look: Look, counts: Mapping[str, int], text: str) -> list[str]:
-    """Apply the blueprints of some slices with the numbers that ``look`` shows as wanted.
+def _apply_again(
+    session: Session, numbers: Numbers, counts: Mapping[str, int], text: str
+) -> list[str]:
+    """Apply the blueprints of some slices with these numbers.
 
-    ``counts``: the numbers that they have instead, for ``text``. An error is only said.
+    ``counts``: the numbers that the slices have instead, for ``text``. An error is only said.
     """
     dialect, done = session.dialect, list[str]()
     try:
         for document in read_documents(session) if counts else ():
             own = sorted(set(counts) & set(document.slices))
-            said = [text % (a, counts[a], look.reliable[0].targets[a]) for a in own]
+            said = [text % (a, counts[a], numbers[a][0]) for a in own]
             if said:
-                whole, *scaled = former_blueprint(session, document, look).steps
+                whole, *scaled = former_blueprint(session, document, numbers).steps
                 requests = [dialect.apply(whole["content"]), *(dialect.scale(**s) for s in scaled)]
                 for request in requests:
                     write_through(session, request, " ".join(said), lambda: False)

@@ -19,9 +19,9 @@ from dataclasses import dataclass, field
 from ...api.client import Client, Endpoint
 from ...api.dialects.v1 import documents
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
-from ...cluster.look import Look
 from ...cluster.model import Data
 from ...cluster.names import base
+from ...cluster.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import as_note, note_of
 from ..session import Session
 from ..through import ask, write_through
@@ -71,20 +71,20 @@ class Former:
 
 
 def former_blueprint(
-    session: Session, document: Document | None, look: Look | None = None
+    session: Session, document: Document | None, numbers: Numbers | None = None
 ) -> Former:
     """``document``: the blueprint in the cluster, before it is changed.
 
-    ``look``: has the numbers of instances; by default the last one.
+    ``numbers``: of instances; by default those of the last look.
     """
     if document is None or not document.slices:
         return Former()
-    view, kept = (look or session.last).reliable[0], kept_file(session, document)
-    counts = {a: view.targets.get(a, n) for a, n in document.slices.items()}
+    known, kept = numbers or wanted_numbers(session.last), kept_file(session, document)
+    own = {a: known.get(a, [n, 1]) for a, n in sorted(document.slices.items())}
     if kept is None or not kept.more:
-        minimums = {a: max(1, min(n, view.minimums.get(a, 1))) for a, n in counts.items()}
-        kept = made_of(document.id, [Slice(a, n, minimums[a]) for a, n in sorted(counts.items())])
-    return Former(kept, counts)
+        slices = [Slice(a, n, max(1, min(n, least))) for a, (n, least) in own.items()]
+        kept = made_of(document.id, slices)
+    return Former(kept, {a: n for a, (n, _least) in own.items()})
 
 
 def kept_file(session: Session, document: Document) -> Blueprint | None:

@@ -21,6 +21,7 @@ from ...cluster.findings import Finding
 from ...cluster.look import Look
 from ...cluster.migrations import still_migrating
 from ...cluster.model import AetherError, Options
+from ...cluster.placement import wanted_numbers
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...cluster.times import seconds_of
@@ -250,6 +251,7 @@ def with_hosts(
                 release_from=_source(release, host, hosts),
                 running=tuple(sorted(running)),
                 disk_lists=dict(lists),
+                numbers=wanted_numbers(look),
             )
         )
         # What is so after this step:

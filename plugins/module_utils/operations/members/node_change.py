@@ -20,11 +20,11 @@ from ...cluster.findings import Finding
 from ...cluster.look import Look
 from ...cluster.model import AetherError, Data, Options, explain
 from ...cluster.ordering import needed
-from ...cluster.placement import given_up, only_on, replaced
+from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
 from ...cluster.plan import Step
 from ...cluster.waiting import SOON, Polled
 from ..applications.jars import complete_jars, upload_again
-from ..applications.missing_instances import undo_capping
+from ..applications.missing_instances import undo_autoscaling
 from ..session import Session, common_result
 from ..through import write_through
 from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync
@@ -85,21 +85,21 @@ class NodeChange:
         starts = state != "stopped" and not session.check_mode
         if starts:
             self.prepare()
-        leads, before = self.check() and not session.check_mode, session.last
+        leads = self.check() and not session.check_mode
+        numbers = step.numbers if step.count else wanted_numbers(session.last)
         done = self.restart_leader() if leads and state == "restarted" else self.on_host()
         if session.disk_lists:
             session.disk_lists[node] = list(step.peers)
         text = "%s %s %s." % (node, "would be" if session.check_mode else "is", state)
         if starts:
             arrival = self.start(done, leads)
-            said = undo_capping(session, before)
-            for sentence in said:
-                session.say(sentence)
-            if said or leads and not step.count:  # after a plan, the play does it for all members
+            if leads and not step.count:  # after a plan, the play does it for all members
                 make_whole(session, SETTLE_TIMEOUT)
             text = "%s Starts: %d." % (arrival.waited.last, self.starts)
         elif leads:
             self.wait_for_another_leader()
+        if numbers and not session.check_mode:
+            self.keep_numbers(numbers)
         if step.count:
             session.say("Step %d of %d: %s" % (step.number, step.count, text))
         more = node_result(arrival.look, node) if arrival.look else {"node": {"id": node}}
@@ -237,6 +237,15 @@ class NodeChange:
             return arrival
         except AetherError as error:
             raise self.undone(done, error) from error
+
+    def keep_numbers(self, numbers: Numbers) -> None:
+        """Take back what the autoscaler has made of a member that was away, or that leaves."""
+        session = self.session
+        if self.state == "stopped":
+            session.observe()
+        said = undo_autoscaling(session, numbers, len(self.step.peers or session.last.ids))
+        if said:
+            session.say(" ".join([*said, make_whole(session, SETTLE_TIMEOUT)]))
 
     def wait_until_in_sync(self, done: Mapping[str, Any], led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.
