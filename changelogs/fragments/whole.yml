@@ -6,5 +6,5 @@ bugfixes:
   - A slice with an instance on each member keeps its number when members restart or leave, also if busy processors make the autoscaler change it meanwhile.
   - A slice that was scaled down has no instance too many after the leader has changed.
   - aether_node - a member that comes back without a connection to another one gets one more start.
-  - deploy - a good version is not taken back because some members still show one of its instances as loaded.
+  - deploy - keeps a good version when some members still show one of its active instances as loaded.
   - deploy, migrations - the version of a migration may be above 1000, such as a date.

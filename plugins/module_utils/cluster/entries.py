@@ -58,9 +58,9 @@ class Entries:
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
             known = WHILE_LOADED if runs else WHILE_NOT_LOADED
-            # A node does not tell loaded from active. Another member may have got its later word.
-            is_passed = state == LOADED and Instance(*place, ACTIVE) in told
-            if entry.node not in loaded or state in known and not is_passed:
+            # A node lists loaded and active slices alike, so only another member shows more.
+            is_outdated = state == LOADED and Instance(*place, ACTIVE) in told
+            if entry.node not in loaded or state in known and not is_outdated:
                 continue
             if state == ACTIVE and 2 * count > answering:
                 self.missing[place] = age

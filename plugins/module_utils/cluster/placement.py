@@ -62,7 +62,7 @@ def wanted_numbers(look: Look) -> dict[str, list[int]]:
 
 
 def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
-    """Slices whose number the autoscaler has fitted to members that were there for a while.
+    """Slices whose wanted number the autoscaler has changed because members changed.
 
     It takes an instance when a member is away, and adds one for a member that leaves. Then the
     minimum is the new number, too (docs/product.md 6). ``room``: how many members stay.

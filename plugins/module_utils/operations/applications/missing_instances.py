@@ -35,7 +35,7 @@ def start_missing(session: Session, look: Look) -> list[str]:
 
 
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
-    """Want as many instances as ``before`` members changed, of which ``room`` stay.
+    """Restore the numbers of instances in ``before``. ``room``: how many members stay.
 
     Returns a sentence for each slice that has another number.
     """

@@ -239,7 +239,7 @@ class NodeChange:
             raise self.undone(done, error) from error
 
     def keep_numbers(self, numbers: Numbers) -> None:
-        """Take back what the autoscaler has made of a member that was away, or that leaves."""
+        """Restore numbers of instances that the autoscaler has changed because of this change."""
         session = self.session
         if self.state == "stopped":
             session.observe()

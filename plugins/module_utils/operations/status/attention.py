@@ -188,7 +188,7 @@ def of_slices(
                 event, play = failed[artifact], APPLY
                 why = "It does not start on %s (%s)." % (event.node, event.reason)
             elif artifact in given_up(look) or not_activated(look):
-                play, why = START, "That does not change by itself."
+                play, why = START, "The cluster does not fix this by itself."
             elif wanted > room:
                 play = "scale_slices -e artifact=%s -e instances=%d" % (artifact, room)
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
