@@ -127,9 +127,9 @@ class Drain:
         return text % self.node
 
     def activate(self) -> str:
-        intent = self.intent or self.intents.make(self.node, {}, True)
-        text = self._put_back(intent)
-        moving = unsettled(self.look, intent["restore"])
+        restore = self.intent.get("restore", {})
+        text = self._undo(self.node, restore)
+        moving = unsettled(self.look, restore)
         if moving and not self.check_mode:
             raise AetherError("not_settled", " ".join([text, *moving]))
         return text
@@ -145,10 +145,10 @@ class Drain:
             text = "The drain of %s was interrupted (since %s)." % (node, intent["since"])
             if node != self.node:
                 with nullcontext() if self.check_mode else self.intents.locked(node):
-                    text += " " + self._put_back(intent)
+                    text += " " + self._undo(node, intent["restore"])
             self.interrupted.append(text)
 
-    # --- draining
+    # --- drain
 
     def _follow_plan(self) -> None:
         """Look, decide, act, wait. A drain that is cancelled or stuck is started again once."""
@@ -183,15 +183,14 @@ class Drain:
         return plan.scale
 
     def _planned(self) -> DrainPlan:
-        session, look, deployments = self.session, self.look, []
+        params, deployments = self.params, []
         try:
-            if look.reliable:
-                deployments = ask(session, self.dialect.deployments)
+            if self.look.reliable:
+                deployments = ask(self.session, self.dialect.deployments)
         except AetherError as error:
             if error.data["trouble"] != "not_aether":  # an old release has none
                 deployments = ["not certain: %s" % error.message.rstrip(".")]
-        options = self.params["make_room"], self.params["allow"]
-        return plan_drain(look, self.node, *options, deployments)
+        return plan_drain(self.look, self.node, params["make_room"], params["allow"], deployments)
 
     def _start(self) -> None:
         node, dialect = self.node, self.dialect
@@ -202,14 +201,16 @@ class Drain:
         request, why = dialect.drain(node), "drain %s" % node
         self._write(request, why, lambda: why_not_drained(self.look, node) != before, only)
 
+    # --- wait
+
     def _is_finished(self) -> bool:
         """Wait until the node is drained. False if the drain must be started again."""
         node, halted = self.node, 0
+        make_room = self.params["make_room"] and not self.started_again
 
         def lacks() -> Sequence[str]:
             nonlocal halted
             found = why_not_drained(self.look, node)
-            make_room = self.params["make_room"] and not self.started_again
             is_stuck = plan_drain(self.look, node, make_room).scale
             is_halted = found and (is_stuck or self._states(node) == {ON_DUTY})
             halted = halted + 1 if is_halted else 0
@@ -219,14 +220,15 @@ class Drain:
         waited = self._until(lacks, self.params["timeout"] or usual)
         if waited.met:
             return not halted
-        events = self.session.events()
-        left = what_is_left(self.look, node, not_started(events))
+        left = what_is_left(self.look, node, not_started(self.session.events()))
         reasons = [entry["sentence"] for entry in left] or [waited.last]
         if not self.look.members[node].answers:
             reasons.insert(0, "%s does not answer" % node)
         text = "%s is not drained after %.0f s: %s."
         text = text % (node, self.waited.seconds, "; ".join(reasons))
         raise AetherError("not_drained", text, left=left, last=waited.last)
+
+    # --- undo
 
     def _undone(self, error: Exception) -> AetherError:
         """The error after the drain is undone."""
@@ -235,7 +237,7 @@ class Drain:
             error = AetherError("unexpected", text)
         done = False
         try:
-            outcome = self._put_back(self.intent)
+            outcome = self._undo(self.node, self.intent["restore"])
             done = self.dialect.CAN_ACTIVATE
         except Exception as second:
             text = "The drain could not be undone: %s The next run of aether_drain undoes it (%s)."
@@ -244,14 +246,11 @@ class Drain:
         error.data["undone"] = done
         return error
 
-    # --- putting a node back
-
-    def _put_back(self, intent: Data) -> str:
+    def _undo(self, node: str, restore: Counts) -> str:
         """Put the node on duty, restore the numbers of instances, and forget the drain."""
-        node, dialect = intent["node"], self.dialect
-        if dialect.CAN_ACTIVATE:
+        if self.dialect.CAN_ACTIVATE:
             text, wanted = self._put_on_duty(node), {}
-            for artifact, counts in sorted(intent["restore"].items()):
+            for artifact, counts in sorted(restore.items()):
                 seen, before = self.look.layout, counts["from"]
                 now = seen.targets.get(artifact, 0) if seen else 0
                 if seen and not self._is_member(node):  # nobody can run its instance
@@ -261,7 +260,7 @@ class Drain:
                 text += " %s has %d wanted instances." % (artifact, now)
             self._scale(wanted)
         else:
-            text = CANNOT % (dialect.NAME, node)
+            text = CANNOT % (self.dialect.NAME, node)
         if not self.check_mode:
             self.intents.drop(node)
             self.intent = self.intents.get(self.node) or {}
@@ -365,10 +364,9 @@ class Drain:
         for artifact, counts in scale.items():
             restore[artifact] = {**counts, "from": restore.get(artifact, counts)["from"]}
         self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
-        can_activate = self.dialect.CAN_ACTIVATE
         if self.check_mode:
             return
-        if phase == "drained" and (hold and not restore or not can_activate):
+        if phase == "drained" and (hold and not restore or not self.dialect.CAN_ACTIVATE):
             self.intents.drop(self.node)
             self.intent = {}
         else:
