@@ -56,28 +56,27 @@ def wait_for_sync(
     ``among``, ``unlisted``: see why_no_member. ``patience``: seconds for which a ready node may be
     out of sync.
     """
-    arrival, is_activated, stuck = Arrival(), False, Lasting()
+    is_activated, is_final, stuck = False, False, Lasting()
 
     def poll() -> Polled:
-        nonlocal is_activated
+        nonlocal is_activated, is_final
         look = session.observe()
         lacks = why_no_member(look, node, among, unlisted)
         if lacks and not is_activated:  # a drained leader that returns quickly stays decommissioned
             is_activated = put_on_duty(session, look, node)
-        is_known = session.dialect.HAS_LIFECYCLE
-        is_stuck = is_known and look.members[node].trouble == "out of sync"
+        is_stuck = session.dialect.HAS_LIFECYCLE and look.members[node].trouble == "out of sync"
         is_final = stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER)
-        arrival.look, arrival.restart = look, "out_of_sync" if is_final else ""
         return not lacks or is_final, " ".join(lacks) or "%s is a member in sync." % node
 
-    arrival.waited = session.wait(poll, timeout, longest_pause=SOON)
-    last = arrival.look
-    if last and not arrival.waited.met:
-        if last.members[node].trouble == "not ready":
-            arrival.restart = "not_ready"
-        elif unseen_by(last, node, among) and last.survives({node}):
-            arrival.restart = "unconnected"
-    return arrival
+    waited = session.wait(poll, timeout, longest_pause=SOON)
+    look, restart = session.last, ""
+    if waited.met:
+        restart = "out_of_sync" if is_final else ""
+    elif look.members[node].trouble == "not ready":
+        restart = "not_ready"
+    elif unseen_by(look, node, among) and look.survives({node}):
+        restart = "unconnected"
+    return Arrival(look, waited, restart)
 
 
 def wait_for_peers(
@@ -108,10 +107,9 @@ def wait_until_gone(session: Session, node: str, timeout: float) -> Arrival:
 
     At least one member with a quorum must answer: an error proves nothing.
     """
-    arrival = Arrival()
 
     def poll() -> Polled:
-        look = arrival.look = session.observe()
+        look = session.observe()
         members, holders = look.members.values(), held_by(look, node)
         asked = [m.id for m in members if m.id != node and m.has_state and m.has_quorum]
         if holders:
@@ -119,16 +117,14 @@ def wait_until_gone(session: Session, node: str, timeout: float) -> Arrival:
         text = "%s is gone from every view (asked %s)." % (node, ", ".join(asked))
         return bool(asked), text if asked else "No other member in sync with a quorum answers."
 
-    arrival.waited = session.wait(poll, timeout, longest_pause=SOON)
-    return arrival
+    waited = session.wait(poll, timeout, longest_pause=SOON)
+    return Arrival(session.last, waited)
 
 
 def put_on_duty(session: Session, look: Look, node: str) -> bool:
     """Put a decommissioned node back on duty if it is in sync. True if that was sent."""
-    members = look.members
-    views = [view for view in look.answering if members[view.id].has_state]
-    is_decommissioned = any(view.lifecycle.get(node) == DECOMMISSIONED for view in views)
-    if not (is_decommissioned and members[node].ready and members[node].has_state):
+    states = [view.lifecycle.get(node) for view in look.answering if view.id in look.with_state]
+    if not (DECOMMISSIONED in states and node in look.with_state and look.members[node].ready):
         return False
 
     def is_on_duty() -> bool:
@@ -139,7 +135,9 @@ def put_on_duty(session: Session, look: Look, node: str) -> bool:
     return True
 
 
-def node_result(look: Look, node: str, restart: str = "") -> Data:
+def node_result(look: Look | None, node: str, restart: str = "") -> Data:
+    if look is None:
+        return {"node": {"id": node}}
     member = look.members[node]
     shown = {"state": member.state, "healthy": member.healthy, "in_sync": member.has_state}
     result = {

@@ -55,7 +55,7 @@ def run(params: Options, session: Session) -> Data:
     else:
         arrival = wait_for_sync(session, node, timeout)
     look, waited, reason = arrival.look, arrival.waited, arrival.restart
-    more = node_result(look, node, reason) if look else {"node": {"id": node}}
+    more = node_result(look, node, reason)
     result = common_result(session, look, waited, msg=waited.last, **more)
     if arrival.succeeded:
         return result
@@ -63,5 +63,5 @@ def run(params: Options, session: Session) -> Data:
     if reason:
         kind = "out_of_sync" if state == "present" else kind
         text += " Restart %s when nothing writes to the cluster." % node
-    known = {"node": node, "reason": reason, "missing_in": more.get("missing_in")}
-    raise AetherError(kind, text, result=result, **known)
+    missing = more.get("missing_in")
+    raise AetherError(kind, text, result=result, node=node, reason=reason, missing_in=missing)

@@ -11,13 +11,11 @@ A node that comes up out of sync is restarted at once, before any other node is 
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
 from ...cluster.changes import check_step
 from ...cluster.findings import Finding
-from ...cluster.look import Look
 from ...cluster.model import AetherError, Data, Options, explain
 from ...cluster.ordering import needed
 from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
@@ -49,6 +47,7 @@ SLICES_TIMEOUT = 20.0
 SETTLE_TIMEOUT = 30.0
 
 ACTIONS = {"started": "join", "restarted": "restart", "stopped": "stop"}
+NO_LEADER = "%s No member has a leader. The end of this run restarts members until one leads."
 ADVICE = (
     "%s has its former configuration and release again (%s), and is in sync. To continue, correct"
     " the inventory and run the same play again, without aether_since. To go back, run upgrade.yml"
@@ -102,7 +101,6 @@ class NodeChange:
             self.keep_numbers(numbers)
         if step.count:
             session.say("Step %d of %d: %s" % (step.number, step.count, text))
-        more = node_result(arrival.look, node) if arrival.look else {"node": {"id": node}}
         return common_result(
             session,
             arrival.look,
@@ -113,7 +111,7 @@ class NodeChange:
             diff=done.get("diff") or [],  # without files that have secrets
             starts=self.starts,
             seconds=round(time.monotonic() - self.began, 1),
-            **more,
+            **node_result(arrival.look, node),
         )
 
     def on_host(self, **options: Any) -> Data:
@@ -157,16 +155,16 @@ class NodeChange:
         if step.action == "form" or session.check_mode and step.number > 1:
             self.had_leader = step.action != "form"
             return False  # in check mode the earlier steps did not happen
-        checked: list[tuple[Look, list[Finding]]] = []
+        refusals: list[Finding] = []
 
         def poll() -> Polled:
+            nonlocal refusals
             look = session.look()
             # Without a plan the node keeps its peer list. If it is down, the inventory's counts.
             peers = look.peer_lists.get(node, look.listed)
             refusals = check_step(look, replace(step, peers=step.peers or tuple(peers)))
             if step.action != "join":  # a member that is down may start at any time
                 refusals += migrating(session, look)
-            checked.append((look, refusals))
             last = only_on(look, node)
             if last and not refusals and time.monotonic() - self.began < SLICES_TIMEOUT:
                 text = "%s runs the only instance of %s: another one must start first"
@@ -174,7 +172,7 @@ class NodeChange:
             return not refusals, " ".join(refusal.sentence for refusal in refusals)
 
         is_safe = session.wait(poll, 0.0 if session.check_mode else GATE_TIMEOUT).met
-        look, refusals = checked[-1]
+        look = session.last
         if not is_safe:
             text = "%s and the nodes after it are not changed. %s" % (node, explain(refusals))
             data = [refusal.as_data() for refusal in refusals]
@@ -195,8 +193,8 @@ class NodeChange:
             except AetherError:
                 outcome = "is stopped"
             text = "%s. %s %s. Run the play again."
-            text = text % (error.message.rstrip("."), self.name, outcome)
-            raise AetherError(error.kind, text, **error.data) from error
+            error.message = text % (error.message.rstrip("."), self.name, outcome)
+            raise
 
     def wait_for_another_leader(self) -> None:
         """After the leader has stopped: wait until another one leads and has started its slices.
@@ -225,7 +223,7 @@ class NodeChange:
 
     # --- after the start
 
-    def start(self, done: Mapping[str, Any], led: bool) -> Arrival:
+    def start(self, done: Data, led: bool) -> Arrival:
         """Wait until the node is in sync, and as good as the others. Otherwise undo the change."""
         session, seconds = self.session, self.params["trial_seconds"] or self.step.trial
         try:
@@ -247,7 +245,7 @@ class NodeChange:
         if said:
             session.say(" ".join([*said, make_whole(session, SETTLE_TIMEOUT)]))
 
-    def wait_until_in_sync(self, done: Mapping[str, Any], led: bool = False) -> Arrival:
+    def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.
 
         A connection that is missing after two starts in a row is the fault of the network.
@@ -262,10 +260,7 @@ class NodeChange:
             is_vain = self.step.action == "restart" or look and look.leader is None
             if not self.had_leader and is_vain:
                 # Another restart of this node does not end that (docs/product.md 2).
-                text = (
-                    "No member has a leader. The end of this run restarts members until one leads."
-                )
-                self.session.say("%s %s" % (reason, text))
+                self.session.say(NO_LEADER % reason)
                 return arrival
             is_blocked = before == arrival.restart == "unconnected" and self.step.action != "form"
             if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
@@ -296,7 +291,7 @@ class NodeChange:
         in_sync = wait_for_sync(session, node, timeout, among, FORMING_AFTER)
         return arrival if is_bare else in_sync
 
-    def undone(self, done: Mapping[str, Any], error: AetherError) -> AetherError:
+    def undone(self, done: Data, error: AetherError) -> AetherError:
         """Restore the former files and release of a member. Stop and disable a new node.
 
         Returns the error with the outcome.
