@@ -9,9 +9,10 @@ in the way, and what each step needs.
 from __future__ import annotations
 
 import time
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import fields, replace
+from functools import partial
+from statistics import mode
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -45,15 +46,9 @@ def wanted(params: Options) -> Want:
     dead = [i for i in remove if i in unreachable and params["remove_dead"]]
     # A removed node needs another step while its unit exists: a purge may be unfinished.
     purged = remove if params["purge"] else ()
-    in_use = [
-        h["id"]
-        for h in reached
-        if h["seen"]["active"]
-        or h["seen"].get("enabled")
-        or h["id"] in purged
-        and h["seen"].get("peers")
-    ]
-    ids, lists = {h["id"] for h in hosts}, {i: set(peers) for i, peers in disk_lists(hosts).items()}
+    unpurged = [h for h in reached if h["id"] in purged and h["seen"].get("peers")]
+    idle = [h for h in reached if not (h["seen"]["active"] or h["seen"].get("enabled"))]
+    ids, lists = {h["id"] for h in hosts}, disk_lists(hosts)
     return Want(
         **{field.name: params[field.name] for field in fields(Want) if field.name in params},
         only=in_play,
@@ -61,9 +56,9 @@ def wanted(params: Options) -> Want:
         unreachable=unreachable,
         limited=[i for i in unreachable if i not in in_play],
         gone=[*params["confirmed_dead"], *dead],
-        disabled=[h["id"] for h in reached if h["id"] not in in_use],
+        disabled=[h["id"] for h in idle if h not in unpurged],
         misled=[
-            h["id"] for h in hosts if former_entries(h, hosts) or lists.get(h["id"], ids) - ids
+            h["id"] for h in hosts if former_entries(h, hosts) or set(lists.get(h["id"], ())) - ids
         ],
     )
 
@@ -201,9 +196,7 @@ def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[F
         endpoints.append(Endpoint(url, entry))
     if not endpoints:
         return []
-    views = session.client.ask_all(
-        lambda endpoint: session.dialect.read_view(session.client, endpoint), endpoints
-    )
+    views = session.client.ask_all(partial(session.dialect.read_view, session.client), endpoints)
     seen = replace(look, views=(*look.views, *views))
     return [reason for reason in seen.reasons if reason.code == "runs_twice"]
 
@@ -212,7 +205,7 @@ def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[F
 
 
 def with_hosts(
-    plan: Plan, look: Look, hosts: Sequence[Host], trial_seconds: float, replaced: str = ""
+    plan: Plan, look: Look, hosts: Sequence[Host], trial_seconds: float, replaced: str
 ) -> Plan:
     """The plan with what each host needs for its steps, and with each change of a release."""
     by_id, lists = {h["id"]: h for h in hosts}, disk_lists(hosts, replaced)
@@ -275,13 +268,13 @@ def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) 
     """
     current, named = node["seen"].get("release") or "", node["wanted_release"]
     if verb in UPGRADES:
-        return str(named or current)
+        return named or current
     seen = [h["seen"] for h in hosts if h["seen"].get("release")]
     running = [s["release"] for s in seen if s.get("active")]
     running = running or [s["release"] for s in seen if s.get("has_states")]
     if running and current not in running:
-        return str(Counter(running).most_common(1)[0][0])
-    return str(named or current if forms and not running else current or named)
+        return mode(running)
+    return (named or current) if forms and not running else (current or named)
 
 
 def _source(release: str, node: Host, hosts: Sequence[Host]) -> str:

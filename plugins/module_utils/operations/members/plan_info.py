@@ -15,7 +15,7 @@ from ...cluster.changes import plan_changes
 from ...cluster.findings import Finding
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data, Options, explain
+from ...cluster.model import Data, Options
 from ...cluster.options import options
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
@@ -25,7 +25,7 @@ from ...host.config_rules import KEY_ROLES
 from ..former_results import of_plan
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
-from ..through import key_refusals
+from ..through import key_refusals, refused
 from .dead_nodes import without_dead
 from .hosts import (
     Host,
@@ -78,13 +78,10 @@ def run(params: Options, session: Session) -> Data:
         plan = replace(plan, refusals=tuple(refusals), steps=())
     data = _as_data(want, plan, look, began or utc())
     data["everyone"] = [h["host"] for h in hosts if h["seen"]]
-    text = " ".join(data["summary"])
-    if refusals:
-        text = "Refused, no changes were made. %s" % explain(refusals)
-    slices = slices_per_node(look)
-    result = common_result(session, look, plan=data, slices=slices, msg=text, **more)
+    text = refused(refusals).message if refusals else " ".join(data["summary"])
+    result = common_result(session, look, plan=data, slices=slices_per_node(look), msg=text, **more)
     if refusals and params["on_refusal"] == "fail":
-        raise AetherError("refused", text, result=result, refusals=data["refusals"])
+        raise refused(refusals, result=result)
     return result
 
 
