@@ -30,13 +30,14 @@ NO_ACCESS = ("unauthorized", "tls")  # codes of members that run, but refuse the
 
 def run(params: Options, _session: object) -> Data:
     """Raises AetherError (``preflight``) with all findings at once."""
-    options = (params["allow_even"], params["leaving"], params["accept"])
-    retired = len(params["retired"] or ())
-    findings = check_hosts(params["hosts"], *options, retired, _access(params))
+    hosts, retired = params["hosts"], len(params["retired"] or ())
+    findings = check_hosts(
+        hosts, params["allow_even"], params["leaving"], params["accept"], retired, _access(params)
+    )
     errors = sorted({finding.code for finding in findings if finding.level == ERROR})
     shown = list(lines(findings))
-    title = "Not ready, no changes were made." if errors else "Ready: %d hosts."
-    text = "\n".join([title.replace("%d", str(len(params["hosts"]))), *shown])
+    title = "Not ready, no changes were made." if errors else "Ready: %d hosts." % len(hosts)
+    text = "\n".join([title, *shown])
     data = [
         {**f.as_data("code", "level", "peer"), "host": f.node or "", "message": f.sentence}
         for f in findings
@@ -61,8 +62,7 @@ def _access(params: Options) -> list[Finding]:
     members = {"members": list(running), "endpoints": list(running.values()), "retired": None}
     try:
         with Session({**params, **members}, check_mode=True) as session:
-            look = session.look()
-            refused = [r for r in look.reasons if r.code in NO_ACCESS]
+            refused = [r for r in session.look().reasons if r.code in NO_ACCESS]
             refused += key_refusals(params["key_role"], session)
     except AetherError as error:
         text = "The access to the running nodes was not checked: %s" % error.message

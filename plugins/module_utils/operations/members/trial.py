@@ -49,13 +49,13 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
 
     def trouble(look: Look, now: float) -> str:
         found = [slower(node, requests.between(now - WINDOW)) for requests in asked]
-        if not (look.reliable and look.members[node].in_sync):
-            return next(filter(None, found), "%s is not in sync" % node)
-        failed = [event for event in lasting_failures(events.read(look)) if event.node == node]
-        found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
-        return next(
-            filter(None, [*found, fuller(node, measure(session, look, able(session), {}))]), ""
-        )
+        if look.reliable and look.members[node].in_sync:
+            failed = [event for event in lasting_failures(events.read(look)) if event.node == node]
+            found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
+            found.append(fuller(node, measure(session, look, able(session), {})))
+        else:
+            found.append("%s is not in sync" % node)
+        return next(filter(None, found), "")
 
     def poll() -> Polled:
         look, now = session.observe(), time.monotonic()
@@ -64,9 +64,9 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
             raise _worse(node, found)
         if found or now - began < seconds:
             return False, found or "%s is on trial" % node
-        idle = [i for i in look.reliable[0].instances if i.node == node and i.state != ACTIVE]
-        names = ", ".join(instance.artifact for instance in idle)
-        return not idle, "%s does not run %s yet" % (node, names) if idle else ""
+        instances = look.reliable[0].instances
+        idle = ", ".join(i.artifact for i in instances if i.node == node and i.state != ACTIVE)
+        return not idle, "%s does not run %s yet" % (node, idle) if idle else ""
 
     with ExitStack() as asking:
         for requests in asked:
