@@ -27,11 +27,11 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
-        aether__deadline: "{{ aether_healthy_deadline | default(60) | float }}"
-        aether__least: "{{ aether_min_healthy_time | default(10) | float }}"
+        aether__healthy:
+          - "{{ aether_healthy_deadline | default(60) }}"
+          - "{{ aether_min_healthy_time | default(10) }}"
         aether__migration: "{{ aether_migration_timeout | default(600) if blueprint is search('[.]jar$') else 0 }}"
-        aether__healthy: "{{ [aether__deadline | float, aether__least | float] | max }}"
-        aether_lock_planning_seconds: "{{ 60 + 4 * (aether__healthy | float) + (aether__migration | float) }}"
+        aether_lock_planning_seconds: "{{ 60 + 4 * (aether__healthy | map('float') | max) + aether__migration | float }}"
 
     - name: Finish or undo an interrupted drain
       pragmatica.aether.aether_drain:

@@ -25,6 +25,7 @@
     aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
     # On each host, until the state is restored: a copy of it, and its name once the node is stopped.
     aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
+    aether__has_hook: "{{ aether_restart_hook | default('') | length > 0 }}"
     # Relative to the working folder, or to this playbook.
     aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
     aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
@@ -40,14 +41,14 @@
         fail_msg: "No changes were made. The controller has no file {{ aether_restart_hook }}. Correct aether_restart_hook. [no_hook]"
         quiet: true
       run_once: true
-      when: aether_restart_hook | default('') | length > 0
+      when: aether__has_hook
 
     # Runs none of them. A mistake in the file would otherwise show when all nodes are stopped.
     - name: Load the tasks of aether_restart_hook
       ansible.builtin.include_tasks:
         file: "{{ aether__hook }}"
         apply: {when: false}
-      when: aether_restart_hook | default('') | length > 0
+      when: aether__has_hook
   roles:
     - role: pragmatica.aether.aether_plan
 
@@ -98,7 +99,8 @@
         state: noted
         phase: stopping
         path: "{{ aether__seen.path }}"
-        source: "{{ aether_state_source | default(omit) }}"
+      vars:
+        aether__options: [aether_state_source]
       run_once: true
       register: aether__noted
       when: aether__plan.plan.save and not ansible_check_mode
@@ -116,7 +118,7 @@
 
     - name: Run the tasks of aether_restart_hook
       ansible.builtin.include_tasks: "{{ aether__hook }}"
-      when: aether_restart_hook | default('') | length > 0
+      when: aether__has_hook
 
 - name: Start the nodes, one at a time
   ansible.builtin.import_playbook: change_one_by_one.yml

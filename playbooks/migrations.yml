@@ -14,13 +14,15 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars:
+    aether__repairs: "{{ (retry | default('') ~ baseline | default('')) | length > 0 }}"
   tasks:
     - name: Take the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
         aether_lock_planning_seconds: "{{ 60 + aether_migration_timeout | default(600) | float }}"
-      when: (retry | default('') ~ baseline | default('')) | length > 0
+      when: aether__repairs
 
     - name: Look at the migrations, or repair one
       pragmatica.aether.aether_application:
@@ -40,4 +42,4 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
-      when: (retry | default('') ~ baseline | default('')) | length > 0
+      when: aether__repairs

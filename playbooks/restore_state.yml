@@ -14,18 +14,20 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars:
+    aether__given_path: "{{ aether_state_path | default('') }}"
   tasks:
     - name: Look for saved states on the hosts
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_keeper
         tasks_from: find.yml
-      when: aether_state_path | default('') | length == 0
+      when: aether__given_path | length == 0
 
     - name: Refuse without a saved state
       ansible.builtin.assert:
         that:
-          - (aether_state_path | default('') or aether__on_hosts) | length > 0
-          - aether_state_path | default('') | length > 0 or aether_state_host | default('') | length == 0
+          - (aether__given_path or aether__on_hosts) | length > 0
+          - aether__given_path | length > 0 or aether_state_host | default('') | length == 0
         fail_msg: >-
           No changes were made. {{ aether_state_host | default('No host', true) }} has no saved state that this play can choose. Name one with
           -e aether_state_path=DIRECTORY. [no_saved_state]
@@ -38,13 +40,13 @@
 
     - name: Restore the state and wait until every slice is active
       pragmatica.aether.aether_state:
-        path: "{{ aether_state_path | default(aether__on_hosts.path, true) }}"
+        path: "{{ aether__given_path or aether__on_hosts.path }}"
       # On a host only root can read it. Without a host it is on the controller, where become has no effect.
       become: "{{ aether__state_host | length > 0 }}"
       delegate_to: "{{ aether__state_host or omit }}"
       vars:
         aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout]
-        aether__state_host: "{{ aether_state_host | default('') if aether_state_path | default('') else aether__on_hosts.host }}"
+        aether__state_host: "{{ aether_state_host | default('') if aether__given_path else aether__on_hosts.host }}"
       run_once: true
       register: aether__restored
 

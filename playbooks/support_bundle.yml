@@ -41,13 +41,13 @@
 
     - name: Ask the members and write the bundle
       pragmatica.aether.aether_support_bundle:
-        remove: "{{ aether_remove | default(omit) }}"
-        replace: "{{ aether_replace | default(omit) }}"
         cluster: "{{ aether_cluster_name | default(aether_group | default(omit)) }}"
         directory: "{{ aether_bundle_dir | default(omit) }}"
         stopped: "{{ aether__stopped | default('') }}"
         connect_timeout: 1
         read_timeout: 2
+      vars:
+        aether__options: [aether_remove, aether_replace]
       run_once: true
       register: aether__bundle
 

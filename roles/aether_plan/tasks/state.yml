@@ -15,7 +15,8 @@
     directory: "{{ aether_state_dir | default('~/aether-state') }}"
     temporary: true
     cluster: "{{ aether__cluster }}"
-    source: "{{ aether_state_source | default(omit) }}"
+  vars:
+    aether__options: [aether_state_source]
   run_once: true
   register: aether__seen
 
