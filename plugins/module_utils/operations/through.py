@@ -125,11 +125,11 @@ def nobody_answers(look: Look) -> AetherError:
 
 @contextmanager
 def failing_with(result: Callable[[], Data]) -> Iterator[None]:
-    """An error of the block gets this result of the task, unless it has one."""
+    """An error of the block gets this result of the task, not that of an operation inside it."""
     try:
         yield
     except AetherError as error:
-        error.data.setdefault("result", result())
+        error.data["result"] = result()
         raise
 
 

@@ -58,9 +58,9 @@ def run(params: Options, session: Session) -> Data:
             " another version."
         )
         found.append(Finding("other_content", text % (name, before, sha1), "overwrite: true"))
-    if found:
-        raise refused(found, sha1=before, result=result("", before))
     with failing_with(lambda: result("", before)):
+        if found:
+            raise refused(found, sha1=before)
         jars.store(name, data)
     verb = "would be put into the repository" if session.check_mode else "is in the repository now"
     return result(" ".join(["%s %s (%d bytes)." % (name, verb, len(data)), *remarks]), sha1)

@@ -455,7 +455,7 @@ class Change:
         except AetherError as second:
             text, self.rolled_back = "It could not be undone: %s" % second.message, False
         self.session.observe()
-        data = {**error.data, "rolled_back": self.rolled_back, "result": self.result("")}
+        data = {**error.data, "rolled_back": self.rolled_back}
         return AetherError(kind, "%s %s" % (error.message, text), **data)
 
     def way_back(self) -> list[Data]:

@@ -15,7 +15,7 @@ from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
 from ..session import Session
-from ..through import refused
+from ..through import failing_with, refused
 from . import stand_in
 from .blueprint import once_more, restore
 from .check import Check
@@ -49,11 +49,8 @@ def run(params: Options, session: Session) -> Data:
         text = "would be released: %s" % "; ".join(would) if would else "runs already"
         return dict(result(release, "%s %s." % (release.name, text)), changed=bool(would))
     with Check(session, release.applications, params) as check:
-        try:
+        with failing_with(lambda: result(release, "", check)):
             text = released(release, check)
-        except AetherError as error:
-            error.data["result"] = result(release, "", check)
-            raise
         return result(release, "%s %s." % (release.name, text), check)
 
 

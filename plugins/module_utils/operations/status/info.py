@@ -24,6 +24,7 @@ from ...cluster.waiting import Polled, Waited
 from ...saving.keepers import ask_keepers, sentence
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
+from ..through import failing_with
 from .attention import attention_lines, needs_attention, of_slices
 from .document import SUBSETS, gather
 
@@ -75,15 +76,12 @@ def run(params: Options, session: Session) -> Data:
     look, document, troubles, untrue = looks[-1]
     result = _result(params, session, look, document, waited)
     result["troubles"] = troubles
-    try:
+    with failing_with(lambda: result):
         if untrue:
             why = "; ".join([waited.last, *(trouble.rstrip(".") for trouble in troubles)])
             text = "Not met after %.0f s: %s." % (waited.seconds, why)
             raise AetherError("not_met", text, conditions=params["wait_for"], last=untrue)
         return {**result, "answer": query.ask(document)} if query else result
-    except AetherError as error:
-        error.data["result"] = result
-        raise
 
 
 def _result(params: Options, session: Session, look: Look, document: Data, waited: Waited) -> Data:
