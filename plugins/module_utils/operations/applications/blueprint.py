@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any
 
 from ...cluster.blueprints import (
@@ -163,17 +164,17 @@ def restore(session: Session, steps: Iterable[Mapping[str, Any]], **options: Any
 
     The product may be late to remove the other version of a blueprint, and takes this one along.
     """
-    options = {"timeout": RESTORED_WITHIN, "is_undo": True, **options}
     for step in steps:
         for left in reversed(range(RESTORE_TRIES)):
             try:
-                once_more(session, **{**options, **step})
+                once_more(session, timeout=RESTORED_WITHIN, is_undo=True, **options, **step)
                 break
             except AetherError as error:
                 if not left or error.kind not in ("overruled", "rejected"):
                     raise
 
 
+@dataclass
 class Change:
     """One change of slices, from the plan to its end.
 
@@ -186,19 +187,16 @@ class Change:
     change is not undone itself.
     """
 
-    def __init__(
-        self,
-        params: Options,
-        session: Session,
-        blueprint: Blueprint | None,
-        remarks: Sequence[str],
-    ):
-        self.params, self.session, self.blueprint = params, session, blueprint
-        self.id: str = blueprint.id if blueprint else params["id"] or ""
-        self.baseline = set(session.look().reliable_ids)
+    params: Options
+    session: Session
+    blueprint: Blueprint | None
+    remarks: list[str]
+
+    def __post_init__(self) -> None:
+        self.id: str = self.blueprint.id if self.blueprint else self.params["id"] or ""
+        self.baseline = set(self.session.look().reliable_ids)
         self.documents: list[Document] = []
         self.plan, self.waited, self.said = SlicePlan(), Waited(), ""
-        self.remarks = [*remarks]
         self.rolled_back: bool | None = None
         self.before: Data = {}
 
@@ -225,33 +223,33 @@ class Change:
             raise refused(refusals)
         if plan.applies and self.blueprint:
             self.copy_jars({s.artifact for s in self.blueprint.slices})
-        return self.carry_out()
+        self.carry_out()
+        text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
+        if plan.changes:
+            verb = "would be" if self.session.check_mode else "is"
+            name = self.params["artifact"] or self.id
+            text = "%s %s %s: %s." % (name, verb, DONE[plan.step], "; ".join(plan.changes))
+        return self.result(text, predicted=self.session.check_mode)
 
-    def carry_out(self) -> Data:
+    def carry_out(self) -> None:
         """Make the change that is planned. In check mode, only list its writes."""
         plan = self.plan
         if self.session.check_mode:
             self.send()
         elif plan.changes or lacking(self.look, plan):
-            watch = Watch(self.session, self.look, plan, self.id if plan.applies else "")
+            watch = Watch(self.session, plan, self.id if plan.applies else "")
             steps = self.way_back()
             try:
                 self.send()
                 self.wait_until_active(watch)
             except AetherError as error:
-                is_made = plan.changes and error.kind not in LEFT_SO
-                steps = steps if is_made else []
+                if not plan.changes or error.kind in LEFT_SO:
+                    raise
                 raise self.undone(error, steps, self.params["allow_downtime"]) from error
         left = ", ".join(artifact for artifact in plan.left if artifact in self.seen.hosts)
         if left:
             text = "%s still runs, without a blueprint. To remove it, delete %s and apply it again."
             raise AetherError("cannot", text % (left, self.id))
-        text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
-        if plan.changes:
-            verb = "would be" if self.session.check_mode else "is"
-            words = self.params["artifact"] or self.id, verb, DONE.get(plan.step, "put in order")
-            text = "%s %s %s: %s." % (*words, "; ".join(plan.changes))
-        return self.result(text, predicted=self.session.check_mode)
 
     # --- before
 
@@ -268,17 +266,18 @@ class Change:
 
     def prepare(self) -> list[Finding]:
         """Make the plan. Returns all reasons against it, none without a difference."""
-        session, look, new = self.session, self.look, self.blueprint
+        session, new = self.session, self.blueprint
         plan = self.plan = self.planned()
         # A blueprint whose slices stay the same may differ in the rest of its file.
         if new and self.own and plan.wanted and not plan.changes:
             kept = kept_file(session, self.own) or Blueprint("", ())
             if kept.text != new.text and (kept.more or new.more):
                 plan.step, plan.changes = "apply", ["%s: other settings than slices" % self.id]
-        found, self.before = [*plan.refusals], self.picture()
+        self.before = self.picture()
         self.remarks += plan.remarks
+        found = [*plan.refusals]
         if plan.changes:
-            found += unsafe_to_write(look, self.params["allow_starting"])
+            found += unsafe_to_write(self.look, self.params["allow_starting"])
             # docs/product.md 7: scaling takes another role than whole blueprints.
             found += key_refusals("OPERATOR" if plan.step == "scale" else "ADMIN", session)
         if plan.applies and new:
@@ -356,10 +355,9 @@ class Change:
     def scale(self, artifact: str, instances: int) -> None:
         session, why = self.session, "scale %s to %d instances" % (artifact, instances)
         if session.dialect.COMMANDS:
-            program = self.params["cli"]
-            self.said = scale_with_program(session, program, artifact, instances)
-            return
-        self.write(session.dialect.scale(artifact, instances), why)
+            self.said = scale_with_program(session, self.params["cli"], artifact, instances)
+        else:
+            self.write(session.dialect.scale(artifact, instances), why)
 
     def apply(self, blueprint: Blueprint) -> None:
         try:
@@ -423,8 +421,9 @@ class Change:
             self.waited = self.session.wait(poll, NOT_TAKEN_AFTER, stable_for, longest_pause=SOON)
             self.waited.seconds += first.seconds
         if self.waited.met:
-            text = "%s is out of sync now, and does not show this change. Restart it."
-            self.remarks += [text % late] if late else []
+            if late:
+                text = "%s is out of sync now, and does not show this change. Restart it."
+                self.remarks.append(text % late)
             return
         text = "Not done after %.0f s: %s." % (self.waited.seconds, "; ".join(lacks))
         if not any(plan.wanted.values()):
@@ -470,16 +469,16 @@ class Change:
 
     def result(self, text: str, predicted: bool = False) -> Data:
         """``predicted``: in check mode."""
-        text, remarks = " ".join([text, *self.remarks]).strip(), list(self.remarks)
-        common = common_result(self.session, self.look, self.waited, msg=text, remarks=remarks)
+        text = " ".join([text, *self.remarks]).strip()
+        common = common_result(self.session, self.look, self.waited, msg=text, remarks=self.remarks)
         if self.look.layout is None:
             return common
         hosts, plan, after = self.seen.hosts, self.plan, self.picture(predicted)
         since = max(0.0, round(self.waited.seconds - self.params["stable_for"], 2))
-        about = {"changes": plan.changes, "state": "present" if after["slices"] else "absent"}
+        state = "present" if after["slices"] else "absent"
         return dict(
             common,
-            blueprint={**after, **about},
+            blueprint={**after, "changes": plan.changes, "state": state},
             instances={
                 artifact: {node: i.state for node, i in hosts.get(artifact, {}).items()}
                 for artifact in sorted(plan.wanted)
@@ -500,6 +499,6 @@ class Change:
             shown = self.plan.slices[name] if predicted else now
             least = shown.minimum or now.minimum
             more = {"minAvailable": least} if least else {}
-            slices += [{"artifact": name, "instances": shown.instances, **more}]
-        slices = [entry for entry in slices if entry["instances"]]
+            if shown.instances:
+                slices.append({"artifact": name, "instances": shown.instances, **more})
         return {"id": self.id, "slices": slices} if self.id and slices else {"slices": slices}

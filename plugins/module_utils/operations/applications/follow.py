@@ -10,6 +10,7 @@ Then a slice does not start, the cluster rejects the change, or something else c
 from __future__ import annotations
 
 from collections import defaultdict
+from dataclasses import dataclass
 
 from ...cluster.failures import Event, lasting_failures, not_started
 from ...cluster.look import Look
@@ -31,22 +32,26 @@ class Missing(Exception):
     """The cluster counts an instance that its member does not run, and starts no other one."""
 
 
+@dataclass
 class Watch:
-    """``taken``: slices that had the wanted number once. ``untaken``: those that no member shows.
+    """``identity``: of the blueprint; empty if a slice is scaled.
 
+    ``taken``: slices that had the wanted number once. ``untaken``: those that no member shows.
     ``may_start_anew``: whether an instance that is only shown ends the wait.
     """
 
-    def __init__(self, session: Session, look: Look, plan: SlicePlan, identity: str):
-        """``identity``: of the blueprint; empty if a slice is scaled."""
-        self.session, self.plan, self.identity = session, plan, identity
+    session: Session
+    plan: SlicePlan
+    identity: str
+
+    def __post_init__(self) -> None:
         # When every slice starts anyway, it costs little to start them once more.
-        runs = [a for a, count in plan.before.items() if count and plan.wanted[a]]
-        self.may_start_anew = plan.applies and not runs
+        runs = [a for a, count in self.plan.before.items() if count and self.plan.wanted[a]]
+        self.may_start_anew = self.plan.applies and not runs
         self.taken: set[str] = set()
         self.untaken: list[str] = []
         self._states: dict[str, Lasting] = defaultdict(Lasting)
-        self._events = NewEvents(session, look)
+        self._events = NewEvents(self.session, self.session.last)
 
     def check(self, look: Look) -> None:
         """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; or Missing."""
