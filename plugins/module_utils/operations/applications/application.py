@@ -8,14 +8,14 @@ from __future__ import annotations
 
 from ...api.dialects.application import baseline, retry, schemas
 from ...cluster.findings import Finding
-from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED, Schema
+from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options
 from ...cluster.report import columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
 from ..through import ask, bad_input, key_refusals, nobody_answers, refused, write_through
-from .migrate import wait_for, why_failed
+from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 
 ARGUMENT_SPEC = options(retry=str, baseline=str, version=int, timeout=600.0)
@@ -59,20 +59,22 @@ def run(params: Options, session: Session) -> Data:
         tables["database_table"] = _table(databases, "(no application has migrations)")
         text = text or "%d applications, %d databases." % (len(applications), len(databases))
     tables.update(applications=applications, databases=databases, slice_table=slice_table(look))
-    return common_result(session, look, None, msg=text, **tables)
+    return common_result(session, look, msg=text, **tables)
 
 
 def _table(entries: list[Data], without: str) -> list[str]:
     """One line for each entry, without the slices, which have a table of their own."""
-    names = [name for name in entries[0] if name != "slices"] if entries else []
+    if not entries:
+        return [without]
+    names = [name for name in entries[0] if name != "slices"]
     rows = [["-" if e[name] is None else str(e[name]) for name in names] for e in entries]
-    return columns([[name.upper() for name in names], *rows]) if entries else [without]
+    return columns([[name.upper() for name in names], *rows])
 
 
 def _repair(name: str, params: Options, session: Session) -> str:
     """Returns what was done, as a sentence."""
     told, found = ask(session, schemas), key_refusals("OPERATOR", session)
-    known = told.get(name, Schema(0, "", ""))
+    known = told.get(name, UNKNOWN)
     if name not in told:
         text = "The cluster knows no migration of %s. It knows those of: %s."
         found.append(Finding("no_migration", text % (name, ", ".join(sorted(told)) or "none")))

@@ -72,8 +72,7 @@ def released(release: Release, check: Check) -> str:
         return "runs already"
     check.begin_change(runs=former == current)
     if former.blueprint:
-        text, counts = former.blueprint.text, dict(former.counts)
-        record.write({**record.data, "text": text, "counts": counts})
+        record.write({**record.data, "text": former.blueprint.text, "counts": dict(former.counts)})
     if params["stand_in"]:
         stand_in.start(release, former)
     try:

@@ -11,7 +11,7 @@ repository first, so it gets them there, too, until its members have restarted.
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 
 from ...api.client import EndpointTrouble
@@ -101,10 +101,9 @@ class Jars:
                 self.store(artifact, data)
         return [artifact for artifact, data in found.items() if not data]
 
-    def clean(self, needed: Iterable[str]) -> None:
+    def clean(self, needed: Collection[str]) -> None:
         """Remove JARs from the hosts that are neither needed nor in a saved state."""
-        names = list(needed)
-        self._run({node: folder.clean(names) for node, folder in self.folders.items()})
+        self._run({node: folder.clean(needed) for node, folder in self.folders.items()})
 
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""
@@ -117,14 +116,15 @@ class Jars:
                 " aether_repositories: [builtin, local], and run rolling_restart."
             )
             found.append(Finding("jar_disk", text))
-        if not self.is_uploaded or size < LARGEST_UPLOAD:
-            return found
-        text = (
-            "%s has %d MB, and the cluster's own repository takes less than 10. Set"
-            " aether_repositories: [local, builtin], run rolling_restart, and then this again on a"
-            " controller that reaches the hosts: the members then look on their disks first."
-        )
-        return [*found, Finding("too_large", text % (artifact, size >> 20))]
+        if self.is_uploaded and size >= LARGEST_UPLOAD:
+            text = (
+                "%s has %d MB, and the cluster's own repository takes less than 10. Set"
+                " aether_repositories: [local, builtin], run rolling_restart, and then this again"
+                " on a controller that reaches the hosts: the members then look on their disks"
+                " first."
+            )
+            found.append(Finding("too_large", text % (artifact, size >> 20)))
+        return found
 
     def _run(
         self, scripts: Mapping[str, str], data: bytes = b"", **patience: float
@@ -160,10 +160,10 @@ class Jars:
         So another one is tried unless all members show it.
         """
 
-        def took_effect() -> bool:
-            def poll() -> Polled:
-                return self._uploaded(artifact) == {sha1_of(data)}, "not every member shows it"
+        def poll() -> Polled:
+            return self._uploaded(artifact) == {sha1_of(data)}, "not every member shows it"
 
+        def took_effect() -> bool:
             return self.session.wait(poll, self.shown_within, longest_pause=SOON).met
 
         request = self.session.dialect.store(_plain(artifact), data)
@@ -212,10 +212,11 @@ def upload_again(session: Session, node: str) -> None:
     if not session.dialect.CAN_STORE:
         return
     try:
-        jars, view = Jars(session, session.last), session.last.reliable[0]
-        for artifact in sorted(view.targets) if jars.asks_cluster else ():
-            upload_through(session, node, artifact, jars.read(artifact))
-    except (AetherError, EndpointTrouble, IndexError) as error:
+        jars = Jars(session, session.last)
+        if jars.asks_cluster:
+            for artifact in sorted(session.last.reliable[0].targets):
+                upload_through(session, node, artifact, jars.read(artifact))
+    except (AetherError, EndpointTrouble) as error:
         session.say("%s has not got every JAR back in its memory: %s" % (node, error))
 
 

@@ -78,8 +78,8 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
 def why_failed(session: Session, section: str) -> str:
     """The reason of the last failure, from the journal of the member that led then."""
     disks = session.disks
-    scripts = dict.fromkeys(disks.folders, JOURNAL % quote(disks.service)) if disks else {}
-    for code, output in disks.run(scripts).values() if disks else ():
+    told = disks.run(dict.fromkeys(disks.folders, JOURNAL % quote(disks.service))) if disks else {}
+    for code, output in told.values():
         last = output.decode("utf-8", "replace").rpartition("Schema migration failed")[2]
         found = re.search(REASON % re.escape(section), last, re.S)
         if code == 0 and found:

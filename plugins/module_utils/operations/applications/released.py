@@ -16,7 +16,6 @@ import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from ...api.client import Client, Endpoint
 from ...api.dialects.v1 import documents
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
 from ...cluster.model import Data
@@ -42,11 +41,8 @@ def read_documents(session: Session) -> list[Document]:
     """
     if not session.dialect.CAN_APPLY:
         return []
-
-    def read(client: Client, member: Endpoint) -> list[Document]:
-        return documents(client, member, session.last.reliable[0].blueprints)
-
-    return ask(session, read)
+    views = session.last.reliable
+    return ask(session, documents, views[0].blueprints if views else ())
 
 
 @dataclass(frozen=True)
@@ -94,7 +90,7 @@ def kept_file(session: Session, document: Document) -> Blueprint | None:
         found = from_toml(json.loads(note or '""'))[0]
     except (ValueError, AttributeError):
         return None
-    same = found is not None and {s.artifact: s.instances for s in found.slices} == document.slices
+    same = found and {s.artifact: s.instances for s in found.slices} == document.slices
     return found if same else None
 
 
