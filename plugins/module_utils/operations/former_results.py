@@ -53,9 +53,6 @@ def of_cluster(data: Data) -> Data:
     return data
 
 
-of_member = of_cluster
-
-
 def of_failure(failure: Data) -> Data:
     """``kinds`` and ``codes`` have the present names and the former ones."""
     kind = failure["kind"]

@@ -29,7 +29,7 @@ from ..cluster.look import Look, separate_clusters
 from ..cluster.model import AetherError, Data, Options, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from ..cluster.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
-from .former_results import of_cluster, of_member
+from .former_results import of_cluster
 from .history import History
 
 SECOND_LOOK = 1.0
@@ -232,9 +232,8 @@ def common_result(
 
 def cluster_data(look: Look) -> Data:
     """The leader, and for each member its own answers and the members that see it."""
-    ids = look.ids
-    members = [of_member(_member_data(look, node)) for node in ids]
-    return of_cluster({"leader": look.leader, "ids": list(ids), "members": members})
+    members = [of_cluster(_member_data(look, node)) for node in look.ids]
+    return of_cluster({"leader": look.leader, "ids": list(look.ids), "members": members})
 
 
 def _member_data(look: Look, node: str) -> Data:

@@ -174,10 +174,10 @@ def of_slices(
     """
     found = [ToFix(sentence, RESTART) for sentence in old_entries]
     for blueprint, event in sorted(removed.items()):
-        text = "The cluster has removed %s with all its slices: %s does not start on %s (%s)."
-        text = text % (blueprint, event.artifact, event.node, event.reason)
         how = "The keepers apply the saved one again." if saved else "Apply a version that starts."
-        found.append(ToFix("%s %s" % (text, how), "restore_state" if saved else APPLY))
+        text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
+        text %= (blueprint, event.artifact, event.node, event.reason, how)
+        found.append(ToFix(text, "restore_state" if saved else APPLY))
     seen = look.layout
     if seen is None or old_entries:
         return found

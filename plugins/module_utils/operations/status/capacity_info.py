@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...api.client import Endpoint, EndpointTrouble
+from ...api.client import EndpointTrouble
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
 from ...cluster.findings import WARNING
 from ...cluster.load import Load, Machine, in_window
@@ -112,13 +112,12 @@ def measure(
     window: float = 0.0,
 ) -> list[Load]:
     """What each member says of its load within ``window`` seconds."""
-    asked = {session.endpoint_of(i): i for i in ids if look.view(i)}
+    asked = [node for node in ids if look.view(node)]
     said: dict[str, list[Load]] = {node: [] for node in ids}
 
-    def ask(endpoint: Endpoint) -> None:
-        node = asked[endpoint]
+    def ask(node: str) -> None:
         try:
-            answer = session.dialect.read_load(session.client, endpoint)
+            answer = session.ask(node, session.dialect.read_load)
             # A JVM answers -1 for unknown values.
             known = {k: v for k, v in answer.items() if k != "node" and v is not None and v >= 0}
             if answer["node"] != node or "cpu" not in known:
@@ -128,7 +127,7 @@ def measure(
         except EndpointTrouble as error:
             trouble = error.trouble
             if trouble.kind == "hanging":  # it is asked once
-                del asked[endpoint]
+                asked.remove(node)
             said[node].append(Load(node, trouble=trouble.text, down=trouble.kind == "down"))
 
     for number in range(8 if window else 1):

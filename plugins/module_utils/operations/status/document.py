@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from ...api.minting import by_hand, times_of
 from ...cluster.look import Layout, Look
-from ...cluster.model import ACTIVE, Data
+from ...cluster.model import Data
 from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ..former_results import of_cluster
@@ -21,8 +21,6 @@ SUBSETS = (
     *("members", "lifecycle", "slices", "blueprints", "metrics", "thresholds", "alerts"),
     *("certificate", "events", "deployments"),
 )
-
-Entries = list[Data]
 
 
 def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, list[str]]:
@@ -55,7 +53,9 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
         if subset in tells and tells[subset][0] == "cluster"
     }
     answers, silent = ask_each(session, look.reliable_ids or answering, questions)
-    for subset in [subset for subset in wanted if subset not in known]:
+    for subset in wanted:
+        if subset in known:
+            continue
         document[subset] = answers.get(subset)
         if subset not in tells:
             troubles.append("The API '%s' does not show %s." % (session.dialect.NAME, subset))
@@ -73,14 +73,14 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
     return document, troubles
 
 
-def _slices(look: Look, seen: Layout) -> Entries:
+def _slices(look: Look, seen: Layout) -> list[Data]:
     return [
         {
             "artifact": artifact,
             "name": short(artifact),
             "wanted": seen.targets.get(artifact),
             "minimum": seen.minimums.get(artifact),
-            "active": [instance.state for instance in placed.values()].count(ACTIVE),
+            "active": len(seen.active(artifact)),
             "settled": not unsettled(look, [artifact]),
             "instances": [
                 {"node": node, "state": instance.state, "reason": instance.reason}
