@@ -21,8 +21,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.sessi
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.gathered import (
     Gathered,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.state_save import (
     store,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.intents import Intents

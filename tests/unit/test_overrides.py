@@ -11,10 +11,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
     state,
     state_info,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving import (
-    agreement,
-    overrides,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State
 from fakes import run
 from hypothesis import given
@@ -26,7 +23,7 @@ MEMBERS = ("n1", "n2", "n3")
 
 def test_an_override_is_for_all_if_all_have_it_and_most_the_same():
     told = {"n1": {"a": "1", "b": "1"}, "n2": {"a": "1", "c": "2"}, "n3": {"a": "3", "c": "2"}}
-    found = overrides.joined(told, {})
+    found = agreement.joined(told, {})
     own = {"node/n1/b": "1", "node/n2/c": "2", "node/n3/c": "2", "node/n3/a": "3"}
     assert found == {"a": "1", **own}
 
@@ -36,9 +33,9 @@ SHOWN = st.dictionaries(st.sampled_from(["a", "b", "a/b"]), st.sampled_from(["1"
 
 @given(st.fixed_dictionaries(dict.fromkeys(MEMBERS, SHOWN)))
 def test_each_member_shows_again_what_it_showed(told):
-    found = overrides.joined(told, {})
+    found = agreement.joined(told, {})
     for member, values in told.items():
-        assert overrides.as_shown_by(member, found) == values
+        assert agreement.as_shown_by(member, found) == values
 
 
 def test_members_with_different_overrides_agree():
@@ -93,6 +90,6 @@ def test_overrides_of_single_nodes_come_back(cluster, tmp_path):
 
 def test_a_node_that_does_not_answer_keeps_its_overrides():
     shown = {"n1": {"a": "1"}, "n2": {"a": "2"}}
-    earlier = overrides.joined({**shown, "n3": {"a": "2", "b": "3"}}, {})
-    now = overrides.joined(shown, {})
-    assert now != earlier and overrides.continued(now, earlier, ["n1", "n2"]) == earlier
+    earlier = agreement.joined({**shown, "n3": {"a": "2", "b": "3"}}, {})
+    now = agreement.joined(shown, {})
+    assert now != earlier and agreement.continued(now, earlier, ["n1", "n2"]) == earlier

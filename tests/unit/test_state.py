@@ -17,7 +17,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, losses, restart_journal, saved, state, stored
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.v1 import DEFAULT_THRESHOLDS
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
@@ -25,6 +25,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.gathered import losses
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import Kept, Part, State
 import disks
 from fakes import host, run
@@ -77,17 +78,17 @@ def test_whoever_hides_its_counts_belongs_to_those_that_show_the_rest_alike():
 
 
 def test_what_the_api_does_not_give_back_is_named_until_it_is_supplied():
-    assert [r.code for r in losses.losses(WHOLE)] == ["override", "blueprint"]
-    assert not list(losses.losses(WHOLE, [SHOP], ["my.key"]))
+    assert [r.code for r in losses(WHOLE)] == ["override", "blueprint"]
+    assert not list(losses(WHOLE, [SHOP], ["my.key"]))
     hidden = replace(WHOLE, counts=None)
     orphan = replace(WHOLE, counts={CART: 2, RELIC: 1})
     asleep = replace(WHOLE, counts={})
     for seen, code, name in ((hidden, "counts", "how many"), (orphan, "orphan", RELIC), (asleep, "dormant", SHOP)):
-        (loss,) = losses.losses(seen, [SHOP], ["my.key"])
+        (loss,) = losses(seen, [SHOP], ["my.key"])
         assert loss.code == code and name in loss.sentence
-    (loss,) = losses.losses(WHOLE, [SHOP], ["my.key"], {CART: "n1: broken."})
+    (loss,) = losses(WHOLE, [SHOP], ["my.key"], {CART: "n1: broken."})
     assert loss.code == "artifact" and "n1: broken." in loss.sentence
-    assert [r.code for r in losses.losses(EMPTY, is_hidden=True)] == ["nothing"] and not list(losses.losses(EMPTY))
+    assert [r.code for r in losses(EMPTY, is_hidden=True)] == ["nothing"] and not list(losses(EMPTY))
 
 
 # --- what differs --------------------------------------------------------------------------------------------------------

@@ -56,7 +56,7 @@ class State:
 
     ``counts``: artifact -> instances wanted now, None if the member hides them.
     ``thresholds``: metric -> (warning, critical), with the defaults. ``levels``: logger -> level.
-    ``overrides``: configuration overrides, None for a value that the API hides (overrides.py).
+    ``overrides``: configuration overrides, None for a value that the API hides (agreement.py).
     ``artifacts``: the blueprints' artifacts in the repository, name -> (sha1, size).
     """
 

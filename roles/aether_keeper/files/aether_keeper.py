@@ -27,7 +27,7 @@ from aether.api.connection import secrets_from_environment
 from aether.cluster.look import Look
 from aether.cluster.model import AetherError
 from aether.operations.session import Session
-from aether.operations.state.state_info import check
+from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.host import Host, log
 from keeper.lost_parts import LostParts

@@ -2,31 +2,55 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The state that every member shows, and the one that they agree on."""
+"""Reads the state from every member, names what cannot be restored, and writes the rest to a disk.
+
+The API does not show the whole state: it hides the values of some configuration overrides, and
+everything in a blueprint's file except the slices. A member without a quorum shows neither counts
+nor minimums.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+import os
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from ...api.client import Client, Endpoint
-from ...api.dialects.v1 import documents
-from ...cluster.blueprints import Document
+from ...api.client import Client, Endpoint, EndpointTrouble
+from ...api.dialects.v1 import documents, download
+from ...cluster.blueprints import Blueprint, Document
 from ...cluster.failures import removed_by_product
 from ...cluster.findings import Finding
 from ...cluster.look import Look
+from ...cluster.model import AetherError, Options
 from ...cluster.report import columns
-from ...saving.agreement import agreement
+from ...cluster.times import utc
+from ...saving import saved, stored
+from ...saving.agreement import agreement, continued
+from ...saving.blueprint_files import text_of, whole_file
 from ...saving.difference import Difference, difference
-from ...saving.losses import losses
-from ...saving.overrides import continued
 from ...saving.state import Kept, Part, State, as_data, summary
+from ..applications.jars import sha1_of
 from ..session import Session, common_result
 from ..through import ask_each, ask_members
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
+# The codes of what a saved state may lack if the user allows it.
+ALLOWABLE = ("blueprint", "counts", "override", "artifact", "orphan", "dormant", "nothing")
+
+
+def check(params: Options, session: Session) -> None:
+    """Raise AetherError if the API shows no state, or the source is no member."""
+    source = params["source"]
+    session.require(
+        session.dialect.SHOWS_STATE,
+        "shows no blueprints, thresholds or artifacts, so the state cannot be saved or restored. No"
+        " changes were made.",
+    )
+    if source and session.members and source not in session.members:
+        text = "Option 'source' names %s, which is not a member (%s)."
+        raise AetherError("bad_input", text % (source, ", ".join(session.members)))
 
 
 class Gathered:
@@ -48,8 +72,8 @@ class Gathered:
         self.agreed = agreement(self.told, self.defaults, source, healthy, needed)
         names = sorted({*self.agreed.state.names(), *artifacts}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
-        stored, self.unreadable = ask_each(session, self.agreed.members, questions)
-        found = {name: (entry["sha1"], entry["size"]) for name, entry in stored.items() if entry}
+        entries, self.unreadable = ask_each(session, self.agreed.members, questions)
+        found = {name: (entry["sha1"], entry["size"]) for name, entry in entries.items() if entry}
         self.state = replace(self.agreed.state, artifacts=found)
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
@@ -158,3 +182,137 @@ class Gathered:
 def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:
     own = [Part(a, count, minimums.get(a)) for a, count in sorted(document.slices.items())]
     return Kept(document.id, tuple(own), tuple(sorted(document.dependencies)))
+
+
+# --- what cannot be restored
+
+
+def dormant(state: State) -> dict[str, list[str]]:
+    """Blueprint -> its slices that the cluster never started, although it answered "applied".
+
+    See docs/product.md 6. A restore could start them.
+    """
+    counts = state.counts
+    if counts is None:
+        return {}
+    found = {b.id: sorted(b.own - set(counts)) for b in state.blueprints}
+    return {identity: artifacts for identity, artifacts in found.items() if artifacts}
+
+
+def losses(
+    state: State,
+    files: Collection[str] = (),
+    overrides: Collection[str] = (),
+    unreadable: Mapping[str, str] | None = None,
+    is_hidden: bool = False,
+) -> Iterator[Finding]:
+    """Refusals for everything that a restore could not bring back.
+
+    ``files``: ids of blueprints whose file the user gives. ``overrides``: keys whose value the user
+    gives. ``unreadable``: artifact -> error. ``is_hidden``: no member shows any state or has a
+    quorum.
+    """
+    asleep = dormant(state)
+    if is_hidden:
+        text = (
+            "No member that answers is ready or shows any state, so the state of the cluster is"
+            " unknown. Start the members with site.yml."
+        )
+        yield Finding("nothing", text)
+    for key, value in state.overrides.items():
+        if value is None and key not in overrides:
+            text = "The API hides the value of the configuration override %s. Give it in"
+            yield Finding("override", (text + " aether_overrides.") % key)
+    for name, artifacts in asleep.items():
+        text = (
+            "The cluster does not run the slices %s of the blueprint %s, so the blueprint is not"
+            " saved. Delete it, or apply it again."
+        )
+        yield Finding("dormant", text % (", ".join(artifacts), name))
+    for blueprint in state.blueprints:
+        if blueprint.id not in (*asleep, *files) and not whole_file(state, blueprint):
+            text = (
+                "The API shows only the slices of the blueprint %s. Other settings in its file"
+                " would be lost. Give the file in aether_blueprint_files."
+            )
+            yield Finding("blueprint", text % blueprint.id)
+    if state.counts is None:
+        text = (
+            "No member shows how many instances are wanted now. A restore would use the numbers in"
+            " the blueprints."
+        )
+        yield Finding("counts", text)
+    for artifact in sorted(set(state.counts or ()) - set(state.names())):
+        text = "%s runs, but is in no blueprint, so it cannot be restored. Apply a blueprint with"
+        yield Finding("orphan", (text + " this slice.") % artifact)
+    for artifact, why in sorted((unreadable or {}).items()):
+        text = "The repository has %s, but it cannot be read: %s."
+        yield Finding("artifact", text % (artifact, why.rstrip(".")))
+
+
+# --- to a disk
+
+
+def store(
+    folder: str,
+    gathered: Gathered,
+    files: Sequence[Blueprint] = (),
+    given: Collection[str] = (),
+    previous: saved.Saved | None = None,
+    **about: Any,
+) -> None:
+    """Write what was gathered to a folder of ``saved.writing``.
+
+    ``files``: the blueprints that the user has given. ``given``: the same for the keys of
+    configuration overrides. ``previous``: a saved state with most of the artifacts. ``about``: more
+    for the manifest.
+    """
+    state, session = gathered.state, gathered.session
+    for artifact in sorted(state.artifacts):
+        _store_artifact(str(saved.jar_in(folder, artifact)), gathered, artifact, previous)
+    texts, asleep = {file.id: file.text for file in files}, dormant(state)
+    for blueprint in state.blueprints:
+        if blueprint.id not in asleep:
+            text = whole_file(state, blueprint) or text_of(blueprint)
+            texts.setdefault(blueprint.id, text)
+    hidden = {key for key, value in state.overrides.items() if value is None}
+    manifest = {
+        "at": utc(),
+        "api": session.dialect.NAME,
+        "ids": session.members,
+        "endpoints": [endpoint.url for endpoint in session.endpoints],
+        "members": gathered.agreed.members,
+        "left_out": [*asleep, *gathered.unreadable, *sorted(hidden.difference(given))],
+        "others": gathered.agreed.others,
+    }
+    saved.finish(folder, {**manifest, **about}, state, texts)
+
+
+def _store_artifact(
+    path: str, gathered: Gathered, artifact: str, previous: saved.Saved | None
+) -> None:
+    """Download a JAR from the first member that returns the right content.
+
+    If there is none, ``gathered.unreadable`` has the last error. A hard link to that of the
+    previous state needs no space.
+    """
+    sha1, size = gathered.state.artifacts[artifact]
+    if previous and artifact in previous.jars and previous.state.artifacts[artifact][0] == sha1:
+        os.link(previous.jars[artifact], path)
+        gathered.unreadable.pop(artifact, None)
+        return
+    session = gathered.session
+    members = dict.fromkeys([*gathered.agreed.members, *gathered.told])
+    for member in sorted(members, key=session.hanging.count):
+        try:
+            data = session.ask(member, download, artifact, size)
+        except EndpointTrouble as error:
+            session.hanging += [member] if error.trouble.kind == "hanging" else []
+            gathered.unreadable[artifact] = "%s: %s" % (member, error.trouble.text)
+            continue
+        if sha1_of(data) == sha1:  # the repository has only SHA-1
+            stored.write(path, data)
+            gathered.unreadable.pop(artifact, None)
+            return
+        text = "%s returns other content than its repository shows" % member
+        gathered.unreadable[artifact] = text

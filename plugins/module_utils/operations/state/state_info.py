@@ -18,7 +18,7 @@ from ...cluster.times import stamp
 from ...saving import restart_journal, saved
 from ..former_results import of_cluster
 from ..session import Session
-from .gathered import Gathered
+from .gathered import Gathered, check
 
 ARGUMENT_SPEC = {
     **options("path", path=str, directory=str),
@@ -78,16 +78,3 @@ def _place_of_restart(params: Options, session: Session) -> Data:
         "unfinished": path if phase else "",
         "fetch_from": "" if os.path.isdir(path) else host,
     }
-
-
-def check(params: Options, session: Session) -> None:
-    """Raise AetherError if the API shows no state, or the source is no member."""
-    source = params["source"]
-    session.require(
-        session.dialect.SHOWS_STATE,
-        "shows no blueprints, thresholds or artifacts, so the state cannot be saved or restored. No"
-        " changes were made.",
-    )
-    if source and session.members and source not in session.members:
-        text = "Option 'source' names %s, which is not a member (%s)."
-        raise AetherError("bad_input", text % (source, ", ".join(session.members)))

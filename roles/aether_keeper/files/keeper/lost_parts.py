@@ -12,7 +12,7 @@ from aether.cluster.look import Look
 from aether.cluster.placement import given_up
 from aether.operations.applications.jars import upload_through
 from aether.operations.applications.missing_instances import start_missing
-from aether.operations.state.state_restore import restore
+from aether.operations.state.state import restore
 from aether.operations.through import key_refusals
 
 from .host import Host, log

@@ -16,8 +16,7 @@ from aether.cluster.look import Look
 from aether.cluster.model import ACTIVE
 from aether.host.machine import read_text
 from aether.operations.session import Session
-from aether.operations.state.gathered import Gathered
-from aether.operations.state.state_save import store
+from aether.operations.state.gathered import Gathered, store
 from aether.saving import keeping, stored
 from aether.saving.shelf import clock
 from aether.saving.state import digest
