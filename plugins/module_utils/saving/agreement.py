@@ -74,19 +74,19 @@ def agreement(
     # The rest is taken from the first one, so one that shows counts comes first.
     state = min((told[member] for member in voices), key=lambda state: state.counts is None)
     state = replace(state, overrides=joined({m: told[m].overrides for m in voices}, {}))
+    outside = [member for member in told if member not in members]
     others: dict[tuple[str, ...], list[str]] = {}
-    for member in [member for member in told if member not in members]:
+    for member in outside:
         expected = replace(state, overrides=as_shown_by(member, state.overrides))
         found = difference(expected, told[member], {}).sentences()
-        others.setdefault(("nothing at all",) if member in empty else tuple(found), []).append(
-            member
-        )
-    rivals = {m for m in told if m not in members and m not in empty} if source not in told else ()
+        shows = ("nothing at all",) if member in empty else tuple(found)
+        others.setdefault(shows, []).append(member)
+    tied = tuple(m for m in outside if m not in empty and len(like[m]) == len(members))
     return Agreement(
         state,
         tuple(members),
-        [{"members": group, "difference": list(found)} for found, group in others.items()],
-        tuple(m for m in told if m in rivals and len(like[m]) == len(members)),
+        [{"members": group, "difference": list(shows)} for shows, group in others.items()],
+        () if source in told else tied,
     )
 
 
@@ -105,7 +105,7 @@ def node_of(key: str) -> tuple[str, str]:
     return (found[1], found[2]) if found else ("", key)
 
 
-def joined(told: Mapping[str, Overrides], earlier: Overrides) -> dict[str, str | None]:
+def joined(told: Mapping[str, Overrides], earlier: Overrides) -> Overrides:
     """The overrides of the cluster. ``told``: what each member shows.
 
     One is for all nodes if every member has it, and most have this value. ``earlier``: what counts
@@ -128,14 +128,14 @@ def joined(told: Mapping[str, Overrides], earlier: Overrides) -> dict[str, str |
     return {**common, **own}
 
 
-def as_shown_by(member: str, overrides: Overrides) -> dict[str, str | None]:
+def as_shown_by(member: str, overrides: Overrides) -> Overrides:
     """What ``member`` shows in a cluster with these overrides."""
     common = {key: value for key, value in overrides.items() if not node_of(key)[0]}
     own = {node_of(k)[1]: value for k, value in overrides.items() if node_of(k)[0] == member}
     return {**common, **own}
 
 
-def of_silent(overrides: Overrides, told: Collection[str]) -> dict[str, str | None]:
+def of_silent(overrides: Overrides, told: Collection[str]) -> Overrides:
     """The overrides for single nodes that do not tell theirs now."""
     return {key: v for key, v in overrides.items() if node_of(key)[0] not in ("", *told)}
 

@@ -10,7 +10,7 @@ import hashlib
 import json
 import math
 
-from ..cluster.blueprints import Blueprint, Slice, from_toml, to_toml
+from ..cluster.blueprints import Blueprint, Slice, from_toml, made_of
 from .state import Kept, Part, State, is_same
 
 
@@ -47,4 +47,4 @@ def whole_file(state: State, blueprint: Kept) -> str:
 def text_of(blueprint: Kept) -> str:
     """A TOML text with the slices of the blueprint. A hidden minimum gets the product's default."""
     parts = [Slice(a, n, least or math.ceil(n / 2) or 1) for a, n, least in blueprint.slices]
-    return to_toml(Blueprint(blueprint.id, tuple(parts)))
+    return made_of(blueprint.id, parts).text

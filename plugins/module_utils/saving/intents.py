@@ -81,16 +81,14 @@ class Intents:
     def get(self, node: str) -> Intent | None:
         return next((intent for intent in self.all() if intent["node"] == node), None)
 
-    def make(
-        self, node: str, restore: Mapping[str, Any], hold: bool, since: str | None = None
-    ) -> Intent:
+    def make(self, node: str, restore: Mapping[str, Any], hold: bool) -> Intent:
         return {
             "node": node,
             "endpoints": self.endpoints,
             "phase": "draining",
             "restore": restore,
             "hold": hold,
-            "since": since or utc(),
+            "since": utc(),
             "owner": "%s@%s" % (os.environ.get("USER") or os.getuid(), socket.gethostname()),
         }
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import closing
 from typing import Any
 
 from ..api.client import Client, Endpoint, EndpointTrouble
@@ -48,11 +49,9 @@ def ask_keepers(members: Sequence[Endpoint], port: int) -> dict[str, Report]:
         except EndpointTrouble:
             return None
 
-    try:
+    with closing(client):
         answers = zip(endpoints, client.ask_all(ask))
-        return {str(endpoint.name): report for endpoint, report in answers if report is not None}
-    finally:
-        client.close()
+    return {str(endpoint.name): report for endpoint, report in answers if report}
 
 
 def report_from(data: Any) -> Report | None:

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 from typing import Any, NamedTuple
 
 from ..cluster.failures import Event
@@ -85,8 +86,8 @@ def ran_on(
     after a power cut. So they only count if the own node, that of ``me``, has run on.
     """
     passed = max(0.0, now - confirmed.at)
-    known_runs = {m: run for m, run in (runs or {}).items() if run and confirmed.runs.get(m)}
-    same = {m: run == confirmed.runs[m] for m, run in known_runs.items()}
+    before = confirmed.runs
+    same = {m: run == before[m] for m, run in (runs or {}).items() if run and before.get(m)}
 
     def lasted(member: str) -> bool:
         if member in same or not same.get(me, True):
@@ -105,8 +106,7 @@ def consider(
     The version is the one to save or to restore. Notes in ``shelf`` (shelf.py) which blueprints the
     product has removed. ``at``: the time of day.
     """
-    runs = {member: report.run for member, report in keepers.told.items()}
-    running = ran_on(shelf.confirmed, seen.uptimes, clock, runs, keepers.me)
+    running = ran_on(shelf.confirmed, seen.uptimes, clock, keepers.runs, keepers.me)
     lasted = len(running) >= keepers.majority
     anew = not lasted and keepers.me not in running
     saved = shelf.copy.state if shelf.copy else State()
@@ -141,14 +141,13 @@ def decide(
         if not now.anything(seen.defaults):
             return Decision(NOTHING, "The cluster is empty.")
         return Decision(SAVE, "This is the first state.")
-    own = keepers.own
-    is_damaged = mine is None or mine.version != own
-    is_saved = mine is not None and now == mine.state and not is_damaged
+    # The own copy is an older one if the newest is damaged.
+    is_saved = mine and mine.version == keepers.own and mine.state == now
     if is_saved and (lasted or winner.digest == shown and not anew):
         return Decision(NOTHING, "The state is saved.")
     if lasted:
         # What this host has missed, or cannot read any more, may still be wanted.
-        has_it = mine is not None and mine.version.digest == winner.digest
+        has_it = mine and mine.version.digest == winner.digest
         if not has_it and winner.digest != shown and keepers.agree(winner.digest):
             return Decision(WAIT, "The newest state is not here. The other hosts compare it.")
         return Decision(SAVE, "The state has changed.")
@@ -176,8 +175,7 @@ def decide(
 
 
 def healthy_uptimes(look: Look) -> dict[str, float]:
-    uptimes = look.uptimes
-    return {member: uptimes[member] for member in uptimes if member in look.healthy}
+    return {member: look.uptimes[member] for member in look.healthy}
 
 
 def still_forming(look: Look) -> str:
@@ -199,7 +197,7 @@ def outdated(versions: Iterable[Version], keep: int) -> list[Version]:
     A state that only got a new number is there once.
     """
     ranked = sorted(versions, reverse=True)
-    changes = [v for v, newer in zip(ranked, [None, *ranked]) if not newer or v[2] != newer[2]]
+    changes = [next(same) for _digest, same in groupby(ranked, lambda v: v.digest)]
     of_days: dict[str, Version] = {}
     for version in changes:
         of_days.setdefault(version.at[:10], version)

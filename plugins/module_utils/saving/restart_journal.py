@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
+from pathlib import Path
 from typing import Any
 
 from ..cluster.full_restart import UNFINISHED
@@ -24,7 +25,7 @@ PHASES = ("saved", *UNFINISHED, "restored")
 def phase_of(path: str) -> str:
     """How far the full restart came that an earlier release saved this state for."""
     try:
-        entries = stored.load(os.path.join(path, "journal.json"), [{"phase": str}], 1)
+        entries = stored.load(Path(path, "journal.json"), [{"phase": str}], 1)
         return str(entries[-1]["phase"])
     except (OSError, ValueError, LookupError, AetherError):
         return PHASES[0]

@@ -89,10 +89,10 @@ def writing(path: str) -> Iterator[str]:
         shutil.rmtree(scratch, ignore_errors=True)
         os.makedirs(scratch, 0o700)
         for folder in ("blueprints", "artifacts"):
-            os.mkdir(os.path.join(scratch, folder), 0o700)
+            os.mkdir(Path(scratch, folder), 0o700)
         yield scratch
         os.rename(scratch, path)
-        stored.sync(os.path.dirname(path) or ".")
+        stored.sync(Path(path).parent)
     except OSError as error:
         text = "The state cannot be saved in '%s' (%s). Make room, or use another directory."
         raise AetherError("unwritable", text % (path, error.strerror), path=path) from None
@@ -103,16 +103,16 @@ def writing(path: str) -> Iterator[str]:
 def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[str, str]) -> None:
     """Write everything but the JARs, which are in the folder. ``about``: for the manifest."""
     for identity, text in texts.items():
-        stored.write(str(text_in(folder, identity)), text.encode())
-    stored.write(os.path.join(folder, STATE), as_data(state))
-    stored.sync(os.path.join(folder, "artifacts"))
+        stored.write(text_in(folder, identity), text.encode())
+    stored.write(Path(folder, STATE), as_data(state))
+    stored.sync(Path(folder, "artifacts"))
     files = {
         str(path.relative_to(folder)): {"sha256": _checksum(path), "size": path.stat().st_size}
         for path in Path(folder).rglob("*.*")
     }
     is_first = not any(key.startswith("node/") for key in state.overrides)
     manifest = {**about, "format": 1 if is_first else FORMAT, "files": files}
-    stored.write(os.path.join(folder, MANIFEST), manifest)
+    stored.write(Path(folder, MANIFEST), manifest)
 
 
 def read(path: str) -> Saved:
@@ -121,11 +121,11 @@ def read(path: str) -> Saved:
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """
     try:
-        about = stored.load(os.path.join(path, MANIFEST), MANIFEST_FORM, FORMAT)
+        about = stored.load(Path(path, MANIFEST), MANIFEST_FORM, FORMAT)
         for name, known in about["files"].items():
             if _checksum(Path(path, name)) != known["sha256"]:
                 raise ValueError("%r has changed since the save" % name)
-        state = from_data(stored.load(os.path.join(path, STATE), {}, FORMAT))
+        state = from_data(stored.load(Path(path, STATE), {}, FORMAT))
     except (OSError, ValueError) as error:
         raise _incomplete(path, error) from None
     version = Version(about.get("number") or 0, about["at"], about.get("digest") or "")
@@ -147,7 +147,7 @@ def _entry(path: str) -> Data:
     try:
         if path.endswith(PART):
             raise ValueError("a save was interrupted")
-        about = stored.load(os.path.join(path, MANIFEST), MANIFEST_FORM, FORMAT)
+        about = stored.load(Path(path, MANIFEST), MANIFEST_FORM, FORMAT)
     except (OSError, ValueError, AetherError) as error:
         why = str(error)
     return {

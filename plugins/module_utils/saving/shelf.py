@@ -60,11 +60,12 @@ class Shelf:
         self.name = re.sub(r"[^A-Za-z0-9_.-]", "_", cluster)
         for left in Path(folder).glob("%s-????????T??????Z-*%s" % (self.name, PART)):
             shutil.rmtree(left, ignore_errors=True)  # the keeper was stopped while it saved
-        memory, now = self._memory(), clock()
-        at = memory.get("clock") or now
+        memory = self._memory()
+        at = memory.get("clock") or 0.0
         # After another boot, the time since then is unknown, and at least this one.
-        times = 0.0 if at >= now else at, memory.get("uptimes") or {}
-        self.confirmed = Confirmed(*times, memory.get("runs") or {})
+        self.confirmed = Confirmed(
+            at if at < clock() else 0.0, memory.get("uptimes", {}), memory.get("runs") or {}
+        )
         agreed = version_from(memory.get("agreed"))
         self.agreed = mark(agreed) if agreed else None
         known = (frozenset(memory.get(name) or ()) for name in ("kept", "deletions", "past"))
@@ -73,19 +74,17 @@ class Shelf:
         found = {v for v in remembered if os.path.isdir(self.path_of(v))}
         self.versions = sorted(found.union(self._in_manifests()), reverse=True)
         self._read: dict[Version, Saved | None] = {}
-        self.copy: Saved | None = None
-        self.forget()
+        self._open_newest()
 
     def path_of(self, version: Version) -> str:
         return os.path.join(self.folder, self.name + _ending(version))
 
     def report(self, run: str) -> Report:
         """What the keeper tells the others."""
-        damaged = {v.digest for v, files in self._read.items() if files is None}
-        readable = {v.digest for v, files in self._read.items() if files is not None}
+        readable = {v.digest for v, files in self._read.items() if files}
+        damaged = frozenset(v.digest for v in self._read) - readable
         age = clock() - self.confirmed.at if self.versions else None
-        hidden = frozenset(damaged - readable)
-        return Report(tuple(self.versions), self.agreed, run, hidden, self.cluster, age)
+        return Report(tuple(self.versions), self.agreed, run, damaged, self.cluster, age)
 
     def copy_of(self, version: Version) -> Saved | None:
         """What this host has of the state of a version."""
@@ -159,7 +158,7 @@ class Shelf:
     def _memory(self) -> Data:
         """Empty if the file is missing or damaged."""
         try:
-            return dict(stored.load(os.path.join(self.folder, CONFIRMED), FORM, FORMAT))
+            return dict(stored.load(Path(self.folder, CONFIRMED), FORM, FORMAT))
         except (OSError, ValueError, AetherError):
             return {}
 
@@ -175,7 +174,7 @@ class Shelf:
             "deletions": sorted(self.removals.seen),
             "past": sorted(self.removals.past),
         }
-        stored.write(os.path.join(self.folder, CONFIRMED), data)
+        stored.write(Path(self.folder, CONFIRMED), data)
 
 
 def _ending(version: Version) -> str:

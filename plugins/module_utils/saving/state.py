@@ -41,6 +41,11 @@ class Kept:
         """Its slices, without those that the cluster has added."""
         return {part.artifact for part in self.slices}
 
+    @property
+    def artifacts(self) -> set[str]:
+        """All its slices."""
+        return self.own.union(self.dependencies)
+
 
 def is_version_of(one: Kept, other: Kept) -> bool:
     """Whether these are one application: the same slices, or a slice of both in two versions."""
@@ -69,7 +74,7 @@ class State:
 
     def names(self) -> list[str]:
         """Every artifact of the blueprints, with those that the cluster has added."""
-        return sorted({a for b in self.blueprints for a in (*b.own, *b.dependencies)})
+        return sorted({a for b in self.blueprints for a in b.artifacts})
 
     def anything(self, defaults: Thresholds) -> bool:
         """True if this is more than an empty cluster shows."""

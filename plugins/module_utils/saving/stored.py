@@ -12,15 +12,16 @@ from __future__ import annotations
 
 import json
 import os
+from functools import partial
+from pathlib import Path
 from typing import Any
 
 from ..cluster.model import AetherError
 
-NEW = ".new"  # the ending of a file until it is complete
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
 
 
-def load(path: str, form: Any, newest: int) -> Any:
+def load(path: str | Path, form: Any, newest: int) -> Any:
     """The data in a file. Raises OSError, and like ``check``."""
     with open(path, encoding="utf-8") as file:
         try:
@@ -68,23 +69,23 @@ def fits(value: Any, form: Any) -> bool:
     return isinstance(value, numbers) and least <= value <= LARGEST
 
 
-def write(path: str, content: Any) -> None:
+def write(path: str | Path, content: Any) -> None:
     """Write bytes, or data as JSON, to a file that only its owner can read.
 
     The file is complete, or as it was before.
     """
     if not isinstance(content, bytes):
         content = (json.dumps(content, indent=1, sort_keys=True) + "\n").encode()
-    handle = os.open(path + NEW, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
-    with os.fdopen(handle, "wb") as file:
+    new = "%s.new" % path  # until it is complete
+    with open(new, "wb", opener=partial(os.open, mode=0o600)) as file:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-    os.replace(path + NEW, path)
-    sync(os.path.dirname(path) or ".")
+    os.replace(new, path)
+    sync(Path(path).parent)
 
 
-def sync(folder: str) -> None:
+def sync(folder: str | Path) -> None:
     """Wait until the names in the folder are on the disk."""
     handle = os.open(folder, os.O_RDONLY)
     try:

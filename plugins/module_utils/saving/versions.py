@@ -103,16 +103,16 @@ class Keepers:
     def silent(self) -> list[str]:
         return [m for m in self.members if m not in self.told]
 
+    @property
+    def runs(self) -> dict[str, str]:
+        return {member: report.run for member, report in self.told.items()}
+
     @cached_property
     def believed(self) -> dict[str, Report]:
         """Those that have saved something, without a host whose number cannot be."""
-        numbers = [report.versions[0].number for report in self.told.values() if report.versions]
-        limit = sorted([0, 0, *numbers])[-2] + REACH  # a single host may claim any number
-        return {
-            member: report
-            for member, report in self.told.items()
-            if report.versions and (report.versions[0].number <= limit or member == self.me)
-        }
+        numbers = {m: report.version.number for m, report in self.told.items() if report.version}
+        limit = sorted([0, 0, *numbers.values()])[-2] + REACH  # a single host may claim any number
+        return {m: self.told[m] for m in numbers if numbers[m] <= limit or m == self.me}
 
     @cached_property
     def newest(self) -> list[Version]:

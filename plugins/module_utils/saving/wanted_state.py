@@ -94,11 +94,12 @@ def wanted(
     counts: dict[str, int] = {}
     artifacts: dict[str, tuple[str, int]] = {}
     for blueprint, source in [*((b, shown) for b in running), *((b, saved) for b in former)]:
-        names, note = State((blueprint,)).names(), note_of(blueprint.id)
+        names, note = sorted(blueprint.artifacts), note_of(blueprint.id)
         jars = {**saved.artifacts, **source.artifacts}  # the repository may have lost some
         counts.update({a: n for a, n in (source.counts or {}).items() if a in names})
         artifacts.update({a: jars[a] for a in names if a in jars})
-        overrides.update({note: source.overrides[note]} if note in source.overrides else {})
+        if note in source.overrides:
+            overrides[note] = source.overrides[note]
     return replace(
         shown,
         blueprints=tuple(sorted([*running, *former], key=lambda b: b.id)),

@@ -15,6 +15,7 @@ import os
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble
@@ -23,13 +24,14 @@ from ...cluster.blueprints import Blueprint, Document
 from ...cluster.failures import removed_by_product
 from ...cluster.findings import Finding
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Options
+from ...cluster.model import AetherError, Data
 from ...cluster.report import columns
 from ...cluster.times import utc
 from ...saving import saved, stored
 from ...saving.agreement import agreement, continued
 from ...saving.blueprint_files import text_of, whole_file
 from ...saving.difference import Difference, difference
+from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, summary
 from ..applications.jars import sha1_of
 from ..session import Session, common_result
@@ -40,9 +42,8 @@ HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
 ALLOWABLE = ("blueprint", "counts", "override", "artifact", "orphan", "dormant", "nothing")
 
 
-def check(params: Options, session: Session) -> None:
+def check(session: Session, source: str = "") -> None:
     """Raise AetherError if the API shows no state, or the source is no member."""
-    source = params["source"]
     session.require(
         session.dialect.SHOWS_STATE,
         "shows no blueprints, thresholds or artifacts, so the state cannot be saved or restored. No"
@@ -56,24 +57,23 @@ def check(params: Options, session: Session) -> None:
 class Gathered:
     """``told``: what each member shows. ``agreed``: who agrees. ``state``: what counts.
 
+    ``before``: a saved state to compare it with, whose artifacts are looked for, too.
     ``unreadable``: artifact -> error. ``removed``: sentences about blueprints that the product has
     removed.
     """
 
-    def __init__(
-        self, session: Session, look: Look, source: str = "", artifacts: Collection[str] = ()
-    ):
+    def __init__(self, session: Session, look: Look, source: str = "", before: Saved | None = None):
         self.session, self.look = session, look
         self.defaults = session.dialect.DEFAULT_THRESHOLDS
         self.removed: list[str] = []
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
-        healthy, needed = look.healthy, look.needed
-        self.agreed = agreement(self.told, self.defaults, source, healthy, needed)
-        names = sorted({*self.agreed.state.names(), *artifacts}) if self.told else ()
+        self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
+        former = before.state.artifacts if before and self.told else ()
+        names = sorted({*self.agreed.state.names(), *former})
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
-        entries, self.unreadable = ask_each(session, self.agreed.members, questions)
-        found = {name: (entry["sha1"], entry["size"]) for name, entry in entries.items() if entry}
+        shown, self.unreadable = ask_each(session, self.agreed.members, questions)
+        found = {name: (entry["sha1"], entry["size"]) for name, entry in shown.items() if entry}
         self.state = replace(self.agreed.state, artifacts=found)
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
@@ -95,25 +95,46 @@ class Gathered:
             dialect.overrides(client, endpoint),
         )
 
+    def download(self, artifact: str, path: Path) -> None:
+        """Get a JAR from the first member that returns the right content.
+
+        If there is none, ``unreadable`` has the last error.
+        """
+        session = self.session
+        sha1, size = self.state.artifacts[artifact]
+        members = dict.fromkeys([*self.agreed.members, *self.told])
+        for member in sorted(members, key=session.hanging.count):
+            try:
+                data = session.ask(member, download, artifact, size)
+            except EndpointTrouble as error:
+                session.hanging += [member] if error.trouble.kind == "hanging" else []
+                self.unreadable[artifact] = "%s: %s" % (member, error)
+                continue
+            if sha1_of(data) == sha1:  # the repository has only SHA-1
+                stored.write(path, data)
+                self.unreadable.pop(artifact, None)
+                return
+            text = "%s returns other content than its repository shows"
+            self.unreadable[artifact] = text % member
+
     def find_removed(self) -> None:
         """Note what the product has removed, although nobody wanted that."""
         present = [blueprint.id for blueprint in self.state.blueprints]
-        events = self.session.events()
         text = (
             "The product has removed the blueprint %s, because %s could not start on %s (%s). It is"
             " not in this state. If you need it, apply it again."
         )
-        found = sorted(removed_by_product(events, present).items())
+        found = sorted(removed_by_product(self.session.events(), present).items())
         self.removed = [text % (i, e.artifact, e.node, e.reason) for i, e in found]
 
-    def differs_from(self, before: State, left_out: Collection[str]) -> Difference:
+    def differs_from(self, before: Saved) -> Difference:
         """The difference to a saved state.
 
         Where the hosts can be reached, their disks have the JARs, whatever the repository has.
         """
-        if self.session.disks is not None:
-            left_out = {*left_out, *before.artifacts}
-        return difference(before, self.since(before), self.defaults, left_out)
+        on_disks = before.state.artifacts if self.session.disks is not None else ()
+        left_out = {*before.left_out, *on_disks}
+        return difference(before.state, self.since(before.state), self.defaults, left_out)
 
     def since(self, before: State) -> State:
         """The state, with the former overrides of nodes that do not tell theirs now."""
@@ -150,24 +171,26 @@ class Gathered:
         ]
         return " ".join(filter(None, [text, *others, self.tie(), *self.removed]))
 
-    def result(self, text: str = "", **more: Any) -> dict[str, Any]:
+    def result(self, text: str = "", **more: Any) -> Data:
         """The result of a task. ``text``: its message."""
         state = as_data(self.state)
         del state["values"]  # of overrides: a result is shown and logged
-        agreed, found = self.agreed, self.losses()
-        # The last lines of the table say which state counts.
-        rows = [HEAD, *map(self._row, self.look.ids)]
-        lines = [*columns(rows), "", self.sentence(), *("- %s" % loss.sentence for loss in found)]
-        shown = {
-            "state": state if self.told else None,
-            "members": list(agreed.members),
-            "others": list(agreed.others),
-            "tied": list(agreed.tied),
-            "losses": [loss.as_data() for loss in found],
-            "troubles": self.troubles,
-            "table": lines,
-        }
-        return common_result(self.session, self.look, msg=text, **{**shown, **more})
+        found = self.losses()
+        table = columns([HEAD, *map(self._row, self.look.ids)])
+        return common_result(
+            self.session,
+            self.look,
+            msg=text,
+            state=state if self.told else None,
+            members=list(self.agreed.members),
+            others=list(self.agreed.others),
+            tied=list(self.agreed.tied),
+            losses=[loss.as_data() for loss in found],
+            troubles=self.troubles,
+            # The last lines say which state counts.
+            table=[*table, "", self.sentence(), *("- %s" % loss.sentence for loss in found)],
+            **more,
+        )
 
     def _row(self, node: str) -> tuple[str, ...]:
         """What a member shows."""
@@ -192,10 +215,9 @@ def dormant(state: State) -> dict[str, list[str]]:
 
     See docs/product.md 6. A restore could start them.
     """
-    counts = state.counts
-    if counts is None:
+    if state.counts is None:
         return {}
-    found = {b.id: sorted(b.own - set(counts)) for b in state.blueprints}
+    found = {b.id: sorted(b.own - set(state.counts)) for b in state.blueprints}
     return {identity: artifacts for identity, artifacts in found.items() if artifacts}
 
 
@@ -221,8 +243,11 @@ def losses(
         yield Finding("nothing", text)
     for key, value in state.overrides.items():
         if value is None and key not in overrides:
-            text = "The API hides the value of the configuration override %s. Give it in"
-            yield Finding("override", (text + " aether_overrides.") % key)
+            text = (
+                "The API hides the value of the configuration override %s. Give it in"
+                " aether_overrides."
+            )
+            yield Finding("override", text % key)
     for name, artifacts in asleep.items():
         text = (
             "The cluster does not run the slices %s of the blueprint %s, so the blueprint is not"
@@ -243,8 +268,11 @@ def losses(
         )
         yield Finding("counts", text)
     for artifact in sorted(set(state.counts or ()) - set(state.names())):
-        text = "%s runs, but is in no blueprint, so it cannot be restored. Apply a blueprint with"
-        yield Finding("orphan", (text + " this slice.") % artifact)
+        text = (
+            "%s runs, but is in no blueprint, so it cannot be restored. Apply a blueprint with this"
+            " slice."
+        )
+        yield Finding("orphan", text % artifact)
     for artifact, why in sorted((unreadable or {}).items()):
         text = "The repository has %s, but it cannot be read: %s."
         yield Finding("artifact", text % (artifact, why.rstrip(".")))
@@ -258,7 +286,7 @@ def store(
     gathered: Gathered,
     files: Sequence[Blueprint] = (),
     given: Collection[str] = (),
-    previous: saved.Saved | None = None,
+    previous: Saved | None = None,
     **about: Any,
 ) -> None:
     """Write what was gathered to a folder of ``saved.writing``.
@@ -268,13 +296,17 @@ def store(
     for the manifest.
     """
     state, session = gathered.state, gathered.session
-    for artifact in sorted(state.artifacts):
-        _store_artifact(str(saved.jar_in(folder, artifact)), gathered, artifact, previous)
+    for artifact, (sha1, _size) in sorted(state.artifacts.items()):
+        path = saved.jar_in(folder, artifact)
+        if previous and artifact in previous.jars and previous.state.artifacts[artifact][0] == sha1:
+            os.link(previous.jars[artifact], path)  # needs no space
+            gathered.unreadable.pop(artifact, None)
+        else:
+            gathered.download(artifact, path)
     texts, asleep = {file.id: file.text for file in files}, dormant(state)
     for blueprint in state.blueprints:
         if blueprint.id not in asleep:
-            text = whole_file(state, blueprint) or text_of(blueprint)
-            texts.setdefault(blueprint.id, text)
+            texts.setdefault(blueprint.id, whole_file(state, blueprint) or text_of(blueprint))
     hidden = {key for key, value in state.overrides.items() if value is None}
     manifest = {
         "at": utc(),
@@ -284,35 +316,6 @@ def store(
         "members": gathered.agreed.members,
         "left_out": [*asleep, *gathered.unreadable, *sorted(hidden.difference(given))],
         "others": gathered.agreed.others,
+        **about,
     }
-    saved.finish(folder, {**manifest, **about}, state, texts)
-
-
-def _store_artifact(
-    path: str, gathered: Gathered, artifact: str, previous: saved.Saved | None
-) -> None:
-    """Download a JAR from the first member that returns the right content.
-
-    If there is none, ``gathered.unreadable`` has the last error. A hard link to that of the
-    previous state needs no space.
-    """
-    sha1, size = gathered.state.artifacts[artifact]
-    if previous and artifact in previous.jars and previous.state.artifacts[artifact][0] == sha1:
-        os.link(previous.jars[artifact], path)
-        gathered.unreadable.pop(artifact, None)
-        return
-    session = gathered.session
-    members = dict.fromkeys([*gathered.agreed.members, *gathered.told])
-    for member in sorted(members, key=session.hanging.count):
-        try:
-            data = session.ask(member, download, artifact, size)
-        except EndpointTrouble as error:
-            session.hanging += [member] if error.trouble.kind == "hanging" else []
-            gathered.unreadable[artifact] = "%s: %s" % (member, error.trouble.text)
-            continue
-        if sha1_of(data) == sha1:  # the repository has only SHA-1
-            stored.write(path, data)
-            gathered.unreadable.pop(artifact, None)
-            return
-        text = "%s returns other content than its repository shows" % member
-        gathered.unreadable[artifact] = text
+    saved.finish(folder, manifest, state, texts)

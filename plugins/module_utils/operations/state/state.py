@@ -14,6 +14,8 @@ import base64
 import os
 import time
 from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
 
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.findings import Finding
@@ -27,7 +29,7 @@ from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import fits
 from ...saving.difference import Difference, Step, slices_of
-from ...saving.state import State, summary
+from ...saving.state import summary
 from ..applications.jars import Jars
 from ..session import Session
 from ..through import Request, key_refusals, refused, write_through
@@ -55,7 +57,7 @@ def run(params: Options, session: Session) -> Data:
         return _note(params, session)
     if params["state"] == "fetched":
         return _fetch(params, session)
-    check(params, session)
+    check(session, params["source"])
     return save(params, session) if params["state"] == "saved" else restore(params, session)
 
 
@@ -67,24 +69,24 @@ def save(params: Options, session: Session) -> Data:
     files = _read_files(params["blueprint_files"])
     gathered = Gathered(session, session.look(), params["source"])
     gathered.find_removed()
+    result = partial(gathered.result, path=path)
     if not gathered.told:
         text = "Nothing was saved: %s" % gathered.sentence()
-        raise AetherError("no_member_answers", text, result=gathered.result(path=path))
+        raise AetherError("no_member_answers", text, result=result())
     if os.path.isdir(path):
         there = saved.read(path)
-        differs = gathered.differs_from(there.state, there.left_out).sentences()
+        differs = gathered.differs_from(there).sentences()
         if not differs:
-            return gathered.result("This state is saved in %s already." % path, path=path)
+            return result("This state is saved in %s already." % path)
         text = (
             "'%s' has another state, saved at %s, and is not overwritten. Give a new directory."
             " Differences: %s."
         )
         text = text % (path, there.version.at, "; ".join(differs))
-        raise AetherError("other_state", text, result=gathered.result(path=path))
+        raise AetherError("other_state", text, result=result())
     refuse_losses(params, gathered, files)
     if session.check_mode:
-        text = "Would be saved in %s: %s" % (path, gathered.sentence())
-        return gathered.result(text, path=path, changed=True)
+        return result("Would be saved in %s: %s" % (path, gathered.sentence()), changed=True)
     with saved.writing(path) as folder:
         store(folder, gathered, files, params["overrides"], cluster=params["cluster"])
         refuse_losses(params, gathered, files)  # some artifacts may be unreadable
@@ -95,7 +97,7 @@ def save(params: Options, session: Session) -> Data:
     more = {}
     if params["packed"]:
         more["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
-    return gathered.result(text, path=path, changed=True, **more)
+    return result(text, changed=True, **more)
 
 
 def _read_files(paths: Sequence[str]) -> list[Blueprint]:
@@ -114,9 +116,9 @@ def _read_files(paths: Sequence[str]) -> list[Blueprint]:
     return given
 
 
-def refuse_losses(params: Options, gathered: Gathered, files: Sequence[Blueprint] = ()) -> None:
+def refuse_losses(params: Options, gathered: Gathered, files: Sequence[Blueprint]) -> None:
     """Raise one AetherError with all refusals and with all losses that are not allowed."""
-    losses = gathered.losses([file.id for file in files], list(params["overrides"]))
+    losses = gathered.losses([file.id for file in files], params["overrides"])
     found = [loss for loss in losses if loss.code not in params["allow"]]
     kept = {blueprint.id: blueprint for blueprint in gathered.state.blueprints}
     for file in files:
@@ -138,21 +140,21 @@ def refuse_losses(params: Options, gathered: Gathered, files: Sequence[Blueprint
 def restore(params: Options, session: Session) -> Data:
     """Newer state stays, unless ``overwrite`` is set."""
     run = Restore(params, session)
-    steps = run.plan()
+    steps, path = run.plan(), run.saved.path
     for step in steps:
         run.send(step)
     if session.check_mode:
         text = "Would be restored: %s." % "; ".join(run.done)
-        return run.result(text if steps else "Nothing differs from %s." % run.saved.path)
+        return run.result(text if steps else "Nothing differs from %s." % path)
     run.wait_until_active()
     left = run.difference()
     if left.steps(run.replaces):
         text = "Everything was sent, but the cluster still differs from %s: %s."
-        text, sentences = text % (run.saved.path, "; ".join(left.sentences())), left.sentences()
-        raise AetherError("differs", text, difference=sentences, result=run.result(""))
-    text = "Nothing differs from what was saved in %s." % run.saved.path
+        text = text % (path, "; ".join(left.sentences()))
+        raise AetherError("differs", text, difference=left.sentences(), result=run.result())
+    text = "Nothing differs from what was saved in %s." % path
     if run.done:
-        text = "Restored from %s: %s." % (run.saved.path, "; ".join(run.done))
+        text = "Restored from %s: %s." % (path, "; ".join(run.done))
     text += " Every slice is active."
     if run.downtime:
         down = " The cluster was down for %s s, from the first stop until every slice was active."
@@ -160,7 +162,7 @@ def restore(params: Options, session: Session) -> Data:
     if left.newer:
         text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
     # The first release also named notes of the product, which it writes again by itself.
-    lost = [name for name in run.left_out if not name.startswith(session.dialect.OWN_NOTE)]
+    lost = [name for name in run.saved.left_out if not name.startswith(session.dialect.OWN_NOTE)]
     if lost:
         text += " Not restored, because it was not saved: %s." % ", ".join(lost)
     return run.result(text)
@@ -173,11 +175,11 @@ class Restore:
     """
 
     def __init__(self, params: Options, session: Session):
-        self.session = session
-        self.params = params
-        self.saved = saved.read(params["path"])
-        # What was not saved, and is not given.
-        self.left_out = [name for name in self.saved.left_out if name not in params["overrides"]]
+        self.session, self.params = session, params
+        found = saved.read(params["path"])
+        # What the user gives is not lost.
+        lost = tuple(name for name in found.left_out if name not in params["overrides"])
+        self.saved = replace(found, left_out=lost)
         self.replaces = not params["keep_newer"]
         self.done: list[str] = []
         self.applied: set[str] = set()  # slices
@@ -187,10 +189,10 @@ class Restore:
 
     def difference(self) -> Difference:
         """To the state that the members show at the last look."""
-        self.now = Gathered(self.session, self.session.last, artifacts=self.saved.state.artifacts)
-        return self.now.differs_from(self.saved.state, self.left_out)
+        self.now = Gathered(self.session, self.session.last, before=self.saved)
+        return self.now.differs_from(self.saved)
 
-    def result(self, text: str) -> Data:
+    def result(self, text: str = "") -> Data:
         return self.now.result(
             text,
             waited=self.waited,
@@ -211,13 +213,13 @@ class Restore:
             )
             text = text % (self.saved.path, self.saved.version.at, "; ".join(newer))
             about = {"newer": newer, "difference": difference.sentences()}
-            raise AetherError("newer_state", text, result=self.result(""), **about)
+            raise AetherError("newer_state", text, result=self.result(), **about)
         steps = difference.steps(self.replaces)
         if not steps:
             return []
         # Members that do not answer yet find their own overrides when they start.
         for key, value in of_silent(self.saved.state.overrides, self.now.told).items():
-            if node_of(key)[0] in self.session.members and key not in self.left_out:
+            if node_of(key)[0] in self.session.members and key not in self.saved.left_out:
                 why = "configuration override %s: its node does not answer" % key
                 steps.insert(0, Step("override", key, value, why))
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
@@ -228,12 +230,12 @@ class Restore:
             refusals.append(Finding("override", text % key))
         refusals = refusals or self._complete_jars(steps)
         if refusals:
-            raise refused(refusals, result=self.result(""))
+            raise refused(refusals, result=self.result())
         return steps
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""
-        missing = {a for s in steps if s.kind == "blueprint" for a in State((s.value,)).names()}
+        missing = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         if self.session.disks is None or not missing:
             return []
         jars, own = Jars(self.session, self.session.last), self.saved.jars
@@ -305,7 +307,7 @@ class Restore:
                 " again, and it continues."
             )
             text = text % (self.waited.seconds, "; ".join(left) or self.waited.last)
-            raise AetherError("not_settled", text, left=left, result=self.result(""))
+            raise AetherError("not_settled", text, left=left, result=self.result())
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
 
@@ -321,8 +323,7 @@ def _note(params: Options, session: Session) -> Data:
     # Without a majority nothing can change, and members hide their state.
     if phase == "stopping" and (look := session.look()).holds("majority"):
         before = saved.read(path)
-        now = Gathered(session, look, params["source"], before.state.artifacts)
-        found = now.differs_from(before.state, before.left_out).sentences()
+        found = Gathered(session, look, params["source"], before).differs_from(before).sentences()
         if found:
             text = (
                 "No node was stopped. The cluster changed after the save: %s. Run the play again."

@@ -29,16 +29,13 @@ ARGUMENT_SPEC = {
 
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``cannot``, ``bad_input``, ``incomplete`` if ``path`` has no state."""
-    check(params, session)
+    check(session, params["source"])
     before = saved.read(params["path"]) if params["path"] else None
-    artifacts = before.state.artifacts if before else ()
-    gathered = Gathered(session, session.look(), params["source"], artifacts)
+    gathered = Gathered(session, session.look(), params["source"], before)
     gathered.find_removed()
-    result: Data = {"saved": []}
-    if params["directory"]:
-        result.update(_place_of_restart(params, session))
+    result = _place_of_restart(params, session) if params["directory"] else {"saved": []}
     if before is not None:
-        differs = gathered.differs_from(before.state, before.left_out)
+        differs = gathered.differs_from(before)
         newer = [step.why for step in differs.newer]
         result.update(
             equal=bool(gathered.told) and not differs.steps(),
