@@ -81,19 +81,19 @@ class Keeper:
         Returns whether the state is saved. Raises AetherError and OSError for temporary errors.
         """
         session, now = self.host.to_read(), time.monotonic()
-        check({"source": ""}, session)
+        check(session)
         try:
             glance = session.ask(self.host.me, session.dialect.glance)
         except EndpointTrouble:
             glance = ""  # the other members may still have a majority
-        before, saved = self._glanced, self.saved_state
+        has_changed, saved = glance != self._glanced, self.saved_state
         look_after = LOOK_EVERY if saved.is_shared and saved.is_final else LOOK_SOON
-        if glance == before and now - self._looked < look_after:
+        if not has_changed and now - self._looked < look_after:
             return True
         self._glanced = None
         look = session.look()
         self._looked = now
-        if not self.tend(session, look, glance != before):
+        if not self.tend(session, look, has_changed):
             return False
         self._glanced = glance
         return True
@@ -133,33 +133,34 @@ def own_files(config_path: str) -> list[float]:
     return [os.stat(folder).st_mtime for top in tops for folder, _folders, _files in os.walk(top)]
 
 
-def main(path: str) -> int:
-    """Returns when the keeper has to start again, or cannot work."""
+def main(path: str) -> str | None:
+    """Returns why the keeper cannot work, or None when it has to start again."""
     files = own_files(path)
     with open(path, encoding="utf-8") as file:
         config = SimpleNamespace(**json.load(file))
     config.options.update(secrets_from_environment(), connect_timeout=CONNECT_TIMEOUT)
     if HTTPX_ERROR is not None:
         text = "%s lacks the Python library httpx. Install it, or set aether_keeper_python."
-        log(text % sys.executable)
-        return 1
+        return text % sys.executable
     try:
         os.listdir(config.folder)
         keeper = Keeper(config)
     except OSError as error:
-        text = "The folder %s cannot be used: %s. Check the modes of the folders above it, or"
-        log((text + " choose another one with aether_keeper_dir.") % (config.folder, error))
-        return 1
+        return (
+            "The folder %s cannot be used: %s. Check the modes of the folders above it, or choose"
+            " another one with aether_keeper_dir." % (config.folder, error)
+        )
     try:
         server = Server(keeper.host)
     except OSError as error:
-        text = "The keeper cannot listen on port %d of %s: %s. Set aether_keeper_port or"
-        log((text + " aether_keeper_listen.") % (config.port, config.listen, error.strerror))
-        return 1
+        return (
+            "The keeper cannot listen on port %d of %s: %s. Set aether_keeper_port or"
+            " aether_keeper_listen." % (config.port, config.listen, error.strerror)
+        )
     threading.Thread(target=server.serve_forever, daemon=True).start()
     log("The state of %s is saved in %s." % (config.cluster, config.folder))
     keeper.run(path, files)
-    return 0
+    return None
 
 
 if __name__ == "__main__":

@@ -13,9 +13,8 @@ aether__keeper_ids: "{{ aether__earlier.plan.members or aether__keeper_all | map
 aether__keeper_members: "{{ aether__keeper_all | selectattr('id', 'in', aether__keeper_ids) }}"
 aether__keeper_here: "{{ aether__keeper_members | selectattr('host', 'eq', inventory_hostname) }}"
 # The runbook's API shows no state.
-aether__keeper_apis: "{{ [aether_api | default('auto'), aether__earlier.plan.api] }}"
-aether__keeper_works: "{{ aether__keeper_here | length > 0 and 'runbook' not in aether__keeper_apis }}"
-aether__keeper_wanted: "{{ aether_keeper | bool and aether__keeper_works }}"
+aether__shows_state: "{{ 'runbook' not in [aether_api | default('auto'), aether__earlier.plan.api] }}"
+aether__keeper_wanted: "{{ aether_keeper | bool and aether__keeper_here | length > 0 and aether__shows_state }}"
 # The saved states stay.
 aether__keeper_leaves: "{{ aether__keeper_here | length == 0 and aether_purge | default(false) | bool }}"
 aether__keeper_paths:

@@ -96,3 +96,7 @@ class Host:
         """Why the keeper must not change the cluster now, else empty."""
         is_changed = is_locked(self.config.lock)
         return still_forming(look) or ("A play changes the cluster." if is_changed else "")
+
+    def may_change(self, look: Look) -> bool:
+        """Whether the keeper may restart its node or apply something now."""
+        return self.config.restore and not self.why_wait(look)

@@ -71,11 +71,10 @@ class LostParts:
         may have passed.
         """
         copy, removed = self.host.shelf.copy, self.host.shelf.removals.by_product
-        short = set(given_up(look)).intersection(copy.state.names() if copy else ())
-        lacks = short | removed
-        if not copy or not self._is_due(lacks):
+        if not copy:
             return
-        if not self.host.config.restore or self.host.why_wait(look):
+        lacks = set(given_up(look)).intersection(copy.state.names()) | removed
+        if not self._is_due(lacks) or not self.host.may_change(look):
             return
         if self.host.all_keepers(look).restorers(copy.version)[:1] != [self.host.me]:
             return  # another keeper does it

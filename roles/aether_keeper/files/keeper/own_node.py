@@ -6,9 +6,9 @@
 
 from __future__ import annotations
 
-import os
 import time
 from dataclasses import replace
+from pathlib import Path
 
 from aether.api.client import EndpointTrouble
 from aether.cluster.entries import OLD_AFTER
@@ -47,9 +47,7 @@ class OwnNode:
     def restart(self, why: str, away: float = 0) -> None:
         """``away``: seconds until it starts again."""
         log("%s The keeper restarts %s." % (why, self.host.me))
-        path = os.path.join(self.host.config.folder, RESTART_NODE)
-        with open(path, "w", encoding="utf-8") as file:
-            file.write("%d\n" % away)
+        Path(self.host.config.folder, RESTART_NODE).write_text("%d\n" % away, encoding="utf-8")
         self.restarts = True
 
     def restart_if_writes_hang(self, session: Session, look: Look) -> bool:
@@ -78,7 +76,7 @@ class OwnNode:
         me = self.host.me
         own, uptime = look.members[me], look.uptimes.get(me, 0)
         is_fine = own.has_state if own.ready else uptime <= NEVER_READY
-        if is_fine or not self.host.config.restore or self.host.why_wait(look):
+        if is_fine or not self.host.may_change(look):
             return False
         self.restart("%s is out of sync." % me)
         return True
@@ -123,16 +121,15 @@ class OwnNode:
             self.alone_since = None
             return
         # The others have lost their state, and this node has it, as it has run on.
-        uptimes, needed = look.uptimes, look.needed
         run = {me: self.host.run_of_node()}
-        has_run_on = me in ran_on(shelf.confirmed, uptimes, clock(), run, me)
-        left_over = len(uptimes) < needed and has_run_on
+        has_run_on = me in ran_on(shelf.confirmed, look.uptimes, clock(), run, me)
+        left_over = len(look.uptimes) < look.needed and has_run_on
         if self.alone_since is None or self.alone_since[1] != left_over:
             self.alone_since = now, left_over
         if now - self.alone_since[0] < (ALONE if left_over else STUCK):
             return
         others = self.host.other_keepers()
-        are_saved = shelf.copy and sum(bool(r.versions) for r in others.values()) + 1 >= needed
+        are_saved = shelf.copy and sum(bool(r.versions) for r in others.values()) + 1 >= look.needed
         # A new cluster has no leader without its first member (docs/product.md 2).
         has_first = min(look.ids) in (me, *others)
         if self.host.config.restore and are_saved and has_first:
@@ -146,8 +143,7 @@ class OwnNode:
 
     def _is_spare(self, look: Look) -> bool:
         """Whether the cluster can lose the node now, and nobody changes anything."""
-        can_go = look.survives_without.get(self.host.me, False)
-        return can_go and self.host.config.restore and not self.host.why_wait(look)
+        return look.survives_without.get(self.host.me, False) and self.host.may_change(look)
 
     def _can_write(self, session: Session) -> bool | None:
         """Whether the cluster accepts a write within about ten seconds. It changes nothing.
@@ -160,8 +156,10 @@ class OwnNode:
             try:
                 writing.client.write(own, method, path, body, lambda: False)
             except EndpointTrouble as error:
-                if error.trouble.kind in ("hanging", "unauthorized"):
-                    return False if error.trouble.kind == "hanging" else None
+                if error.trouble.kind == "hanging":
+                    return False
+                if error.trouble.kind == "unauthorized":
+                    return None
                 raise
         self._wrote = time.monotonic()
         return True

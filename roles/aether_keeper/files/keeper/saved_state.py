@@ -75,7 +75,7 @@ class SavedState:
                 return False
         self.host.say(why)
         if action == keeping.SAVE:
-            about = {"cluster": self.host.config.cluster, **version._asdict()}
+            about = {"cluster": self.shelf.cluster, **version._asdict()}
             # Also if something cannot be read. The manifest names it.
             write = partial(store, gathered=gathered, previous=copy, **about)
             self.shelf.add(version, write)
@@ -86,8 +86,7 @@ class SavedState:
         """Note that members in sync show the newest saved state."""
         keepers, copy = self.host.all_keepers(look), self.shelf.copy
         self.is_shared = copy is None or keepers.agree(copy.version.digest)
-        runs = {member: report.run for member, report in keepers.told.items()}
-        self.shelf.confirm(keeping.healthy_uptimes(look), runs, self.is_shared)
+        self.shelf.confirm(keeping.healthy_uptimes(look), keepers.runs, self.is_shared)
 
     def send_to_other_site(self, look: Look) -> None:
         """Copy a new state to ``config.copy``, which is a folder, or a command that gets its path.
