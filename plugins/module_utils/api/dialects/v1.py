@@ -22,6 +22,7 @@ from ..client import Answer, Client, Endpoint, EndpointTrouble, refusal
 from ..minting import by_hand
 from .reading import (
     ARTIFACT,
+    COUNT,
     FLAG,
     MOST_NODES,
     NODE,
@@ -163,8 +164,8 @@ def _wanted_slices(
     count = sum(sizes.values())
     if count == len(listed):
         return listed, listed
-    found = [blueprint(client, endpoint, identity) or {} for identity in sizes]
-    known = {s["artifact"]: s.get("instances") or 0 for b in found for s in b.get("slices") or []}
+    found = _present(client, endpoint, sizes)
+    known = {s["artifact"]: s["instances"] or 0 for b in found for s in b["slices"]}
     wanted, names = dict(listed), {base(artifact) for artifact in listed}
     if count > len(listed):
         # A version beside a listed one belongs to another blueprint, which the cluster refused.
@@ -244,29 +245,40 @@ def blueprint(client: Client, endpoint: Endpoint, identity: str) -> Data | None:
         return None
     if found.artifact("id") != identity:
         raise found.unfit(identity, "id")
-    for entry in found.objects("slices"):  # raises for wrong types
-        entry.artifact("artifact"), entry.count("instances"), entry.get("isDependency", FLAG)
-    return found.plain
+    slices = [
+        {
+            "artifact": entry.artifact("artifact"),
+            "instances": entry.get("instances", COUNT),
+            "dependency": bool(entry.get("isDependency", FLAG)),
+        }
+        for entry in found.objects("slices")
+    ]
+    return {"id": identity, "slices": slices}
+
+
+def _present(client: Client, endpoint: Endpoint, ids: Iterable[str]) -> Entries:
+    """These blueprints, without those that were deleted just now."""
+    return list(filter(None, (blueprint(client, endpoint, identity) for identity in ids)))
 
 
 def documents(client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
     """These blueprints, without those that were deleted just now. Raises EndpointTrouble."""
     found = []
-    for known in filter(None, (blueprint(client, endpoint, identity) for identity in ids)):
-        counts = {s["artifact"]: s.get("instances") or 0 for s in known.get("slices") or []}
-        added = [s["artifact"] for s in known.get("slices") or [] if s.get("isDependency")]
-        own = {artifact: count for artifact, count in counts.items() if artifact not in added}
-        found.append(Document(known["id"], own, frozenset(added)))
+    for known in _present(client, endpoint, ids):
+        slices = known["slices"]
+        added = frozenset(s["artifact"] for s in slices if s["dependency"])
+        own = {s["artifact"]: s["instances"] or 0 for s in slices if s["artifact"] not in added}
+        found.append(Document(known["id"], own, added))
     return found
 
 
 def _known(client: Client, endpoint: Endpoint, path: str, absent: str) -> Fields | None:
     answer = client.read(endpoint, path, accept=(200, 404, 500))
-    if answer.status != 200 and absent in answer.error:
+    if answer.status == 200:
+        return fields(answer, endpoint, path)
+    if absent in answer.error:
         return None
-    if answer.status != 200:
-        raise refusal(endpoint, path, answer)
-    return fields(answer, endpoint, path)
+    raise refusal(endpoint, path, answer)
 
 
 def _folder(artifact: str) -> str:
@@ -415,21 +427,7 @@ def all_deployments(client: Client, endpoint: Endpoint) -> Entries:
 
 
 def blueprints(client: Client, endpoint: Endpoint) -> Entries:
-    found = [blueprint(client, endpoint, identity) for identity in _sizes(client, endpoint)]
-    return [
-        {
-            "id": b["id"],
-            "slices": [
-                {
-                    "artifact": s["artifact"],
-                    "instances": s.get("instances"),
-                    "dependency": bool(s.get("isDependency")),
-                }
-                for s in b.get("slices") or []
-            ],
-        }
-        for b in filter(None, found)
-    ]
+    return _present(client, endpoint, _sizes(client, endpoint))
 
 
 def _load(node: str, values: Fields) -> Data:
