@@ -68,6 +68,5 @@ class Requests:
 
 def _problem(answer: Answer) -> str:
     """The status and the reason, in the form in which the product answers errors."""
-    document = answer.document if isinstance(answer.document, dict) else {}
-    reason = document.get("detail") or document.get("title") or answer.error
+    reason = answer.get("detail") or answer.get("title") or answer.error
     return " ".join(("%d %s" % (answer.status, reason)).split())

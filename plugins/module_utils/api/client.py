@@ -54,6 +54,8 @@ READ_RETRIES = 2
 FIRST_BACK_OFF = 0.15
 WRITE_TRIES = 3
 
+Write = tuple[str, str, object]  # method, path and body of a request that changes something
+
 
 def missing_httpx() -> str:
     """What to install, for the user. Empty if it is there."""
@@ -79,10 +81,14 @@ class Answer:
     data: bytes = b""
     certificate: tuple[float, float] | None = None
 
+    def get(self, name: str) -> Any:
+        """A field of the document. None if it is missing, or if the document is no object."""
+        return self.document.get(name) if isinstance(self.document, dict) else None
+
     @property
     def error(self) -> str:
         """The node's error message, or an empty string."""
-        if isinstance(self.document, dict) and self.document.get("error"):
+        if self.get("error"):
             return str(self.document["error"])[:LONGEST_SENTENCE]
         said = json.dumps(self.document) if self.document else self.text.strip()
         return said[:LONGEST_SENTENCE] if self.status >= 400 else ""
@@ -261,8 +267,9 @@ class Client:
     def _connection(self, url: str) -> Any:
         """httpx searches all connections of a client for each request, so each URL has its own."""
         if url not in self._connections:
-            options = {"trust_env": self._use_proxy, "transport": self._transport}
-            new = httpx.Client(verify=self._verify, **options)
+            new = httpx.Client(
+                verify=self._verify, trust_env=self._use_proxy, transport=self._transport
+            )
             self._connections.setdefault(url, new)  # another thread may have been faster
         return self._connections[url]
 

@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping
 
 from ...cluster.migrations import Schema
 from ...cluster.needs import MemberSettings, Route
-from ..client import Client, Endpoint
+from ..client import Client, Endpoint, Write
 from .events import slice_events
 from .reading import read
 
@@ -55,17 +55,17 @@ def schemas(client: Client, endpoint: Endpoint) -> dict[str, Schema]:
     }
 
 
-def deploy(artifact: str) -> tuple[str, str, object]:
+def deploy(artifact: str) -> Write:
     """The write that applies the blueprint in a JAR, and runs its migrations."""
     return "POST", DEPLOY, {"artifact": artifact}
 
 
-def retry(section: str) -> tuple[str, str, object]:
+def retry(section: str) -> Write:
     """The write that tries a failed migration again."""
     return "POST", "/api/schema/retry/" + section, {}
 
 
-def baseline(section: str, version: int) -> tuple[str, str, object]:
+def baseline(section: str, version: int) -> Write:
     """The write that declares the migrations of a database done, up to a version."""
     return "POST", "/api/schema/baseline/%s?version=%d" % (section, version), {}
 

@@ -11,7 +11,7 @@ Node lists may have strings or objects.
 from __future__ import annotations
 
 from ...cluster.model import Data, Instance, View
-from ..client import Answer, Client, Endpoint
+from ..client import Answer, Client, Endpoint, Write
 from ..minting import by_hand
 from .reading import FLAG, MOST_NODES, NODE, NUMBER, read, read_list, view
 
@@ -55,7 +55,7 @@ def connected_peers(client: Client, endpoint: Endpoint) -> frozenset[str]:
     return frozenset(n.node("id" if "id" in n.plain else "nodeId") for n in nodes) - {endpoint.name}
 
 
-def drain(node: str) -> tuple[str, str, object]:
+def drain(node: str) -> Write:
     """It goes to the node itself, which does not report the end (docs/product.md 10)."""
     return "POST", "/admin/drain", None
 

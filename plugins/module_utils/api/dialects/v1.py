@@ -2,10 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The management API of Aether 1.0 (docs/product.md 4).
-
-A ``Write`` is the method, the path and the body of a request that changes something.
-"""
+"""The management API of Aether 1.0 (docs/product.md 4)."""
 
 from __future__ import annotations
 
@@ -18,7 +15,7 @@ from urllib.parse import quote
 from ...cluster.blueprints import Document
 from ...cluster.model import Data, Instance, View
 from ...cluster.names import base
-from ..client import Answer, Client, Endpoint, EndpointTrouble, refusal
+from ..client import Answer, Client, Endpoint, EndpointTrouble, Write, refusal
 from ..minting import by_hand
 from .reading import (
     ARTIFACT,
@@ -35,7 +32,6 @@ from .reading import (
     view,
 )
 
-Write = tuple[str, str, object]
 Entries = list[Data]
 NAME = "v1"
 HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = True
@@ -400,9 +396,8 @@ def said_no(answer: Answer) -> str:
 
     Such a refusal is HTTP 200 with ``success: false`` (docs/product.md 5).
     """
-    document = answer.document if isinstance(answer.document, dict) else {}
-    said = str(document.get("message") or "no reason given")
-    return said if document.get("success") is False else ""
+    said = str(answer.get("message") or "no reason given")
+    return said if answer.get("success") is False else ""
 
 
 def deployments(client: Client, endpoint: Endpoint) -> list[str]:
@@ -415,10 +410,9 @@ def deployments(client: Client, endpoint: Endpoint) -> list[str]:
 
 
 def all_deployments(client: Client, endpoint: Endpoint) -> Entries:
-    names = {"id": "deploymentId", "blueprint": "blueprintId", "state": "state"}
     return [
         {
-            **entry.pick(TEXT, **names),
+            **entry.pick(TEXT, id="deploymentId", blueprint="blueprintId", state="state"),
             "strategy": entry.text("strategy").lower(),
             "in_progress": entry.text("state").upper() not in DEPLOYMENT_OVER,
         }
