@@ -16,15 +16,16 @@ import socket
 import threading
 import time
 from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 
 TICK = 0.1  # seconds
 
 
+@dataclass
 class Deadline:
     """``ends``: by the monotonic clock."""
 
-    def __init__(self, ends: float):
-        self.ends = ends
+    ends: float
 
     def left(self) -> float:
         return self.ends - time.monotonic()

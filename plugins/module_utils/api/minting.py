@@ -113,8 +113,12 @@ def by_hand(times: tuple[float, float] | None) -> Data:
         left = int(end - time.time())
         renewal = "DUE" if left < min(SOON, (end - begin) / 3) else "BY_HAND"
         expires_at = utc(end)
-    more = {"expires_at": expires_at, "seconds_left": left, "last_renewal": None}
-    return {"renewal": renewal, **more}
+    return {
+        "renewal": renewal,
+        "expires_at": expires_at,
+        "seconds_left": left,
+        "last_renewal": None,
+    }
 
 
 def open_keys(paths: Iterable[str | None]) -> dict[str, str]:
@@ -144,7 +148,8 @@ def times_of(path: str) -> tuple[float, float] | None:
             found = x509.load_pem_x509_certificates(file.read()) if x509 else []
     except (OSError, ValueError):
         return None
-    times = [(c.not_valid_before_utc.timestamp(), c.not_valid_after_utc.timestamp()) for c in found]
-    return (
-        (max(begin for begin, _end in times), min(end for _begin, end in times)) if times else None
-    )
+    if not found:
+        return None
+    begin = max(certificate.not_valid_before_utc for certificate in found)
+    end = min(certificate.not_valid_after_utc for certificate in found)
+    return begin.timestamp(), end.timestamp()
