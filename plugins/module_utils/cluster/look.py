@@ -134,9 +134,13 @@ class Look:
         return shown[weights.index(max(weights))] if shown else None
 
     @cached_property
+    def views_with_state(self) -> list[View]:
+        """Views of the members that are in sync: they show the same state as the reference."""
+        return [v for v in self.answering if self.reference and not self.differences(v)]
+
+    @cached_property
     def with_state(self) -> tuple[str, ...]:
-        """Members that are in sync: they show the same state as the reference."""
-        return tuple(v.id for v in self.answering if self.reference and not self.differences(v))
+        return tuple(view.id for view in self.views_with_state)
 
     def differences(self, view: View) -> list[str]:
         """In what this view differs from the reference."""
@@ -162,7 +166,7 @@ class Look:
     @cached_property
     def leaders(self) -> Counter[str]:
         """Leader -> how many members in sync name it. A dead or foreign one does not count."""
-        named = [v.leader for v in self.answering if v.id in self.with_state]
+        named = [view.leader for view in self.views_with_state]
         return Counter(leader for leader in named if leader and leader in self.running)
 
     @cached_property
@@ -176,7 +180,7 @@ class Look:
     def contradicting(self) -> list[str]:
         """Members in sync that name another leader than most."""
         others = {*self.leaders} - {self.leader} if self.leader else ()
-        return [v.id for v in self.answering if v.id in self.with_state and v.leader in others]
+        return [view.id for view in self.views_with_state if view.leader in others]
 
     # --- who is healthy, and how many may go
 
@@ -235,16 +239,21 @@ class Look:
         shortest = sizes[1] if len(sizes) > 1 else len(self.listed)
         return majority(len(self.baseline) or shortest)
 
+    @cached_property
+    def views_with_quorum(self) -> list[View]:
+        """Views of the members that are in sync and have a quorum now."""
+        return [view for view in self.views_with_state if self.members[view.id].has_quorum]
+
     @property
     def quorate(self) -> bool:
         """True if enough members are in sync and have a quorum, even without a common leader."""
-        return sum(m.has_state and m.has_quorum for m in self.members.values()) >= self.needed
+        return len(self.views_with_quorum) >= self.needed
 
     @cached_property
     def able(self) -> list[Standing]:
-        """The members that are in sync and have a quorum now."""
-        members = [m for m in self.members.values() if m.has_state and m.has_quorum]
-        return [self.standings[m.id] for m in members if m.id not in self.contradicting]
+        """The members that are in sync and have a quorum now, and do not contradict the others."""
+        views = self.views_with_quorum
+        return [self.standings[v.id] for v in views if v.id not in self.contradicting]
 
     @property
     def had(self) -> int:
@@ -317,10 +326,9 @@ class Look:
         members. A member that is cut off still shows the others for up to two minutes
         (docs/product.md 3). The others notice sooner.
         """
-        members, leader = self.members, self.leader
-        able = [v for v in self.answering if members[v.id].has_state and members[v.id].has_quorum]
+        able = self.views_with_quorum
         found = [v for v in able if 2 * sum(v.id in other.peers for other in able) > len(able)]
-        return tuple(sorted(found, key=lambda view: view.id != leader))
+        return tuple(sorted(found, key=lambda view: view.id != self.leader))
 
     @property
     def reliable_ids(self) -> tuple[str, ...]:

@@ -56,8 +56,7 @@ def missing_in(
 
 
 def _in_sync(look: Look, among: Collection[str]) -> list[View]:
-    views = [view for view in look.answering if view.id in look.with_state]
-    return [view for view in views if not among or view.id in among]
+    return [view for view in look.views_with_state if not among or view.id in among]
 
 
 def held_by(look: Look, node: str) -> list[str]:

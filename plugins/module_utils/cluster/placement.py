@@ -103,11 +103,10 @@ def only_on(look: Look, node: str) -> list[str]:
 
 def only_host_of(look: Look, node: str) -> list[str]:
     """Slices whose only active instance runs on ``node``, in the view of any member in sync."""
-    views = [view for view in look.answering if view.id in look.with_state]
     return sorted(
         {
             artifact
-            for view in views
+            for view in look.views_with_state
             for artifact, instances in view.placed.items()
             if {i.node for i in instances if i.state == ACTIVE} == {node}
         }

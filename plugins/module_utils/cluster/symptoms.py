@@ -86,12 +86,12 @@ class Member(NamedTuple):
         return not self.trouble
 
 
-def symptoms(look: Look) -> list[Finding]:
+def symptoms(look: Look) -> Iterator[Finding]:
     """All findings about single members and their differences, causes first."""
-    found = [*_of_endpoints(look)]
+    yield from _of_endpoints(look)
     for view in look.answering:
-        found += _of_member(look, view)
-    return [*found, *_of_cluster(look)]
+        yield from _of_member(look, view)
+    yield from _of_cluster(look)
 
 
 def _found(
