@@ -36,10 +36,10 @@ from .situation import Situation, shown_only_by
 
 def plan_changes(look: Look, want: Want) -> Plan:
     """The steps from the members as they run now to what the operator asked for."""
-    cluster, plan = Situation(look, want), Plan(want.change)
+    cluster = Situation(look, want)
     try:
         if want.change == "full_restart":
-            return plan_full_restart(cluster, plan)
+            return plan_full_restart(cluster)
         _refuse_wrong_nodes(cluster)
         if cluster.lists and look.holds("majority"):
             steps = _change(cluster)
@@ -51,7 +51,7 @@ def plan_changes(look: Look, want: Want) -> Plan:
             steps = start_in_turn(cluster.staying, cluster.peers, (), why)
         refuse(wrong_hosts(cluster, steps))
     except Refused as refused:
-        return replace(plan, refusals=refused.args)
+        return Plan(want.change, refusals=refused.args)
     left, size, notes = len(cluster.staying), len(cluster.peers), []
     if cluster.restarted:
         notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
@@ -60,7 +60,7 @@ def plan_changes(look: Look, want: Want) -> Plan:
     if left < size:
         text = "%d of the %d nodes in the peer lists run: the cluster can lose %d."
         notes.append(text % (left, size, left - majority(size)))
-    return replace(plan, steps=tuple(steps), notes=tuple(notes))
+    return Plan(want.change, steps=tuple(steps), notes=tuple(notes))
 
 
 def _refuse_wrong_nodes(cluster: Situation) -> None:

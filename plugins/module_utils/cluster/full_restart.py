@@ -10,8 +10,6 @@ node that is connected or in a peer list must be in the inventory or declared de
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from .lost_majority import start_in_turn
 from .plan import Plan
 from .refusals import FOREIGN, LOCKED, refuse, wrong_names, wrong_nodes, wrong_size
@@ -22,8 +20,8 @@ from .situation import Situation
 UNFINISHED = ("stopping", "stopped", "formed")
 
 
-def plan_full_restart(cluster: Situation, plan: Plan) -> Plan:
-    """``plan``: without steps. Raises Refused.
+def plan_full_restart(cluster: Situation) -> Plan:
+    """Raises Refused.
 
     After the first stop, the state is not saved again. A complete new cluster does not stop again.
     """
@@ -68,8 +66,9 @@ def plan_full_restart(cluster: Situation, plan: Plan) -> Plan:
     )
     if not steps:
         story = ("The nodes have restarted, and none stops again.",) if unfinished else ()
-    plan = replace(plan, steps=tuple(steps), notes=tuple(notes), story=story)
-    return replace(plan, save=save, restore=unfinished)
+    return Plan(
+        want.change, tuple(steps), notes=tuple(notes), story=story, save=save, restore=unfinished
+    )
 
 
 def _still_connected(cluster: Situation) -> frozenset[str]:
