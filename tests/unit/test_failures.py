@@ -80,12 +80,6 @@ def test_a_start_on_another_node_does_not_make_up_for_the_failure():
     assert list(removed_by_product(events, present=[])) == [SHOP]
 
 
-def test_a_known_slice_tells_its_blueprint_when_another_was_applied_last():
-    events = happened((APPLIED, "org.example:other:1.0.0"), (FAILED, CART))
-    known = {SHOP: ["org.example:cart:1.0.0"]}
-    assert list(removed_by_product(events, ["org.example:other:1.0.0"], known)) == [SHOP]
-
-
 def test_slices_that_did_not_start():
     events = happened((FAILED, CART), (FAILED, PAY), (STARTED, PAY))
     assert {a: f.reason for a, f in not_started(events).items()} == {CART: "it broke"}

@@ -12,10 +12,8 @@ tell it from a deletion.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable
 from typing import NamedTuple
-
-from .names import base
 
 APPLIED, DELETED = "BLUEPRINT_DEPLOYED", "BLUEPRINT_DELETED"
 BEGUN, STARTED, FAILED = "DEPLOYMENT_STARTED", "DEPLOYMENT_COMPLETED", "DEPLOYMENT_FAILED"
@@ -52,19 +50,13 @@ class Event(NamedTuple):
         return self.artifact, self.node
 
 
-def removed_by_product(
-    events: Iterable[Event],
-    present: Collection[str],
-    known: Mapping[str, Collection[str]] | None = None,
-) -> dict[str, Event]:
+def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dict[str, Event]:
     """Blueprints that the product removed by itself -> the failure that was the cause.
 
     ``events``: of all members together, because only the member that got a request tells of it.
-    ``present``: ids of the blueprints that the cluster has. ``known``: id -> artifacts of
-    blueprints that it had before, such as those of a saved state. Without them, a blueprint is
-    found only while a member remembers that it was applied.
+    ``present``: ids of the blueprints that the cluster has. A blueprint is found only while a
+    member remembers that it was applied.
     """
-    owners = {base(a): i for i, artifacts in (known or {}).items() for a in artifacts}
     failures: dict[str, Event] = {}
     last = ""  # the blueprint that was applied last
     for event in sorted(events):
@@ -73,7 +65,7 @@ def removed_by_product(
         if event.kind in (APPLIED, DELETED):
             failures.pop(event.blueprint, None)
         elif event.kind == FAILED:
-            failures.setdefault(owners.get(base(event.artifact), last), event)
+            failures.setdefault(last, event)
         elif event.kind == STARTED:
             failures = {i: f for i, f in failures.items() if f.instance != event.instance}
     return {i: failure for i, failure in failures.items() if i and i not in present}
