@@ -30,8 +30,9 @@ from .systemd import read_environment
 CLEARTEXT, MD5, SASL, SASL_CONTINUE = 3, 5, 10, 11
 DONE = (0, 12)  # steps that want no answer
 LONGEST_MESSAGE = 1 << 16
-FULL = "all its connections are in use"
+NONE_LEFT = 0  # connections, of a server that is full
 FEWER = "Lower pool_config.max_connections in aether_config, or raise max_connections of the server"
+START = "Start the database, let this host in, or correct the section %s of aether_config"
 
 
 class Refused(Exception):
@@ -46,14 +47,13 @@ def check(databases: Sequence[Database], seconds: float) -> tuple[dict[Database,
     answers = ask_at_once(lambda database: sign_in(database, seconds), databases, seconds)
     refused, short = {}, {}
     for database, answer in zip(databases, answers):
-        server = "%s:%d" % database.server
+        server, user = "%s:%d" % database.server, database.username or "nobody"
+        cannot = "This host cannot use the database %s at %s as %s" % (database.name, server, user)
         if not isinstance(answer, int):
-            text = "This host cannot use the database %s at %s as %s: %s. %s."
-            fix = "Start the database, let this host in, or correct the section %s of aether_config"
-            fix = FEWER if answer == FULL else fix % database.section
             why = answer or "no answer within %.0f s" % seconds
-            user = database.username or "nobody"
-            refused[database] = text % (database.name, server, user, why, fix)
+            refused[database] = "%s: %s. %s." % (cannot, why, START % database.section)
+        elif answer == NONE_LEFT:
+            refused[database] = "%s: all its connections are in use. %s." % (cannot, FEWER)
         elif answer < database.connections:
             text = "The members may open %d connections to the database server %s, which allows %d"
             short["%s. %s." % (text % (database.connections, server, answer), FEWER)] = True
@@ -72,7 +72,7 @@ def is_known(database: Database, config_dir: str) -> bool:
 def sign_in(database: Database, seconds: float) -> int | str:
     """How many connections the server allows, or why it cannot be used, without the password.
 
-    Empty if it does not answer. ``seconds``: without a byte.
+    NONE_LEFT if all are in use. Empty if it does not answer. ``seconds``: without a byte.
     """
     try:
         with socket.create_connection(database.server, seconds) as link:
@@ -97,7 +97,7 @@ def _talk(server: Any, database: Database) -> int:
             raise ValueError(size)
         body = server.read(size - 4)
         if kind == b"E" and b"\0C53300\0" in body:  # too_many_connections
-            raise Refused(FULL)
+            return NONE_LEFT
         if kind == b"E":
             reason = re.findall(rb"\0M([^\0]{,300})", body)
             raise Refused(b"".join(reason[:1]).decode("utf-8", "replace").rstrip("."))
