@@ -198,7 +198,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster.options import options
 from ..module_utils.host import machine
-from ..module_utils.host.belonging import node_id_of
+from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
 from ..module_utils.host.sections import repositories_in
@@ -212,7 +212,7 @@ NOTES = {
     "restart_since": "restart-since",
 }
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
-PEERS = re.compile(r"^ExecStart=.*\s--peers=(\S*)", re.M)
+COMMAND = re.compile(r"^ExecStart=.*", re.M)
 SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
 ARGUMENT_SPEC = {
     **OF_NODE,
@@ -265,7 +265,7 @@ def main() -> None:
     if account and not known(grp.getgrnam, default_group):
         default_group = name_of(account.pw_gid, grp.getgrgid)
     text, unit = read_text(UNIT % service), properties(module)
-    peers, secrets = PEERS.search(text), SECRETS.search(text)
+    command, secrets = "\n".join(COMMAND.findall(text)), SECRETS.search(text)
     has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
     module.exit_json(
         changed=False,
@@ -282,8 +282,8 @@ def main() -> None:
         enabled=unit["UnitFileState"] == "enabled",
         reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(secrets and os.path.exists(secrets[1])),
-        peers=[peer for peer in peers[1].split(",") if peer] if peers else [],
-        node_id=node_id_of(text),
+        peers=peers_of(command),
+        node_id=node_id_of(command),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/replaced.conf"),
         has_states=os.path.exists(given["state_dir"]),

@@ -163,6 +163,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster.options import options
 from ..module_utils.host import listening, machine, service
+from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
 from ..module_utils.host.ports import named_ports
 
@@ -195,8 +196,7 @@ def main() -> None:
         ports = ports_of(given, unit)
     free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
     errors = listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
-    words = service.command_of(unit)
-    arguments = dict(w[2:].split("=", 1) for w in words if w.startswith("--") and "=" in w)
+    command = " ".join(service.command_of(unit))
     manager = next(filter(shutil.which, PACKAGE_MANAGERS), "")
     module.exit_json(
         changed=False,
@@ -212,8 +212,8 @@ def main() -> None:
         apt=manager == "apt-get",
         package_manager=manager,
         active=unit["ActiveState"] in ("active", "activating", "reloading"),
-        node_id=arguments.get("node-id", ""),
-        peers=[peer for peer in arguments.get("peers", "").split(",") if peer],
+        node_id=node_id_of(command),
+        peers=peers_of(command),
         ports=ports,
         spare_port=0,
         nonce="",

@@ -291,7 +291,7 @@ def change_service(module: Any, unit_changed: bool) -> bool:
 def check_node(module: Any, service: str, wanted: str) -> None:
     """With a wrong address in the inventory, a healthy member could be stopped instead."""
     unit = properties(module)
-    found = node_id_of("ExecStart=" + unit["ExecStart"])
+    found = node_id_of(unit["ExecStart"])
     if found not in ("", wanted) and unit["ActiveState"] == "active":
         text = "The service %s on this host runs %s, not %s. No changes were made. Correct the"
         text = text % (service, found, wanted) + " inventory."

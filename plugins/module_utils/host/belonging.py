@@ -14,12 +14,20 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
-NODE_ID = re.compile(r"^ExecStart=.*\s[\"']?--node-id=([^\s\"']*)", re.M)
+NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
+PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
 
 
-def node_id_of(unit: str) -> str:
-    """The id of a service's node, from its unit or what systemd shows of it. Empty if unknown."""
-    return "".join(NODE_ID.findall(unit)[:1])
+def node_id_of(command: str) -> str:
+    """The id in the command line of a node. Empty without one."""
+    found = NODE_ID.search(command)
+    return found[1] if found else ""
+
+
+def peers_of(command: str) -> list[str]:
+    """The peer list in the command line of a node."""
+    found = PEERS.search(command)
+    return re.findall("[^,]+", found[1]) if found else []
 
 
 def names_one_of(peers: Sequence[str], others: Iterable[Mapping[str, Any]]) -> bool:
