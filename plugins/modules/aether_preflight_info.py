@@ -185,15 +185,13 @@ def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given = module.params
     unit = service.properties(module)
-    ports = ports_of(given, unit)
+    former = ports = ports_of(given, unit)
     # The listener of an earlier preflight ends by itself, also if that was interrupted. One more
     # look follows, because its ports have no process while it ends.
     latest = began + max(listening.PATIENCE, given["listen"]) + 3
-    is_there = listening.LISTENER in [port["process"] for port in ports]
-    while is_there and time.time() < latest:
+    while listening.LISTENER in [port["process"] for port in former] and time.time() < latest:
         time.sleep(0.2)
-        is_there = listening.LISTENER in [port["process"] for port in ports]
-        ports = ports_of(given, unit)
+        former, ports = ports, ports_of(given, unit)
     free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
     errors = listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
     command = " ".join(service.command_of(unit))

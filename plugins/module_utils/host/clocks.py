@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from statistics import median_low
 from typing import Any
 
@@ -15,15 +15,18 @@ from ..cluster.findings import Finding
 TOLERANCE = 2.0  # seconds between a host and the middle one
 
 
-def clock_findings(entries: Sequence[Mapping[str, Any]]) -> Iterator[Finding]:
+def clock_findings(clocks: Mapping[str, Any]) -> Iterator[Finding]:
     """Differences that are longer than the task took to reach the host.
 
-    ``facts`` of an entry has ``clock``: ``sent``, ``received``, the controller's clock before and
+    ``clocks``: for each host None, or ``sent``, ``received``, the controller's clock before and
     after the task; ``began``, ``ended``, the host's clock during the task.
     """
-    clocks = [(entry["host"], (entry["facts"] or {}).get("clock")) for entry in entries]
     # The least and the most seconds by which a clock may be ahead of the controller's.
-    ahead = {h: (c["ended"] - c["received"], c["began"] - c["sent"]) for h, c in clocks if c}
+    ahead = {
+        host: (clock["ended"] - clock["received"], clock["began"] - clock["sent"])
+        for host, clock in clocks.items()
+        if clock
+    }
     middle = median_low(ahead.values() or [(0.0, 0.0)])
     for host, (least, most) in ahead.items():
         if max(least - middle[1], middle[0] - most) > TOLERANCE:

@@ -62,7 +62,7 @@ def check_hosts(
         *_lists(entries, leaving),
         *_used_twice(entries),
         *reach_findings(reached),
-        *clock_findings(entries),
+        *clock_findings({entry["host"]: entry["facts"]["clock"] for entry in reached}),
     ]
     for entry in entries:
         of_host = _of_host(entry, len(entries))

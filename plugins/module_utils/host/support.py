@@ -60,7 +60,7 @@ def findings(hosts: Sequence[Host], cluster: Mapping[str, Any]) -> list[str]:
     """The problems as sentences, the worst first."""
     reasons = cluster.get("quorum", {}).get("reasons", ())
     reasons = sorted(reasons, key=lambda reason: reason["code"] != "lost_majority")
-    clocks = [{"host": host["id"], "facts": host["report"]} for host in hosts]
+    clocks = {host["id"]: host["report"].get("clock") for host in hosts}
     return [
         *([] if "quorum" in cluster else [cluster["msg"]]),
         *(with_code(r["sentence"], r["code"]) for r in reasons if r["blocks"]),
