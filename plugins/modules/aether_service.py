@@ -222,7 +222,6 @@ start:
 """
 
 import os
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -243,7 +242,7 @@ LOCK = {
     **options(seconds=3600.0, not_after=0.0),
 }
 FILE = {
-    "path": {"type": "path", "required": True},
+    **required(path="path"),
     "content": {},
     "secret_content": {"no_log": True},
     "archive": {"no_log": True},  # too long for a log
@@ -313,10 +312,10 @@ def main() -> None:
     else:
         files.write_all()
     if state and is_real:
-        with suppress(FileNotFoundError):
-            os.unlink(SOON % service)
+        soon = Path(SOON % service)
+        soon.unlink(missing_ok=True)
         if given["soon"]:
-            Path(SOON % service).touch()
+            soon.touch()
     acted = False
     if state or given["enabled"] is not None:
         acted = change_service(module, any(p.startswith("/etc/systemd/") for p in files.changed))

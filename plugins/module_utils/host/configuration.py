@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
@@ -127,7 +128,7 @@ def configure(
     errors += _missing(given, access, keys)
     if access == "jwt" or access == "public" and keys:
         own = {**own, "app-http.security_mode": "jwt"}
-    sections: dict[str, str] = {}
+    sections: dict[str, str] = defaultdict(str)
     environment, private = {}, False
     for name, value in {**own, **given}.items():
         # An environment file has no line breaks, which a key in PEM form needs.
@@ -138,8 +139,8 @@ def configure(
             private |= is_hidden(name)
             section, _dot, key = name.rpartition(".")
             # In the part of TOML that the product reads, JSON has the same values.
-            line = "%s = %s\n" % (key, json.dumps(value, ensure_ascii=False, default=str))
-            sections[section] = sections.get(section, "") + line
+            written = json.dumps(value, ensure_ascii=False, default=str)
+            sections[section] += "%s = %s\n" % (key, written)
     toml = HEAD + "\n".join("[%s]\n%s" % section for section in sections.items())
     return Configuration(toml, private, environment, errors, remarks)
 

@@ -64,8 +64,7 @@ def existing(path: str) -> str:
 
 def free_mb(path: str) -> int:
     """What is free on the disk of a folder."""
-    state = os.statvfs(existing(path))
-    return state.f_bavail * state.f_frsize // 2**20
+    return shutil.disk_usage(existing(path)).free // 2**20
 
 
 def java_version(run: Callable[..., Any], command: str) -> int:
@@ -83,7 +82,6 @@ def java_version(run: Callable[..., Any], command: str) -> int:
 def read_text(path: str) -> str:
     """Empty when it cannot be read."""
     try:
-        with open(path, encoding="utf-8", errors="replace") as file:
-            return file.read()
+        return Path(path).read_text(encoding="utf-8", errors="replace")
     except OSError:
         return ""

@@ -14,7 +14,6 @@ import shutil
 import stat
 import zipfile
 from collections.abc import Iterator
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -63,8 +62,7 @@ def _former(path: str) -> File | None:
 
 def _write(path: str, text: str) -> None:
     """A new file for its owner alone, which no link of others leads elsewhere."""
-    with suppress(FileNotFoundError):
-        os.unlink(path)
+    Path(path).unlink(missing_ok=True)
     with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         file.write(text.encode("utf-8", "surrogateescape"))
 
@@ -125,8 +123,7 @@ class WrittenFiles:
         os.makedirs(os.path.dirname(path), exist_ok=True)  # the folder of a unit's drop-ins
         temporary = path + ".new"  # a node that starts meanwhile finds a whole file or release
         if "link" in new:
-            with suppress(FileNotFoundError):
-                os.unlink(temporary)
+            Path(temporary).unlink(missing_ok=True)
             os.symlink(new["link"], temporary)
         else:
             _write(temporary, new["content"])
