@@ -142,15 +142,16 @@ def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[
 
 
 def _of_keys(api_keys: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    keys = [str(entry.get("key")) for entry in api_keys]
-    roles = [entry.get("role", "VIEWER") for entry in api_keys]
-    for number, (entry, key, role) in enumerate(zip(api_keys, keys, roles), 1):
-        if len(key) < SHORTEST_SECRET or key in keys[: number - 1]:
+    keys = set()
+    for number, entry in enumerate(api_keys, 1):
+        key = str(entry.get("key"))
+        if len(key) < SHORTEST_SECRET or key in keys:
             text = "entry %d needs a key of its own with %d characters or more"
             yield text % (number, SHORTEST_SECRET)
+        keys.add(key)
         if not all(map(KEY_PART.fullmatch, (key, str(entry.get("name") or "")))):
             yield "entry %d needs a key and a name without ':', ';', '\"' and white space" % number
-        if role not in KEY_ROLES:
+        if entry.get("role", "VIEWER") not in KEY_ROLES:
             yield "entry %d needs one of the roles %s" % (number, ", ".join(KEY_ROLES))
-    if roles and "ADMIN" not in roles:
+    if api_keys and not any(entry.get("role") == "ADMIN" for entry in api_keys):
         yield "it has no key with the role ADMIN, so none could apply a blueprint"

@@ -193,9 +193,9 @@ def databases(wanted: Tree, environment: Tree) -> list[Database]:
 def _error(name: str, value: Any) -> str:
     """What is wrong with a value of ``aether_config``. Empty if nothing is."""
     parts = value if isinstance(value, list) else [value]
-    instead = next((OWN[own] for own in OWN if (name + ".").startswith(own + ".")), None)
-    if instead:
-        return "is not possible here. Use %s" % instead
+    for own, instead in OWN.items():
+        if (name + ".").startswith(own + "."):
+            return "is not possible here. Use %s" % instead
     if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*", name):
         return "has a dot or another character that no key may have. Write a section in a section"
     if not all(map(_is_read, parts)):
@@ -232,13 +232,11 @@ def broken_rule(name: str, value: Any) -> str:
 def _missing(given: Tree, access: str, keys: bool) -> Iterator[str]:
     """Values that need another one."""
     for section in dict.fromkeys(name.rpartition(".")[0] for name in given):
-        needed = next((n for pattern, n in NEEDED.items() if re.fullmatch(pattern, section)), ())
-        lacks = [key for key in needed if "%s.%s" % (section, key) not in given]
-        if lacks:
-            yield (
-                "aether_config: %s lacks %s, and the product would not use it."
-                % (section, ", ".join(lacks))
-            )
+        for pattern, needed in NEEDED.items():
+            lacks = ", ".join(key for key in needed if "%s.%s" % (section, key) not in given)
+            if lacks and re.fullmatch(pattern, section):
+                text = "aether_config: %s lacks %s, and the product would not use it."
+                yield text % (section, lacks)
     has_url = "app-http.jwks_url" in given
     if (access == "jwt") != has_url:
         yield (

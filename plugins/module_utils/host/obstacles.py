@@ -42,7 +42,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Everything that is in the way, as plain data. ``given``: the options OF_NODE."""
     folders = [given[name] for name in FOLDERS]
     program = shutil.which(given["java"], path=COMMANDS)
-    used = [*folders, *([program] if program else [])]
+    used = [*folders, program] if program else folders
     hidden = [path for path in used if not is_seen(path, given["service"])]
     text = "%s is in a folder that the service of the node cannot see. Use a path such as /opt."
     found = [
@@ -114,8 +114,10 @@ def _shared(given: Mapping[str, Any]) -> Iterator[Obstacle]:
         "EnvironmentFile=-%s/aether.env\n" % given["config_dir"]: given["config_dir"],
     }
     for unit in Path(UNITS, "multi-user.target.wants").glob("*.service"):
-        text = read_text(str(unit)) if unit.stem != given["service"] else ""
-        for mark, folder in marks.items() if "Description=Aether node " in text else ():
+        text = read_text(str(unit))
+        if unit.stem == given["service"] or "Description=Aether node " not in text:
+            continue
+        for mark, folder in marks.items():
             if mark in text:
                 yield Obstacle(
                     "shared_folder",
