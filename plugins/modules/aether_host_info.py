@@ -205,12 +205,6 @@ from ..module_utils.host.sections import repositories_in
 from ..module_utils.host.service import properties
 
 UNIT = "/etc/systemd/system/%s.service"
-# Result -> its file in data_dir. Only release 0.1.0 wrote the first two.
-NOTES = {
-    "marker": ".rolling",
-    "restarted_for": ".restarted",
-    "restart_since": "restart-since",
-}
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
 SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
@@ -254,9 +248,9 @@ def described(module: Any, path: str) -> str:
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given = module.params
-    service, user, data_dir = (given[name] for name in ("service", "user", "data_dir"))
-    link = os.path.join(given["install_dir"], "current")
-    has_release = os.path.exists(os.path.join(link, "aether-node.jar"))
+    service, user, data_dir = given["service"], given["user"], given["data_dir"]
+    link = given["install_dir"] + "/current"
+    has_release = os.path.exists(link + "/aether-node.jar")
     release = os.path.basename(os.path.realpath(link)) if has_release else ""
     names = machine.releases(given["install_dir"])
     folders = map(os.path.basename, glob(given["install_dir"] + "/releases/*"))
@@ -297,7 +291,10 @@ def main() -> None:
             "disk_mb": machine.free_mb(data_dir),
             "cpu": machine.cpu(given["cpu_seconds"]),
         },
-        **{name: read_text(os.path.join(data_dir, file)).strip() for name, file in NOTES.items()},
+        restart_since=read_text(data_dir + "/restart-since").strip(),
+        # Only release 0.1.0 wrote these two.
+        marker=read_text(data_dir + "/.rolling").strip(),
+        restarted_for=read_text(data_dir + "/.restarted").strip(),
     )
 
 

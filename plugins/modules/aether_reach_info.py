@@ -187,7 +187,8 @@ def main() -> None:
         asked = [target for target in targets if (target["host"] == me) is is_own]
         answers = ask_at_once(lambda target: test(target, me, seconds), asked, seconds + LOOKUP)
         for target, answer in zip(asked, answers):
-            probes.append({**target, **dict(zip(("result", "detail"), answer or silent))})
+            result, detail = answer or silent
+            probes.append(dict(target, result=result, detail=detail))
     module.exit_json(changed=False, probes=probes)
 
 

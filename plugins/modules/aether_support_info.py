@@ -178,12 +178,11 @@ def main() -> None:
     began = time.time()
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given = module.params
-    name = given["service"]
     state, start = service.properties(module), service.last_start(module, 0, 0)
     is_running = state["MainPID"] != "0" and start["running"]
     is_silent = is_running and service.reacts(given["management_port"]) is False
-    unit, secrets = split_unit(module.run_command(["systemctl", "cat", "--no-pager", name])[1])
-    config = read_text(start["config"]) if start["config"] else ""
+    shown = module.run_command(["systemctl", "cat", "--no-pager", given["service"]])[1]
+    unit, secrets = split_unit(shown)
     secrets |= module.no_log_values  # those of the start
     folder = given["config_dir"]
     paths = {*re.findall(r"^EnvironmentFile=-?(.+)", unit, re.M), *glob.glob(folder + "/*.env")}
@@ -197,7 +196,7 @@ def main() -> None:
     files = {
         "journal.txt": journal(module, "--output=short-iso", "--lines=%d" % given["lines"]),
         "unit.txt": unit,
-        "aether.toml": config,
+        "aether.toml": read_text(start["config"]),
         "environment.txt": environment,
     }
     if is_silent and not module.check_mode:
