@@ -50,15 +50,15 @@ class ActionModule(ActionBase):
 
 def targets(inventory: Inventory) -> list[Data]:
     """The ports of all hosts that aether_preflight_info has looked at."""
-    looks = {host: inventory.hostvars[host].get("aether__look") or {} for host in inventory.hosts}
+    looks = {node.host: node.get("aether__look") or {} for node in inventory.nodes}
     return reach_targets({host: look for host, look in looks.items() if "ports" in look})
 
 
 def databases(inventory: Inventory) -> Data:
     """The databases of the node on this host, with the connections of all members."""
-    own, connections = databases_of(inventory.hostvars[inventory.here.host]), Counter[Any]()
-    for host in inventory.hosts if own else ():
-        for one in databases_of(inventory.hostvars[host]):
+    own, connections = databases_of(inventory.variables_of(inventory.here.host)), Counter[Any]()
+    for node in inventory.nodes if own else ():
+        for one in databases_of(node):
             connections[one.server] += one.connections
     found = [{**asdict(one), "connections": connections[one.server]} for one in own]
     passwords = {one["section"]: one.pop("password") for one in found}

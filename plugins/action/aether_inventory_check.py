@@ -100,12 +100,12 @@ class ActionModule(ActionBase):
 
     def _former_names(self) -> Iterator[str]:
         """Variables with a former name or a typing error, on hosts that a play may use."""
-        groups, hostvars = self._inventory.groups, self._inventory.hostvars.source
+        inventory, groups = self._inventory, self._inventory.groups
         others = [host for name in (RETIRED, "aether_monitoring") for host in groups.get(name, ())]
         names = set()
         former = {n: m for n, m in VARIABLES.items() if CHANGE_OF.get(n) in (None, self._change)}
         for host in dict.fromkeys([*self._hosts, *others]):
-            given, variables = hostvars.raw_get(host), self._inventory.hostvars[host]
+            given, variables = inventory.hostvars.raw_get(host), inventory.variables_of(host)
             names |= set(given)
             found, group = present(former, variables), variables.get("aether_group") or ""
             if cluster_group(group, groups, host, "aether_user_group" in given) != (group or GROUP):
@@ -132,7 +132,7 @@ class ActionModule(ActionBase):
 
     def _files(self) -> Iterator[str]:
         """What a play would miss later. Most plays do not need an inventory's."""
-        own = self._inventory.hostvars.source.raw_get(self._inventory.here.host)
+        own = self._inventory.hostvars.raw_get(self._inventory.here.host)
         for name in ("blueprint", "aether_release_file", "aether_capacity_file"):
             value = given_by_command(name) or name not in own and self._variables.get(name)
             path = os.path.expanduser(self._templar.template(value or ""))
@@ -157,7 +157,7 @@ class ActionModule(ActionBase):
     def _of_inventory(self) -> Iterator[str]:
         """Values that cannot be used, on all hosts. Only a change needs every variable."""
         inventory, changes = self._inventory, not self._task.check_mode
-        hosts = [inventory.hostvars[host] for host in self._hosts]
+        hosts = [inventory.variables_of(host) for host in self._hosts]
         wrong = wrong_variables(hosts, needed(self._needs_all))
         if wrong:
             yield with_code(
@@ -167,16 +167,15 @@ class ActionModule(ActionBase):
             return
         if self._change:  # the preflight puts wrong members into its list
             members(inventory.hostvars, inventory.hosts)
-        for host in inventory.hosts if not inventory.variable("aether_via") else ():
-            variables = inventory.hostvars[host]
-            reached = address_of_ssh(member_of(variables)["address"], variables)
+        for node in inventory.nodes if not inventory.variable("aether_via") else ():
+            reached = address_of_ssh(member_of(node)["address"], node)
             if LOOPBACK.fullmatch(reached):  # a tunnel
                 self._warnings.append(
                     "The controller reaches %s through a tunnel of ssh only. Set aether_address, or"
-                    " name a host that asks the members instead: aether_via." % host
+                    " name a host that asks the members instead: aether_via." % node.host
                 )
             elif reached:
-                self._set(host, "aether__reached_at", reached)
+                self._set(node.host, "aether__reached_at", reached)
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

@@ -52,7 +52,7 @@ class ActionModule(OperationAction):
         hosts = []
         for host in for_plan(inventory):
             if not host["retired"]:
-                variables = inventory.hostvars[host["host"]]
+                variables = inventory.variables_of(host["host"])
                 look, report = (
                     _registered(variables, n) for n in ("aether__host", "aether__support")
                 )

@@ -26,7 +26,7 @@ def wrong_old_host(
     Why the node on the old host must not be stopped in place of n3. Empty if it may. ``facts``:
     what aether_host_info returned for the old host.
     """
-    inventory = Inventory({"hostvars": hostvars, "groups": groups}, lambda value: value)
+    inventory = Inventory({"hostvars": hostvars, "groups": groups})
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")
     others = [m for m in members(hostvars, groups[group]) if m["id"] != replaced]
     if node and node != replaced:

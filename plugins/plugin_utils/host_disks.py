@@ -16,7 +16,7 @@ from ansible.errors import AnsibleError
 
 from ..module_utils.host.booting import ask_at_once
 from ..module_utils.host.jar_folder import JarFolder
-from .inventory import Inventory, members
+from .inventory import Inventory, members_of
 from .other_hosts import connect_as_root, run_script
 from .variables import value_of
 
@@ -40,8 +40,7 @@ class HostDisks:
 
     @cached_property
     def _hosts(self) -> dict[str, str]:
-        known = members(self._inventory.hostvars, self._inventory.hosts)
-        return {member["id"]: member["host"] for member in known}
+        return {member["id"]: member["host"] for member in members_of(self._inventory.nodes)}
 
     @cached_property
     def service(self) -> str:
@@ -59,7 +58,7 @@ class HostDisks:
         }
 
     def _value(self, name: str, host: str) -> str:
-        return str(value_of(name, self._inventory.hostvars[host]))
+        return str(value_of(name, self._inventory.variables_of(host)))
 
     def run(
         self, scripts: Mapping[str, str], data: bytes = b"", patience: float = PATIENCE
@@ -93,7 +92,7 @@ class HostDisks:
         return done
 
     def _connect(self, host: str) -> Any:
-        variables = self._inventory.hostvars.source[host]
+        variables = self._inventory.hostvars[host]
         own = self._inventory.variable("inventory_hostname")
         if "ansible_connection" not in variables and own not in self._inventory.hosts:
             # The connection of a play for localhost is not that of the members' hosts.

@@ -17,7 +17,7 @@ from ansible.errors import AnsibleError
 
 from ..module_utils.api.redaction import without_credentials
 from ..module_utils.cluster.model import Data, with_code
-from .inventory import Inventory, member_of, members, wrong_members
+from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
 from .plain import plain
 from .variables import HostVariables, of_nodes, refusing, value_of, wrong_variables
@@ -69,15 +69,13 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
     that stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
     sentences about wrong variables.
     """
-    hosts, found = inventory.hosts, []
-    retired = inventory.retired_members()
-    for member in members(inventory.hostvars, hosts) if hosts else ():
-        variables = inventory.hostvars[member["host"]]
+    retired, nodes, found = inventory.retired_members(), inventory.nodes, []
+    for variables, member in zip(nodes, members_of(nodes)):
         seen, installed = variables.get("aether__host") or {}, value_of("aether_release", variables)
         jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
-        errors = wrong_settings(variables, len(hosts) + len(retired)) if check else []
+        errors = wrong_settings(variables, len(nodes) + len(retired)) if check else []
         more = {
-            "in_play": member["host"] in inventory.play_hosts(),
+            "in_play": variables.host in inventory.play_hosts(),
             "seen": seen if "active" in seen else {},
             "wanted_release": (installed or jar["sha256"])[:12].lower(),
             "installed": bool(installed),
@@ -137,7 +135,7 @@ def jar_checksum(jar: str, url: str = "", sha256: str = "") -> str:
 
 def for_preflight(inventory: Inventory) -> list[Host]:
     """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
-    hosts = [inventory.hostvars[host] for host in inventory.hosts]
+    hosts = inventory.nodes
     wrong = wrong_members([member_of(host) for host in hosts])
     found = [preflight_entry(h, h.host in inventory.play_hosts(), len(hosts)) for h in hosts]
     for entry in found:

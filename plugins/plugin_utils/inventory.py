@@ -13,6 +13,7 @@ import os
 import re
 import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from functools import cache, partial
 from itertools import product
 from typing import Any
 
@@ -22,11 +23,13 @@ from ..module_utils.api.connection import CONNECTION_SPEC
 from ..module_utils.cluster.model import Data, with_code
 from ..module_utils.cluster.names import is_host, is_node_id
 from .cluster_group import GROUP, cluster_group, own_group
+from .plain import plain
 from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
 
 Member = Data
 
 RETIRED = "aether_retired"
+REFUSED = "The inventory is refused: %s."
 MEMBER_VARIABLES = (
     "aether_address",
     "ansible_host",
@@ -56,32 +59,28 @@ def needed(change: bool) -> Collection[str]:
     return of_nodes() if change else MEMBER_VARIABLES
 
 
-class HostVars(dict[str, HostVariables]):
-    """Ansible's ``hostvars`` with typed values. It merges all variables of a host only once."""
-
-    def __init__(self, hostvars: Any):
-        super().__init__()
-        self.source = hostvars
-
-    def __missing__(self, host: str) -> HostVariables:
-        self[host] = HostVariables(self.source, host)
-        return self[host]
-
-
 class Inventory:
     """The inventory as one task sees it.
 
     ``task_vars``: the task's variables; ``template``: renders a value of them. ``here``: the
-    variables of the task, the play and the current host, each in its type.
+    variables of the task, the play and the current host, each in its type. ``variables_of(host)``:
+    the same of any host, from ``hostvars``.
     """
 
-    def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any]):
+    def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any] = plain):
         host = str(task_vars.get("inventory_hostname", ""))
         self.here = HostVariables({host: task_vars}, host, template)
-        self.hostvars = HostVars(task_vars.get("hostvars") or {})
+        self.hostvars = task_vars.get("hostvars") or {}
+        # Ansible would merge all variables of a host each time.
+        self.variables_of = cache(partial(HostVariables, self.hostvars))
         self.groups = task_vars.get("groups") or {}
         self.group = cluster_group(self.variable("aether_group"), self.groups, host)
         self.hosts = list(self.groups.get(self.group, ()))
+
+    @property
+    def nodes(self) -> list[HostVariables]:
+        """The variables of each host of the cluster."""
+        return [self.variables_of(host) for host in self.hosts]
 
     def variable(self, name: str) -> Any:
         """A variable of ``here``. None if it is undefined or empty."""
@@ -97,14 +96,14 @@ class Inventory:
         return group if host in self.groups.get(group, ()) else ""
 
     def _group_of(self, host: str) -> str:
-        return cluster_group(self.hostvars[host].get("aether_group"), self.groups, host)
+        return cluster_group(self.variables_of(host).get("aether_group"), self.groups, host)
 
     def access(self) -> Data:
         """The connection options that all members share: API, keys, TLS and time limits.
 
         The first member that has one counts for localhost, which lacks them.
         """
-        return self.options_of(CONNECTION_SPEC, *map(self.hostvars.__getitem__, self.hosts))
+        return self.options_of(CONNECTION_SPEC, *self.nodes)
 
     def options_of(self, names: Iterable[str], *others: HostVariables) -> Data:
         """Those options of a module that the inventory has for the current host, or ``others``."""
@@ -139,27 +138,30 @@ class Inventory:
         return [member["id"] for member in self.retired_members()]
 
     def retired_members(self) -> list[Member]:
-        source = self.hostvars.source
         hosts = [
-            host
+            self.variables_of(host)
             for host in self.groups.get(RETIRED, ())
-            if (own_group(source, host) or self._group_of(host)) == self.group
+            if (own_group(self.hostvars, host) or self._group_of(host)) == self.group
         ]
-        return members(self.hostvars, hosts) if hosts else []
+        return members_of(hosts)
 
 
 def members(hostvars: Any, hosts: Iterable[str]) -> list[Member]:
-    """One dictionary per host, in the order given. Raises AnsibleError with all mistakes."""
-    known = hostvars if isinstance(hostvars, HostVars) else HostVars(hostvars)
-    variables = [known[host] for host in hosts]
-    wrong = wrong_variables(variables, MEMBER_VARIABLES)
-    found = [] if wrong else [member_of(one) for one in variables]
-    wrong += wrong_members(found).values()
-    if not variables:
-        wrong.append("the group of the cluster, aether_group, has no host")
-    if wrong:
-        text = "The inventory is refused: %s." % "; ".join(wrong)
+    """As :func:`members_of`, for a cluster that must have a host."""
+    found = members_of([HostVariables(hostvars, host) for host in hosts])
+    if not found:
+        text = REFUSED % "the group of the cluster, aether_group, has no host"
         raise AnsibleError(with_code(text, "bad_inventory"))
+    return found
+
+
+def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
+    """One dictionary per host, in the order given. Raises AnsibleError with all mistakes."""
+    wrong = wrong_variables(hosts, MEMBER_VARIABLES)
+    found = [] if wrong else [member_of(host) for host in hosts]
+    wrong += wrong_members(found).values()
+    if wrong:
+        raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
     return found
 
 

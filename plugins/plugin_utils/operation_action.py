@@ -32,7 +32,7 @@ from .core_version import too_old
 from .former_names import tolerated, with_present_options
 from .host_disks import HostDisks
 from .host_facts import HOSTS_FOR, options_for
-from .inventory import SERVICE_OPTIONS, Inventory, members
+from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
@@ -108,7 +108,7 @@ class OperationAction(ActionBase):
             text = "This play covers %d clusters (%s). Choose one with -e aether_group=GROUP."
             text = with_code(text % (len(clusters), ", ".join(clusters)), "two_clusters")
             raise AnsibleActionFail(text)
-        found = members(inventory.hostvars, inventory.hosts) if inventory.hosts else []
+        found = members_of(inventory.nodes)
         ids = [member["id"] for member in found]
         asked = ids if wanted is None else as_list(wanted)
         return {
@@ -171,11 +171,13 @@ class OperationAction(ActionBase):
 
     def _go_via(self, host: str, inventory: Inventory) -> Data:
         """Run the module on ``host`` (aether_via). Returns the variables for that."""
-        is_known = host in inventory.hostvars.source
-        if not is_known or inventory.cluster_of(host) not in ("", inventory.group):
+        if host not in inventory.hostvars or inventory.cluster_of(host) not in (
+            "",
+            inventory.group,
+        ):
             text = "aether_via names %s. Name a host of the inventory that is in no other cluster."
             raise AnsibleActionFail(with_code(text % host, "bad_inventory"))
-        return delegate(self, host, inventory.hostvars[host])
+        return delegate(self, host, inventory.variables_of(host))
 
 
 def scrubbed(value: Any, secrets: Iterable[Any]) -> Any:

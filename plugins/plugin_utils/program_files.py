@@ -23,7 +23,6 @@ from ..module_utils.host.written_files import pack
 from .inventory import Inventory, Member, members
 from .node_files import among_hosts, secret_file, secrets
 from .other_hosts import loader_of
-from .plain import plain
 from .units import EXPORTER as EXPORTER_UNIT
 from .units import KEEPER as KEEPER_UNIT
 from .units import unit
@@ -123,10 +122,8 @@ def exporter_files(
     ``certificates``: the texts of aether_monitoring_ca_path, aether_monitoring_client_cert and
     aether_monitoring_client_key, without those that are not set. By default they are read here.
     """
-    known = {"hostvars": hostvars, "groups": groups, "aether_group": group}
-    inventory = Inventory(known, plain)
-    cluster = members(inventory.hostvars, inventory.hosts)
-    node = inventory.hostvars[inventory.hosts[0]]
+    inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
+    cluster, node = members(hostvars, inventory.hosts), inventory.nodes[0]
     keeper_port = value_of("aether_keeper_port", node) if value_of("aether_keeper", node) else 0
     defaults: Data = {"api": "auto", "api_key": os.environ.get("AETHER_API_KEY", "")}
     defaults.update(inventory.access(), keeper_port=keeper_port)
