@@ -19,6 +19,7 @@ from ..module_utils.host.reachability import reach_targets
 from ..plugin_utils.host_facts import wanted
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.node_files import databases_of
+from ..plugin_utils.task_results import module_of
 
 
 class ActionModule(ActionBase):
@@ -27,8 +28,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
         inventory = Inventory(task_vars or {}, self._templar.template)
-        module = self._task.action.rpartition(".")[2]
-        options = import_module("..modules." + module, __package__).ARGUMENT_SPEC
+        options = import_module("..modules." + module_of(self._task), __package__).ARGUMENT_SPEC
         arguments = inventory.options_of(options)
         if "targets" in options:
             arguments["targets"] = targets(inventory)
@@ -42,7 +42,7 @@ class ActionModule(ActionBase):
         result: Data = self._execute_module(None, arguments, task_vars=task_vars, wrap_async=wrap)
         result.pop("invocation", None)  # it has the passwords
         if "clock" in result:  # a task of the play would wait for the slowest host
-            result["clock"] = {**result["clock"], "sent": sent, "received": time.time()}
+            result["clock"].update(sent=sent, received=time.time())
         if "ports" in result:  # later tasks do not know the variables that the role was given
             result["wants"] = wanted(inventory.here)
         return result

@@ -17,6 +17,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.cluster.model import Data
+from ..module_utils.host.machine import read_text
 
 
 class ActionModule(ActionBase):
@@ -57,11 +58,8 @@ def name_of(pid: int) -> str:
 
 def started(pid: int) -> str:
     """The start time of a process, in the system's own unit. Empty if it has ended."""
-    try:
-        with open("/proc/%d/stat" % pid, encoding="utf-8", errors="replace") as file:
-            return file.read().rpartition(")")[2].split()[19]
-    except OSError:
-        return ""
+    status = read_text("/proc/%d/stat" % pid)
+    return status.rpartition(")")[2].split()[19] if status else ""
 
 
 def dead(run: str) -> bool:

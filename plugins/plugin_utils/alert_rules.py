@@ -14,6 +14,7 @@ from typing import Any
 import yaml
 
 from ..module_utils.cluster.model import Data
+from ..module_utils.host.configuration import HEAD
 from .variables import Variables, options, value_of
 
 TIME = re.compile(r"0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?")
@@ -246,7 +247,6 @@ GROUPS = {
         ),
     ),
 }
-MARKER = "# Managed by the collection pragmatica.aether.\n"
 
 
 def alert_rules(variables: Variables) -> Data:
@@ -287,7 +287,7 @@ def alert_rules(variables: Variables) -> Data:
 
 
 def _yaml(data: Any) -> str:
-    return MARKER + yaml.safe_dump(data, sort_keys=False, width=1000)
+    return HEAD + yaml.safe_dump(data, sort_keys=False, width=1000)
 
 
 def _files(config: Variables, rules: str) -> list[dict[str, str]]:

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.cluster.quorum import majority
 
 
 def lock_verdict(
@@ -42,7 +43,7 @@ def lock_verdict(
             return {**found, "msg": with_code(text, "locked")}
         found["run"] = answer["holder"]["run"]
     counts = len(answers), len(living)
-    if 2 * counts[0] <= counts[1]:
+    if len(answers) < majority(len(living)):
         text = (
             "Only %d of the %d hosts of aether_nodes could be asked for the lock, no majority."
             " Nothing was touched. Bring the others back."

@@ -12,7 +12,6 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
-from pathlib import Path
 from typing import Any
 
 from ansible.utils.vars import merge_hash
@@ -23,10 +22,10 @@ from ..module_utils.host.configuration import OF_VARIABLES, SIZES, configure, da
 from ..module_utils.host.sections import Database
 from ..module_utils.host.systemd import arguments, environment_lines, plain_value
 from .inventory import SERVICE_OPTIONS, variable_of
-from .units import NODE, unit
-from .variables import Variables, value_of
+from .units import NODE, UNIT, unit
+from .variables import ROOT, Variables, value_of
 
-BOOTING = Path(__file__).resolve().parents[1] / "module_utils" / "host" / "booting.py"
+BOOTING = ROOT / "plugins/module_utils/host/booting.py"
 RUNBOOK = """\
 # Managed by the collection pragmatica.aether.
 [tls]
@@ -60,7 +59,7 @@ class NodeFiles:
         self.environment = {**self.configuration.environment, **self["extra_env"]}
         self.environment.pop("CORE_MAX", None)  # it has no effect, or a bad one
         self.group = self["user_group"] or step.get("group") or "aether"
-        self.unit_path = "/etc/systemd/system/%s.service" % self["service_name"]
+        self.unit_path = UNIT % self["service_name"]
         # The runbook's API is configured by arguments alone, except for certificates.
         self.has_toml = self.is_v1 or self["tls"]
 

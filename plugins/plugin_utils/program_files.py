@@ -25,16 +25,14 @@ from .node_files import among_hosts, secret_file, secrets
 from .other_hosts import loader_of
 from .units import EXPORTER as EXPORTER_UNIT
 from .units import KEEPER as KEEPER_UNIT
-from .units import unit
-from .variables import EMPTY, Variables, value_of
+from .units import UNIT, unit
+from .variables import EMPTY, ROOT, Variables, value_of
 
-ROOT = Path(__file__).resolve().parents[2]
 SHARED = ROOT / "plugins" / "module_utils"
 KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
 EXPORTER = ROOT / "roles" / "aether_monitoring" / "files" / "aether_exporter.py"
 IMPORT = re.compile(r"^ *from ([\w.]+) import (\([^)]*\)|.*)", re.M)
 JSON: Any = {"indent": 4, "sort_keys": True}
-UNIT = "/etc/systemd/system/%s.service"
 CERTIFICATES = {"ca_path": "ca.pem", "client_cert": "client.pem", "client_key": "client.key"}
 
 

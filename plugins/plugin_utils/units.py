@@ -8,10 +8,11 @@ from __future__ import annotations
 
 from string import Formatter
 
+from ..module_utils.host.configuration import HEAD
 from ..module_utils.host.systemd import plain_value
 from .variables import Variables, value_of
 
-HEADER = "# Managed by the collection pragmatica.aether.\n"
+UNIT = "/etc/systemd/system/%s.service"
 HARDENED = """\
 UMask=0077
 NoNewPrivileges=true
@@ -146,4 +147,4 @@ def unit(template: str, variables: Variables, **own: str) -> str:
     """
     names = {name for _text, name, *_form in Formatter().parse(template) if name} - set(own)
     values = {name: plain_value(value_of(name, variables), name) for name in names}
-    return HEADER + template.format(**own, **values) + HARDENED + INSTALL
+    return HEAD + template.format(**own, **values) + HARDENED + INSTALL
