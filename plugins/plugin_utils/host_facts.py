@@ -69,29 +69,33 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
     that stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
     sentences about wrong variables.
     """
-    retired, nodes, found = inventory.retired_members(), inventory.nodes, []
-    for variables, member in zip(nodes, members_of(nodes)):
+    retired, found = inventory.retired_members(), members_of(inventory.nodes)
+    for member in found:
+        variables = inventory.variables_of(member["host"])
         seen, installed = variables.get("aether__host") or {}, value_of("aether_release", variables)
         jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
-        errors = wrong_settings(variables, len(nodes) + len(retired)) if check else []
-        more = {
-            "in_play": variables.host in inventory.play_hosts(),
-            "seen": seen if "active" in seen else {},
-            "wanted_release": (installed or jar["sha256"])[:12].lower(),
-            "installed": bool(installed),
-            "retired": False,
-            "errors": errors + ([jar["problem"]] if jar["problem"] and not installed else []),
-        }
-        found.append({**member, **more})
-    unknown = {"in_play": False, "seen": {}, "wanted_release": "", "installed": False}
-    unknown.update(retired=True, errors=[])
-    return found + [{**member, **unknown} for member in retired]
+        errors = wrong_settings(variables, len(found + retired)) if check else []
+        if jar["problem"] and not installed:
+            errors.append(jar["problem"])
+        member.update(
+            in_play=variables.host in inventory.play_hosts(),
+            seen=seen if "active" in seen else {},
+            wanted_release=(installed or jar["sha256"])[:12].lower(),
+            installed=bool(installed),
+            retired=False,
+            errors=errors,
+        )
+    for member in retired:
+        member.update(
+            in_play=False, seen={}, wanted_release="", installed=False, retired=True, errors=[]
+        )
+    return found + retired
 
 
 def wrong_settings(variables: HostVariables, members_to_be: int) -> list[str]:
     """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
     if "aether__inventory" not in variables:  # a play without check_inventory.yml
-        wrong = wrong_variables([variables], sorted(of_nodes()))
+        wrong = wrong_variables([variables], of_nodes())
         if wrong:
             return [sentence + "." for sentence in wrong]
     return node_findings(variables, members_to_be)
@@ -110,17 +114,21 @@ def _jar(path: str, url: str, sha256: str) -> Data:
             content = Path(path).expanduser().read_bytes()
             found, size = hashlib.sha256(content).hexdigest(), len(content)
         except OSError as error:
-            text = (
+            problem = (
                 "The JAR '%s' cannot be read on the controller (%s). Set aether_jar to the path of"
                 " aether-node.jar there, or aether_jar_url and aether_jar_sha256."
+                % (path, error.strerror)
             )
-            problem = text % (path, error.strerror)
     if url and (path or not re.fullmatch(r"[0-9a-f]{64}", wanted)):
-        text = "Set either aether_jar (a path on the controller), or aether_jar_url with"
-        problem = text + " aether_jar_sha256 (64 hexadecimal digits)."
-    elif wanted != found and wanted:
-        text = "The sha256 of %s is %s, but aether_jar_sha256 is %s. Use the right file, or correct"
-        problem = text % (path, found, sha256) + " the checksum."
+        problem = (
+            "Set either aether_jar (a path on the controller), or aether_jar_url with"
+            " aether_jar_sha256 (64 hexadecimal digits)."
+        )
+    elif wanted and wanted != found:
+        problem = (
+            "The sha256 of %s is %s, but aether_jar_sha256 is %s. Use the right file, or correct"
+            " the checksum." % (path, found, sha256)
+        )
     return {"sha256": found, "size": size, "problem": problem}
 
 
@@ -144,7 +152,7 @@ def for_preflight(inventory: Inventory) -> list[Host]:
     return found
 
 
-def preflight_entry(variables: HostVariables, in_play: bool, members_to_be: int = 3) -> Host:
+def preflight_entry(variables: HostVariables, in_play: bool, members_to_be: int) -> Host:
     look = variables.get("aether__look") or {}
     wants = look.get("wants") or wanted(variables)
     return {
@@ -164,8 +172,9 @@ def wanted(variables: HostVariables) -> Data:
     """What the preflight compares with the host. A default stands for a wrong value."""
     member = member_of(variables)
     found = {name: member[name] for name in ("id", "address", "endpoint")}
-    for name in ["aether_" + name for name in WANTED]:
-        found[name[7:]] = value_of(name, {} if variables.wrong(name) else variables)
+    for option in WANTED:
+        name = "aether_" + option
+        found[option] = value_of(name, {} if variables.wrong(name) else variables)
     return {**found, "jar_url": without_credentials(found["jar_url"])}
 
 

@@ -94,30 +94,27 @@ class OperationAction(ActionBase):
                 found[option] = value
         is_known = "endpoints" in found or not needs_cluster(operation)
         self._disks = None if is_known else HostDisks(self, inventory)
-        known = inventory.access() if is_known else self._members(inventory, found.get("members"))
-        if is_known and name in HOSTS_FOR:
+        known = {} if is_known else self._members(inventory, found.get("members"))
+        known.update(inventory.access())
+        if not is_known or name in HOSTS_FOR:
             known["retired"] = inventory.retired()
         if "command" in spec:
             known["command"] = inventory.command()
         return {**plain(known), **options_for(name, inventory, found)}
 
     def _members(self, inventory: Inventory, wanted: Any) -> Data:
-        """All connection options. ``wanted``: ids of the members to use, from the task."""
+        """``members`` and ``endpoints``. ``wanted``: ids of the members to use, from the task."""
         hosts = inventory.play_hosts() if self._task.run_once else []
         clusters = sorted({inventory.cluster_of(host) for host in hosts} - {""})
         if len(clusters) > 1:
             text = "This play covers %d clusters (%s). Choose one with -e aether_group=GROUP."
-            text = with_code(text % (len(clusters), ", ".join(clusters)), "two_clusters")
-            raise AnsibleActionFail(text)
+            text %= len(clusters), ", ".join(clusters)
+            raise AnsibleActionFail(with_code(text, "two_clusters"))
         found = members_of(inventory.nodes)
         ids = [member["id"] for member in found]
         asked = ids if wanted is None else as_list(wanted)
-        return {
-            **inventory.access(),
-            "endpoints": [member["endpoint"] for member in found if member["id"] in asked],
-            "members": ids,
-            "retired": inventory.retired(),
-        }
+        endpoints = [member["endpoint"] for member in found if member["id"] in asked]
+        return {"endpoints": endpoints, "members": ids}
 
     def _run_here(
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
@@ -172,10 +169,8 @@ class OperationAction(ActionBase):
 
     def _go_via(self, host: str, inventory: Inventory) -> Data:
         """Run the module on ``host`` (aether_via). Returns the variables for that."""
-        if host not in inventory.hostvars or inventory.cluster_of(host) not in (
-            "",
-            inventory.group,
-        ):
+        is_known = host in inventory.hostvars
+        if not is_known or inventory.cluster_of(host) not in ("", inventory.group):
             text = "aether_via names %s. Name a host of the inventory that is in no other cluster."
             raise AnsibleActionFail(with_code(text % host, "bad_inventory"))
         return delegate(self, host, inventory.variables_of(host))
