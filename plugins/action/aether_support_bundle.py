@@ -49,20 +49,17 @@ class ActionModule(OperationAction):
             cluster = {"msg": str(error)}
         inventory = Inventory(task_vars, self._templar.template)
         redactor = Redactor(known_secrets(inventory))
-        hosts = []
-        for host in for_plan(inventory):
-            if not host["retired"]:
-                variables = inventory.variables_of(host["host"])
-                look, report = (
-                    _registered(variables, n) for n in ("aether__host", "aether__support")
-                )
-                hosts.append({**host, "look": look, "report": report})
+        hosts = [host for host in for_plan(inventory) if not host["retired"]]
+        for host in hosts:
+            variables = inventory.variables_of(host["host"])
+            host["look"] = _registered(variables, "aether__host")
+            host["report"] = _registered(variables, "aether__support")
         found = [redactor.text(sentence) for sentence in support.findings(hosts, cluster)]
         path, message = "", "No bundle is written in check mode."
         if not check_mode:
             name = re.sub(r"[^\w.-]", "_", str(given.get("cluster") or "aether"))
             name += "-" + stamp()
-            stopped = read_text(given["stopped"]) if given.get("stopped") else ""
+            stopped = read_text(given.get("stopped") or "")
             files = support.files(name, found, hosts, cluster, stopped)
             path = _write(folder, name, files, redactor)
             text = "The support bundle is %s. Its file README.md begins with what looks wrong."

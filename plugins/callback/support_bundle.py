@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import functools
 import json
 import os
 import re
@@ -79,15 +78,21 @@ def gather(stopped: list[Any]) -> str:
     left_out = r"-v+|--verbose|" + "|".join(map(re.escape, given["args"]))
     options = [word for word in sys.argv[1:] if not re.fullmatch(left_out, word)]
     settings = {"ANSIBLE_STDOUT_CALLBACK": "pragmatica.aether.progress", "ANSIBLE_NOCOLOR": "1"}
-    run = functools.partial(subprocess.run, env={**os.environ, **settings}, timeout=LONGEST)
     with tempfile.NamedTemporaryFile("w", dir=C.DEFAULT_LOCAL_TMP, encoding="utf-8") as file:
         file.write("\n".join(map(str, stopped)))
         file.flush()
         variables = json.dumps({"aether__stopped": file.name})
         command = [sys.executable, sys.argv[0], *options, "--limit=all", "--tags=all"]
         try:
-            output = {"stdout": sys.stderr, "stderr": sys.stderr}
-            run([*command, "-e", variables, PLAY], stdin=subprocess.DEVNULL, check=True, **output)
+            subprocess.run(
+                [*command, "-e", variables, PLAY],
+                env={**os.environ, **settings},
+                stdin=subprocess.DEVNULL,
+                stdout=sys.stderr,
+                stderr=sys.stderr,
+                timeout=LONGEST,
+                check=True,
+            )
             return ""
         except (OSError, subprocess.SubprocessError):
             return "That failed. " + BY_HAND
