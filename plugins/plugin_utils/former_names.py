@@ -16,7 +16,7 @@ from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils.cluster.model import Data, with_code
-from .variables import as_list
+from .variables import EMPTY, as_list
 
 # What each value means now. It raises ValueError for one that cannot be respected any more. None:
 # the name has no effect.
@@ -33,11 +33,9 @@ CHANGES = {
 
 def _replacing(value: Any) -> Data:
     ids = as_list(value)
-    return (
-        {"change": "replace", "replace": ",".join(map(str, ids)), "confirmed_dead": ids}
-        if ids
-        else {}
-    )
+    if not ids:
+        return {}
+    return {"change": "replace", "replace": ",".join(map(str, ids)), "confirmed_dead": ids}
 
 
 def _machines(value: Any) -> Data:
@@ -48,15 +46,19 @@ def _machines(value: Any) -> Data:
 
 def _roll_lists(value: Any) -> Data:
     if not boolean(value, strict=False):
-        text = "A new node gets in sync only if every member has it in its peer list, so each"
-        raise ValueError(text + " member restarts once. Leave it out")
+        raise ValueError(
+            "A new node gets in sync only if every member has it in its peer list, so each member"
+            " restarts once. Leave it out"
+        )
     return {}
 
 
 def _restarted(value: Any) -> Data:
     if as_list(value):
-        text = "To continue a restart that ended early, give the time when it began as 'since', or"
-        raise ValueError(text + " as aether_since=TIME. For a new restart, leave it out")
+        raise ValueError(
+            "To continue a restart that ended early, give the time when it began as 'since', or as"
+            " aether_since=TIME. For a new restart, leave it out"
+        )
     return {}
 
 
@@ -137,8 +139,9 @@ def present(known: Meanings, given: Mapping[str, Any]) -> Present:
     for name in sorted(set(known) & set(given), reverse=True):  # replacing before operation
         meaning, value = known[name], given[name]
         if meaning is None:
-            found.notes.extend(["%s has no effect any more. Remove it." % name] if value else [])
-        elif value is not None and value != "":
+            if value:
+                found.notes.append("%s has no effect any more. Remove it." % name)
+        elif value not in EMPTY:
             try:
                 for new, translated in meaning(value).items():
                     found.values.setdefault(new, (name, translated))

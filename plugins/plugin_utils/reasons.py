@@ -23,25 +23,21 @@ _FAILED = ("failed", "unreachable", "exception", "failed_when_result")
 _NOISE = re.compile(
     r"^(Task failed: ((Module|Action) failed: )?|(Shared c|C)onnection to \S+ closed\.?$)"
 )
-_ADVICE = (
-    (
-        "must have a tty",
-        with_code(
-            "The plays use sudo without a terminal, and this host does not allow that. Remove"
-            " 'Defaults requiretty' from its sudoers, or add 'Defaults:USER !requiretty' there.",
-            "requiretty",
-        ),
+# A sign in what was said -> what to do.
+_ADVICE = {
+    "must have a tty": with_code(
+        "The plays use sudo without a terminal, and this host does not allow that. Remove"
+        " 'Defaults requiretty' from its sudoers, or add 'Defaults:USER !requiretty' there.",
+        "requiretty",
     ),
-    (
-        r"\bsudo: (command )?not found",
-        with_code("Install sudo on the host, or set ansible_user: root.", "no_sudo"),
+    r"\bsudo: (command )?not found": with_code(
+        "Install sudo on the host, or set ansible_user: root.", "no_sudo"
     ),
-    (
-        r"sudo: a (terminal|password) is required",
-        with_code("Give the password of sudo with --ask-become-pass.", "sudo_password"),
+    r"sudo: a (terminal|password) is required": with_code(
+        "Give the password of sudo with --ask-become-pass.", "sudo_password"
     ),
-    (re.escape(NO_HOST_KEY), with_code(HOST_KEY, "unreachable")),
-)
+    re.escape(NO_HOST_KEY): with_code(HOST_KEY, "unreachable"),
+}
 
 
 def reason(result: Mapping[str, Any]) -> list[str]:
@@ -51,12 +47,13 @@ def reason(result: Mapping[str, Any]) -> list[str]:
     if failed:
         return [line for entry in failed for line in _of_item(entry)]
     # What came instead of a module's result. With a terminal, ssh puts errors into stdout.
-    names = ("module_stderr", "module_stdout")
-    said = next(filter(None, (_lines(result.get(name))[-LONGEST:] for name in names)), None)
-    said = said or _lines(result.get("msg") or result.get("censored")) or ["see the log"]
+    output = _lines(result.get("module_stderr")) or _lines(result.get("module_stdout"))
+    said = (
+        output[-LONGEST:] or _lines(result.get("msg") or result.get("censored")) or ["see the log"]
+    )
     if said == ["non-zero return code"]:
         said += _lines(result.get("stderr") or result.get("stdout"))[-LONGEST:]
-    return [*said, *(text for sign, text in _ADVICE if re.search(sign, "\n".join(said)))]
+    return [*said, *(text for sign, text in _ADVICE.items() if re.search(sign, "\n".join(said)))]
 
 
 def _lines(text: Any) -> list[str]:

@@ -38,6 +38,7 @@ class Window(NamedTuple):
 def window(text: str) -> Window:
     """Raises ValueError."""
     hours, _blank, zone = text.strip().partition(" ")
+    zone = zone.strip()
     try:
         begins, ends = (datetime.strptime(hour, "%H:%M").time() for hour in hours.split("-"))
     except ValueError:
@@ -45,9 +46,9 @@ def window(text: str) -> Window:
     if begins == ends:
         raise ValueError("It must not end when it begins")
     try:
-        return Window(begins, ends, ZoneInfo(zone.strip()) if zone.strip() else None)
+        return Window(begins, ends, ZoneInfo(zone) if zone else None)
     except (KeyError, OSError, ValueError):
-        raise ValueError("The controller does not know the time zone %s" % zone.strip()) from None
+        raise ValueError("The controller does not know the time zone %s" % zone) from None
 
 
 def checked_window(text: str) -> str:
