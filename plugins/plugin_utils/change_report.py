@@ -15,6 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from html import escape
 from operator import itemgetter
+from pathlib import Path
 from typing import Any, Callable
 
 from ..module_utils.cluster.model import Data
@@ -196,8 +197,7 @@ def page(report: Mapping[str, Any]) -> str:
         lines += ["", "%(host)s: %(task)s" % problem, *problem["lines"]]
     if report["outcome"] in ("stopped", "interrupted"):
         option = ", with -e aether_since=%s" % report["since"] if report["since"] else ""
-        text = "To go on, fix the cause and run the same command again%s."
-        lines += ["", text % option]
+        lines += ["", "To go on, fix the cause and run the same command again%s." % option]
     lines += [report["left"], ""]
     total, table = report["seconds"] or 1, [["AFTER", "TOOK", "", "HOST", "WHAT"]]
     for at, seconds, host, what in sorted(_rows(report), key=itemgetter(0)):
@@ -233,8 +233,7 @@ def _time(seconds: float) -> str:
 
 def path_of(folder: str, cluster: str, change: str) -> str:
     """Of a new report, without its suffix."""
-    now = stamp()
-    path = os.path.join(folder, re.sub(r"[^\w.-]", "_", "-".join([now, cluster, change])))
+    path = os.path.join(folder, re.sub(r"[^\w.-]", "_", "-".join([stamp(), cluster, change])))
     while os.path.exists(path + ".html"):
         path += "-again"
     return path
@@ -243,8 +242,8 @@ def path_of(folder: str, cluster: str, change: str) -> str:
 def write(path: str, report: Mapping[str, Any]) -> None:
     """``report``: the data without secrets. Raises OSError."""
     data = json.dumps(report, indent=1, ensure_ascii=False)
+    part = Path(path + ".part")
     for suffix, text in ((".json", data + "\n"), (".html", page(report))):
         # A reader sees the former file or the new one, never a part.
-        with open(path + ".part", "w", encoding="utf-8", errors="replace") as file:
-            file.write(text)
-        os.replace(path + ".part", path + suffix)
+        part.write_text(text, encoding="utf-8", errors="replace")
+        part.replace(path + suffix)

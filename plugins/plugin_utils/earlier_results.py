@@ -41,8 +41,7 @@ def results_of(
         # A cluster keeps its order: with "local" first, it would not find what was uploaded.
         order = FORMER_ORDER if any(known.get("peers") for known in looks) else NEW_ORDER
         order = next((known["repositories"] for known in looks if known.get("repositories")), order)
-        more = {"api": plan["api"], "group": group, "lock": lock, "repositories": order}
-        step = {**step, **more}
+        step = {**step, "api": plan["api"], "group": group, "lock": lock, "repositories": order}
     left = steps_left(hostvars) if hostvars[host].get("aether_window") else {}
     if left:  # the new nodes are no members yet
         plan = {**plan, "members": left["members"], "notes": [*plan["notes"], left["msg"]]}

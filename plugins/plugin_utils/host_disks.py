@@ -44,21 +44,18 @@ class HostDisks:
 
     @cached_property
     def service(self) -> str:
-        return self._value("aether_service_name", self._inventory.hosts[0])
+        return str(value_of("aether_service_name", self._inventory.nodes[0]))
 
     @cached_property
     def folders(self) -> dict[str, JarFolder]:
         return {
             node: JarFolder(
-                self._value("aether_data_dir", host) + "/repository",
-                self._value("aether_user", host),
-                self._value("aether_keeper_dir", host),
+                value_of("aether_data_dir", variables) + "/repository",
+                value_of("aether_user", variables),
+                value_of("aether_keeper_dir", variables),
             )
-            for node, host in self._hosts.items()
+            for node, variables in zip(self._hosts, self._inventory.nodes)
         }
-
-    def _value(self, name: str, host: str) -> str:
-        return str(value_of(name, self._inventory.variables_of(host)))
 
     def run(
         self, scripts: Mapping[str, str], data: bytes = b"", patience: float = PATIENCE
