@@ -116,14 +116,13 @@ class Watcher:
             start, load, certificate = time.monotonic(), {}, {}
             view: View = dialect.read_view(client, endpoint)
             trouble = view.trouble
-            try:
-                if view.answers:
+            if view.answers:
+                try:
                     load = dialect.read_load(client, endpoint)
                     certificate = dialect.certificate(client, endpoint)
                     events.extend(slice_events(client, endpoint) if dialect.SHOWS_STATE else ())
-            except EndpointTrouble as error:
-                trouble = error.trouble
-            if view.answers:
+                except EndpointTrouble as error:
+                    trouble = error.trouble
                 samples.extend(of_answer(view, time.monotonic() - start, load, certificate))
             troubles[view.name or view.endpoint] = trouble.text if trouble else ""
             return view
