@@ -48,9 +48,8 @@ def reason(result: Mapping[str, Any]) -> list[str]:
         return [line for entry in failed for line in _of_item(entry)]
     # What came instead of a module's result. With a terminal, ssh puts errors into stdout.
     output = _lines(result.get("module_stderr")) or _lines(result.get("module_stdout"))
-    said = (
-        output[-LONGEST:] or _lines(result.get("msg") or result.get("censored")) or ["see the log"]
-    )
+    message = _lines(result.get("msg") or result.get("censored"))
+    said = output[-LONGEST:] or message or ["see the log"]
     if said == ["non-zero return code"]:
         said += _lines(result.get("stderr") or result.get("stdout"))[-LONGEST:]
     return [*said, *(text for sign, text in _ADVICE.items() if re.search(sign, "\n".join(said)))]
