@@ -70,7 +70,7 @@ class Inventory:
     def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any] = plain):
         host = str(task_vars.get("inventory_hostname", ""))
         self.here = HostVariables({host: task_vars}, host, template)
-        self.hostvars = task_vars.get("hostvars") or {}
+        self.hostvars: Any = task_vars.get("hostvars") or {}
         # Ansible would merge all variables of a host each time.
         self.variables_of = cache(partial(HostVariables, self.hostvars))
         self.groups = task_vars.get("groups") or {}
