@@ -80,9 +80,10 @@ class Shelf:
         return os.path.join(self.folder, self.name + _ending(version))
 
     def report(self, run: str) -> Report:
-        """What the keeper tells the others."""
-        readable = {v.digest for v, files in self._read.items() if files}
-        damaged = frozenset(v.digest for v in self._read) - readable
+        """What the keeper tells the others. Another thread asks for it, at any time."""
+        opened = self._read.copy()
+        readable = {v.digest for v, files in opened.items() if files}
+        damaged = frozenset(v.digest for v in opened) - readable
         age = clock() - self.confirmed.at if self.versions else None
         return Report(tuple(self.versions), self.agreed, run, damaged, self.cluster, age)
 
@@ -128,13 +129,13 @@ class Shelf:
     def _open(self, version: Version) -> Saved | None:
         """The saved state, None if it is damaged."""
         if version not in self._read:
-            self._read[version] = None
             try:
                 found = read(self.path_of(version))
                 if version != found.version or version.digest != digest(found.state):
                     raise AetherError("incomplete", "The manifest of '%s' is damaged." % found.path)
                 self._read[version] = found
             except AetherError as error:
+                self._read[version] = None
                 self.say(error.message)
         return self._read[version]
 
