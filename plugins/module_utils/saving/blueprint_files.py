@@ -28,6 +28,15 @@ def as_note(text: str) -> str:
     return json.dumps(text) if text else ""
 
 
+def from_note(note: str | None) -> Blueprint | None:
+    """The file in a note. None if somebody has written something else there."""
+    try:
+        text = json.loads(note or '""')
+    except (ValueError, RecursionError):
+        return None
+    return from_toml(text)[0] if text and isinstance(text, str) else None
+
+
 def fits(file: Blueprint, blueprint: Kept) -> bool:
     """Whether a file has the slices that the cluster shows."""
     parts = tuple(sorted(Part(s.artifact, s.instances, s.minimum) for s in file.slices))
@@ -36,12 +45,8 @@ def fits(file: Blueprint, blueprint: Kept) -> bool:
 
 def whole_file(state: State, blueprint: Kept) -> str:
     """The file that was applied. Empty if it is unknown, or of an earlier version."""
-    try:
-        text = json.loads(state.overrides.get(note_of(blueprint.id)) or '""')
-    except (ValueError, RecursionError):
-        return ""
-    found = from_toml(text)[0] if text and isinstance(text, str) else None
-    return text if found and fits(found, blueprint) else ""
+    found = from_note(state.overrides.get(note_of(blueprint.id)))
+    return found.text if found and fits(found, blueprint) else ""
 
 
 def text_of(blueprint: Kept) -> str:

@@ -21,7 +21,7 @@ from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
 from ...cluster.model import Data
 from ...cluster.names import base
 from ...cluster.placement import Numbers, wanted_numbers
-from ...saving.blueprint_files import as_note, note_of
+from ...saving.blueprint_files import as_note, from_note, note_of
 from ..session import Session
 from ..through import ask, write_through
 
@@ -85,11 +85,7 @@ def former_blueprint(
 
 def kept_file(session: Session, document: Document) -> Blueprint | None:
     """The whole file, if the cluster keeps the one of just this blueprint (docs/keeper.md)."""
-    note = ask(session, session.dialect.overrides).get(note_of(document.id))
-    try:
-        found = from_toml(json.loads(note or '""'))[0]
-    except (ValueError, AttributeError):
-        return None
+    found = from_note(ask(session, session.dialect.overrides).get(note_of(document.id)))
     same = found and {s.artifact: s.instances for s in found.slices} == document.slices
     return found if same else None
 
