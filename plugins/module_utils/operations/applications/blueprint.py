@@ -398,13 +398,15 @@ class Change:
         ``watch`` may end it earlier.
         """
         lacks, late, lagging = list[str](), "", Lasting()
+        # An old entry takes the place of an instance. That is no harm to a slice that must go.
+        needed = set(plan.wanted).difference(self.plan.gone)
 
         def poll() -> Polled:
             nonlocal late
             look = self.session.observe()
             if watch:
                 watch.check(look)
-            missing = [entry for entry in self.session.entries.missing if entry[0] in plan.wanted]
+            missing = [entry for entry in self.session.entries.missing if entry[0] in needed]
             lacks[:] = lacking(look, plan)
             lacks.extend("%s does not run %s" % (node, artifact) for artifact, node in missing)
             ready = {view.id for view in look.answering if view.ready}

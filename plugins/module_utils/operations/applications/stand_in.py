@@ -48,7 +48,8 @@ def stop(session: Session, former: Former) -> None:
     except AetherError as error:
         if error.kind != "not_settled":
             raise
-        session.say(error.message)
+        if any(SUFFIX in name for view in session.last.answering for name in view.loaded or ()):
+            session.say(error.message)
 
 
 def _copied(release: Release, known: Blueprint) -> str:
