@@ -20,16 +20,16 @@ options:
   cluster_port:
     description: Port of the cluster. Gossip takes this port + 100. Invalid ports are ignored here,
       and reported by M(pragmatica.aether.aether_preflight).
-    type: str
-    required: true
+    type: int
+    default: 8090
   management_port:
     description: Port of the management API.
-    type: str
-    required: true
+    type: int
+    default: 8080
   app_http_port:
     description: Port of the application's HTTP.
-    type: str
-    required: true
+    type: int
+    default: 8070
   cluster_protocol:
     description: V(quic), or V(tcp) for releases before QUIC.
     type: str
@@ -141,7 +141,7 @@ spare_port:
   returned: always
   type: int
 nonce:
-  description: The text that test packets to the listener must contain. Empty without O(listen).
+  description: Always empty. The listener answers every test packet.
   returned: always
   type: str
 listen_errors:

@@ -202,7 +202,7 @@ start:
       C(cluster) and the C(gossip) port,
       with C(held_by), which is C(service), C(other), C(nobody) or C(unknown), and the name of the
       other process (C(holder)).
-    - C(lines) of the journal, the first 128 KiB and the last 32 KiB; C(truncated), whether lines
+    - C(lines) of the journal, the first 128 KiB and the last 200 lines; C(truncated), whether lines
       between are left out.
     - C(command), the command line of the process; C(jar) and its C(sha256); C(release), the name of
       the release.
