@@ -493,6 +493,15 @@ def test_a_former_instance_that_is_only_shown_is_started_again(three):
     assert running == sorted(shown(three)[CART][1]) and len(running) == 2
 
 
+def test_a_new_version_stays_beside_an_old_entry_of_the_former_one(own):
+    given(own, cart=(3, 1))
+    for node in own.ids:
+        own.set(node, phantoms=1)
+    applied(own, content=toml(cart=(3, 1)).replace("cart:1", "cart:2"), allow_swap=True)
+    assert list(shown(own)[CART][1].values()) == ["ACTIVE"]
+    assert list(shown(own)["org.example:cart:2.0.0"][1].values()) == ["ACTIVE"] * 3
+
+
 def test_a_slow_instance_is_named_at_the_deadline(three):
     given(three, cart=(2, 1))
     for node in three.ids:

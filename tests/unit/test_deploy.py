@@ -103,6 +103,18 @@ def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
         assert not again["changed"]
 
 
+@pytest.mark.parametrize("loaded", ["org.example:cart-former:1.0.0", "org.example:cart:1.1.0"])
+def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
+    def stays(*_session, **_options):
+        raise AetherError("not_settled", "It stays.")
+
+    monkeypatch.setattr(deploy.stand_in, "once_more", stays)
+    said, look = [], SimpleNamespace(answering=[SimpleNamespace(loaded={loaded})])
+    former = SimpleNamespace(blueprint=SimpleNamespace(id="org.example:shop:1.0.0"))
+    deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append), former)
+    assert said == (["It stays."] if "former" in loaded else [])
+
+
 def test_a_version_that_cannot_start(tmp_path):
     with members(tmp_path, slice_fail="cart:1.1") as cluster:
         release(cluster, tmp_path, "1.0.0")

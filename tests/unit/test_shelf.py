@@ -52,6 +52,18 @@ def test_what_an_interrupted_keeper_left_is_removed(full):
     assert [path.name for path in full.glob("*.part")] == ["shop-eu-20261204T000000Z-4.part"]
 
 
+def test_a_state_that_is_being_read_is_not_reported_as_damaged(full, monkeypatch):
+    found, told = opened(full), []
+
+    def slow_read(path):
+        told.append(found.report("").damaged)
+        return saved.read(path)
+
+    monkeypatch.setattr(shelf, "read", slow_read)
+    found.forget()
+    assert told == [frozenset()]
+
+
 def opened(folder, cluster="shop"):
     return shelf.Shelf(str(folder), cluster, 5, lambda _text: None)
 

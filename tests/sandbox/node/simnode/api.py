@@ -74,7 +74,7 @@ class Api:
         yield "GET", "/api/node/lifecycle/([^/]+)", self.lifecycle_of
         yield "POST", "/api/node/(drain|activate|shutdown)/([^/]+)", self.transition
         yield "POST", "/api/node/(?:drain|activate|shutdown)/?", self.no_such_request
-        yield "GET", "/api/slices", lambda r: omit({"slices": [s for s in (self.slice(a, t) for a, t in self.node.store.items("target/")) if "instances" in s]})
+        yield "GET", "/api/slices", lambda r: omit({"slices": [s for s in (self.slice(a, t) for a, t in self.listed().items()) if "instances" in s]})
         yield "GET", "/api/slices/status", self.slices_status
         yield "GET", "/api/node/slices", self.node_slices
         yield "GET", "/api/cluster/topology", self.topology
@@ -275,6 +275,16 @@ class Api:
             raise Failure("Conflict: Disruption budget exceeded: draining %s would leave %d operational nodes, minimum is %d" % (peer, left, node.majority), 409)
 
     # --- slices and blueprints ---------------------------------------------------------------------------------------
+
+    def listed(self):
+        """The wanted slices, and former versions of them that have an old entry."""
+        found = dict(self.node.store.items("target/"))
+        wanted = {artifact.rsplit(":", 1)[0]: artifact for artifact in found}
+        for key, instance in self.node.store.items("instance/"):
+            artifact = key.rsplit("/", 1)[0]
+            if "phantom" in instance and artifact.rsplit(":", 1)[0] in wanted:
+                found.setdefault(artifact, {"beside": wanted[artifact.rsplit(":", 1)[0]]})
+        return found
 
     def slice(self, artifact, target):
         instances = [omit({"nodeId": h, "state": i["state"]}) for h, i in self.node.duties.slices.instances(artifact).items()]
