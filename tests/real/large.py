@@ -38,6 +38,13 @@ def nine_members(cluster: Cluster) -> None:
     whole(cluster, "`remove_node`: 9 -> 7", "remove_node", after, *leave, inventory=before)
 
 
+def five_members(cluster: Cluster) -> None:
+    """restart five members as those nine, to compare the times"""
+    cluster.prepare(5)
+    on_each(cluster)
+    whole(cluster, "`rolling_restart`: 5", "rolling_restart", cluster.members)
+
+
 def cost_of_members(cluster: Cluster) -> None:
     """the time of a write, and the processors at rest, with 3, 5, 7, 9 and 15 members"""
     cluster.prepare(SIZES[0], with_state=False)
@@ -78,4 +85,4 @@ def cpu_seconds(cluster: Cluster) -> float:
     return sum(int(ticks) for both in told for ticks in both) / os.sysconf("SC_CLK_TCK")
 
 
-SCENARIOS = (nine_members, cost_of_members)
+SCENARIOS = (nine_members, five_members, cost_of_members)
