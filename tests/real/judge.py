@@ -30,7 +30,7 @@ def faults(
     """What is wrong with a member that answers ``get(path)``. ``state``: must it have the blueprint?
 
     ``running``: the slices that run on each node, as it says itself. The entry of an instance may
-    be set back to an earlier state (docs/product.md 5).
+    be set back to an earlier state, also that of a version that has gone (docs/product.md 5).
     Raises OSError or ValueError when the member does not answer.
     """
     found = []
@@ -39,14 +39,15 @@ def faults(
     if state and not has_state({**get("/api/blueprints"), "thresholds": get("/api/thresholds")}):
         found.append("state lost")
     own_id = get("/api/status")["nodeId"]
-    slices = get("/api/slices").get("slices", [])
+    ids = [b["id"] for b in get("/api/blueprints").get("blueprints", [])]
+    names = {s["artifact"] for i in ids for s in get("/api/blueprint/" + i).get("slices", [])}
+    found += ["%s runs without a blueprint" % a for a in running.get(own_id, ()) if a not in names]
+    slices = [s for s in get("/api/slices").get("slices", []) if s["artifact"] in names]
     instances = [dict(i, slice=s["artifact"]) for s in slices for i in s.get("instances", [])]
     others = [i for i in instances if i["state"] != "ACTIVE"]
     others = [i for i in others if i["slice"] not in running.get(i["nodeId"], ())]
     active = len(instances) - len(others)
-    gone = {s["artifact"] for s in slices if s.get("instances")}
-    gone -= {i["slice"] for i in instances if i["state"] != "UNLOADING"}
-    wanted = sum(s["targetInstances"] for s in slices if s["artifact"] not in gone)
+    wanted = sum(s["targetInstances"] for s in slices)
     if active < wanted:
         states = ", ".join(sorted("%s on %s" % (i["state"], i["nodeId"]) for i in others))
         found.append("%d of %d instances (%s)" % (active, wanted, states or "no other"))
