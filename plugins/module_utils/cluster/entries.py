@@ -33,12 +33,14 @@ class Entries:
     become active since their last start, as the members' events tell. ``unproven``: whether that
     would help now. ``contradicted``: whether a node contradicts an entry that may be true.
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
-    run -> since how many seconds.
+    run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
+    their nodes have unloaded them.
     """
 
     def __init__(self) -> None:
         self.notes: list[str] = []
         self.started: Collection[tuple[str, str]] = ()
+        self.unwanted: Collection[str] = ()
         self.unproven = self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self._since: dict[Instance, float] = {}
@@ -64,7 +66,8 @@ class Entries:
                 continue
             if state == ACTIVE and 2 * count > answering:
                 self.missing[place] = age
-            is_proven = place in self.started if runs else state == ACTIVE
+            is_gone = state == ACTIVE or entry.artifact in self.unwanted
+            is_proven = place in self.started if runs else is_gone
             if age >= OLD_AFTER or is_proven and age >= PROVEN_AFTER:
                 true[entry] = [replace(entry, state=ACTIVE)] if runs else []
                 text = "The cluster shows %s on %s as %s. This is old: the node %s it."

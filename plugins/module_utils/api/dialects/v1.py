@@ -150,12 +150,12 @@ def _wanted_slices(
     """Artifact -> wanted instances: of all slices, and of those that a blueprint has.
 
     The list of slices leaves out those without an instance (docs/product.md 6). It may have an old
-    entry that all other members have forgotten, and a version that is not wanted any more.
+    entry that all other members have forgotten. ``version`` is the wanted one, if any is.
     """
     listed = {
         s.artifact("artifact"): s.count("targetInstances")
         for s in slices
-        if s.text("version", None) in (None, s.artifact("artifact").rpartition(":")[2])
+        if s.text("version") == s.artifact("artifact").rpartition(":")[2]
     }
     count = sum(sizes.values())
     if count == len(listed):

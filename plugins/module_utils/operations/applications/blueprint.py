@@ -400,6 +400,7 @@ class Change:
         lacks, late, lagging = list[str](), "", Lasting()
         # An old entry takes the place of an instance. That is no harm to a slice that must go.
         needed = set(plan.wanted).difference(self.plan.gone)
+        self.session.entries.unwanted = self.plan.gone
 
         def poll() -> Polled:
             nonlocal late

@@ -46,7 +46,7 @@ def stop(session: Session, former: Former) -> None:
             identity = renamed(former.blueprint.id, SUFFIX)
             once_more(session, id=identity, state="absent", timeout=GONE_WITHIN)
     except AetherError as error:
-        if error.kind != "not_settled":
+        if error.kind not in ("not_settled", "overruled"):
             raise
         if any(SUFFIX in name for view in session.last.answering for name in view.loaded or ()):
             session.say(error.message)
