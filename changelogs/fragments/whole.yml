@@ -8,5 +8,6 @@ bugfixes:
   - aether_node - a member that comes back without a connection to another one gets one more start.
   - deploy - keeps a good version when some members still show one of its active instances as loaded.
   - deploy, migrations - the version of a migration may be above 1000, such as a date.
-  - deploy - keeps a good version when the members still show an instance of the former one that no node runs.
+  - deploy - keeps a good version when the members still show an instance of the former one that no node runs, and does not wait for that entry.
+  - An old entry of a deleted slice does not count as a wanted instance.
   - A keeper does not report a saved state as damaged while it reads it.

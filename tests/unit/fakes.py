@@ -61,7 +61,7 @@ def spoken(view):
         kinds[kind][name] = value
     # Every slice of a blueprint has an instance, or the list of slices would leave it out.
     count = sum(int(value.split()[0]) for value in kinds["blueprint"].values())
-    slices = [{"artifact": "org.example:slice-%d:1.0.0" % i, "targetInstances": 1} for i in range(count)]
+    slices = [{"artifact": "org.example:slice-%d:1.0.0" % i, "targetInstances": 1, "version": "1.0.0"} for i in range(count)]
     levels = {metric: [float(level) for level in value.split("/")] for metric, value in kinds["threshold"].items()}
     return {
         "/health/ready": (200 if view.ready else 503, {"status": "UP" if view.ready else "DOWN"}),

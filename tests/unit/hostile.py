@@ -372,7 +372,7 @@ def thresholds(_right: Right) -> Any:
 
 def slices(right: Right) -> Any:
     placed = [{"nodeId": "node2", "state": "FAILED", "failureReason": "x" * 100}]
-    more = {"targetInstances": 3, "minInstances": 1, "instances": placed}
+    more = {"targetInstances": 3, "minInstances": 1, "version": "1.0.0", "instances": placed}
     own = many(lambda n: dict(more, artifact="org.example:much-%d:1.0.0" % n))
     return {"slices": right.body["slices"] + own}
 

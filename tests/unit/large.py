@@ -66,6 +66,7 @@ class Large(Cluster):
             "artifact": self.slices[number],
             "targetInstances": 2,
             "minInstances": 1,
+            "version": self.slices[number].rpartition(":")[2],
             "instances": [{"nodeId": n, "state": state} for n in self.nodes_of(number)],
         }
 

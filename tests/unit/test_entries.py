@@ -19,7 +19,7 @@ CART = "org.example:cart:1.0.0"
 def states(monkeypatch):
     """What two members show of an instance on n1, and some seconds later; and the notes."""
 
-    def look_twice(state, loaded, after=entries.OLD_AFTER, between=None, started=()):
+    def look_twice(state, loaded, after=entries.OLD_AFTER, between=None, started=(), gone=()):
         """``loaded``: does n1 run it? ``between``: another state that was seen meanwhile."""
         known = entries.Entries()
 
@@ -34,7 +34,7 @@ def states(monkeypatch):
         first = look(100.0, state)
         if between:
             look(100.0, between)
-        known.started = started
+        known.started, known.unwanted = started, gone
         return first, look(100.0 + after, state), known.notes
 
     return look_twice
@@ -56,6 +56,12 @@ def test_the_node_is_believed_after_a_while(states, state, loaded, believed):
 def test_what_is_proven_counts_at_the_second_look(states):
     assert states("ACTIVE", loaded=False, after=1.0)[:2] == (["ACTIVE"], [])
     assert states("ACTIVATING", True, after=1.0, started={(CART, "n1")})[1] == ["ACTIVE"]
+
+
+def test_an_unwanted_slice_is_gone_when_its_node_has_unloaded_it(states):
+    assert states("UNLOADING", loaded=False, after=1.0, gone=[CART])[1] == []
+    assert states("UNLOADING", loaded=True, after=1.0, gone=[CART])[1] == ["UNLOADING"]
+    assert states("LOADING", loaded=False, after=1.0, gone=[CART])[1] == ["LOADING"]
 
 
 @pytest.mark.parametrize(

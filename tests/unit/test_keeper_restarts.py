@@ -216,7 +216,7 @@ def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_l
     settings = ["keeper.own_node.STUCK", "aether.cluster.entries.OLD_AFTER"]
     for name in (*settings, "aether_keeper.LOOK_EVERY", "aether_keeper.LOOK_SOON"):
         monkeypatch.setattr(name, 0.0)
-    slices = {"artifact": CART, "targetInstances": 1, "minInstances": 1}
+    slices = {"artifact": CART, "targetInstances": 1, "minInstances": 1, "version": "1.0.0"}
     slices["instances"] = [{"nodeId": "n1", "state": "ACTIVE"}]
     blueprints = {"blueprints": [{"id": SHOP, "sliceCount": 1}]}
     hosts = with_liar("n3", {"/api/blueprints": blueprints, "/api/slices": {"slices": [slices]}})

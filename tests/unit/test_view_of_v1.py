@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 
 import httpx
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
@@ -18,9 +19,13 @@ SHOP, CART = "org.example:shop:1.0.0", "org.example:cart:1.0.0"
 OLD = "org.example:cart-former:1.0.0"
 
 
-def test_an_old_entry_of_a_slice_without_a_blueprint_proves_nothing():
+@pytest.mark.parametrize("is_wanted", [True, False])
+def test_an_old_entry_of_a_slice_without_a_blueprint_proves_nothing(is_wanted):
+    """It is wanted only if it has a version."""
     said = spoken(View("http://n1", node_id="n1", evidence=(("blueprint " + SHOP, "1 slices"),)))
-    slices = [{"artifact": artifact, "targetInstances": 1} for artifact in (CART, OLD)]
+    slices = [{"artifact": a, "targetInstances": 1, "version": "1.0.0"} for a in (CART, OLD)]
+    if not is_wanted:
+        del slices[1]["version"]
     said[v1.SLICES] = 200, {"slices": slices}
     said["/api/blueprint/" + SHOP] = 200, {"id": SHOP, "slices": [{"artifact": CART}]}
 
@@ -34,3 +39,4 @@ def test_an_old_entry_of_a_slice_without_a_blueprint_proves_nothing():
     assert seen.trouble is None
     assert ("slice " + CART, "1 wanted") in seen.evidence
     assert not any(OLD in what for what, _value in seen.evidence)
+    assert (OLD in seen.targets) is is_wanted

@@ -277,19 +277,21 @@ class Api:
     # --- slices and blueprints ---------------------------------------------------------------------------------------
 
     def listed(self):
-        """The wanted slices, and former versions of them that have an old entry."""
+        """The wanted slices, and others that have an old entry."""
         found = dict(self.node.store.items("target/"))
         wanted = {artifact.rsplit(":", 1)[0]: artifact for artifact in found}
         for key, instance in self.node.store.items("instance/"):
             artifact = key.rsplit("/", 1)[0]
-            if "phantom" in instance and artifact.rsplit(":", 1)[0] in wanted:
-                found.setdefault(artifact, {"beside": wanted[artifact.rsplit(":", 1)[0]]})
+            if "phantom" in instance:
+                found.setdefault(artifact, {"beside": wanted.get(artifact.rsplit(":", 1)[0])})
         return found
 
     def slice(self, artifact, target):
         instances = [omit({"nodeId": h, "state": i["state"]}) for h, i in self.node.duties.slices.instances(artifact).items()]
         # One that came alive beside another version is shown with that one's numbers.
         told = target.get("beside", artifact)
+        if told is None:  # no version of it is wanted
+            return omit({"artifact": artifact, "targetInstances": len(instances), "minInstances": 1, "instances": instances})
         target = self.node.store.get("target/" + told, target)
         return omit({"artifact": artifact, "targetInstances": target["instances"], "minInstances": target["min"], "version": told.rsplit(":", 1)[1], "instances": instances})
 
