@@ -11,3 +11,4 @@ bugfixes:
   - deploy - keeps a good version when the members still show an instance of the former one that no node runs, and does not wait for that entry.
   - An old entry of a deleted slice does not count as a wanted instance.
   - A keeper does not report a saved state as damaged while it reads it.
+  - Keepers, changes of members and deploy put the released version back when the product's autoscaler has started an older one, and status names that.

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import subprocess
 import time
 import zipfile
 
@@ -20,6 +21,7 @@ from upgrade import build
 MEGABYTE = 1 << 20
 KEEPERS = ("-e", "aether_keeper=true")
 STARTED_WITHIN = 15  # seconds
+QUIET = 120  # seconds; the autoscaler compares the load with that of the last minute
 WATCHED = 600  # seconds in which a release that was replaced could come back
 
 
@@ -181,9 +183,36 @@ def saved(cluster: Cluster, host: str) -> list[str]:
     return [s["artifact"] for blueprint in state["blueprints"] for s in blueprint["slices"]]
 
 
+def former_version_goes_again(cluster: Cluster) -> None:
+    """busy processors make the autoscaler start a former version; the keepers replace it"""
+    cluster.prepare(3)  # two instances, so the first version has room for one more
+    cluster.play_first("keeper", cluster.members, *KEEPERS)
+    first, host = cluster.slice, cluster.members["n1"]
+    new = next_version(first, cluster.lab.folder / "good.jar")
+    measured(cluster, new, "a version that replaces one with fewer instances")
+    time.sleep(QUIET)
+    busy = [subprocess.Popen(["nice", "sh", "-c", "while :; do :; done"]) for _loop in range(12)]
+    try:
+        cluster.lab.wait(lambda: first.artifact in shown(cluster, host), "the autoscaler", 180)
+    finally:
+        for process in busy:
+            process.kill()
+            process.wait()
+    began = time.monotonic()
+
+    def is_back() -> bool:
+        return all(cluster.running(*member) == [new.artifact] for member in cluster.members.items())
+
+    cluster.lab.wait(is_back, "the keepers", 180)
+    what = "no play: the autoscaler starts a former version; until the released one runs again"
+    cluster.judged(what, "well", time.monotonic() - began)
+    cluster.wipe()  # the next scenario needs the first version
+
+
 def fifty_releases(cluster: Cluster) -> None:
     """50 releases of 5 MB in a row, the last like the first; with -e aether_heap=512m"""
     cluster.prepare(5)
+    on_each(cluster)
     first, what = cluster.slice, "one of 50 versions of 5 MB"
     try:
         seconds = [release_large(cluster, first, 5, what, number) for number in range(1, 51)]
@@ -199,5 +228,6 @@ SCENARIOS = (
     changes_in_a_row,
     answers_after_a_power_cut,
     corrected_first_release,
+    former_version_goes_again,
     fifty_releases,
 )

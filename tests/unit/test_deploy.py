@@ -26,6 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     release as planning,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from disks import LocalDisks, run, start
 from simnode.testing import SimCluster
 from slice_jars import blueprint_jar, slice_jar
@@ -113,6 +114,23 @@ def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
     former = SimpleNamespace(blueprint=SimpleNamespace(id="org.example:shop:1.0.0"))
     deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append), former)
     assert said == (["It stays."] if "former" in loaded else [])
+
+
+def test_the_same_release_replaces_a_former_version_that_the_autoscaler_has_started(tmp_path):
+    def to_fix():
+        return [(a["play"], a["sentence"]) for a in run(info, cluster, cluster.disks)["attention"]]
+
+    with members(tmp_path) as cluster:
+        release(cluster, tmp_path, "1.0.0")
+        release(cluster, tmp_path, "1.1.0")
+        cluster.autoscale("n1", "org.example:cart:1.0.0", 3)
+        cluster.wait(lambda: running(cluster) == {"org.example:cart:1.0.0": 3}, "the former one")
+        ((play, sentence),) = to_fix()
+        assert play.startswith("deploy") and "former version org.example:cart:1.0.0" in sentence
+        changes = release(cluster, tmp_path, "1.1.0")["release"]["changes"]
+        assert changes == ["org.example:cart:1.1.0: 0 -> 1"]
+        cluster.wait(lambda: running(cluster) == {"org.example:cart:1.1.0": 1}, "the new one")
+        assert to_fix() == []
 
 
 def test_a_version_that_cannot_start(tmp_path):

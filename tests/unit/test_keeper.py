@@ -243,3 +243,23 @@ def test_nothing_is_put_back_while_a_play_changes_the_cluster(hosts):
     lock.unlink()
     hosts.settle()
     assert hosts.cluster.get("n1", "/api/blueprints") != {}
+
+
+@pytest.mark.parametrize(("version", "is_undone"), [("0.9.0", True), ("1.1.0", False)])
+def test_an_older_version_that_the_autoscaler_starts_is_replaced(
+    hosts, monkeypatch, version, is_undone
+):
+    """A later one may be from a rollout of the product."""
+
+    def wanted():
+        return [s["artifact"] for s in hosts.cluster.get("n2", "/api/slices").get("slices", [])]
+
+    monkeypatch.setattr("keeper.lost_parts.FIRST", 0.0)
+    other = CART.replace("1.0.0", version)
+    hosts.cluster.autoscale("n1", other, 3)
+    for _round in range(3):
+        hosts.round()
+    expected = ([CART], 2) if is_undone else ([other], 3)
+    hosts.rounds_until(lambda: wanted() and (wanted(), hosts.active("n2")) == expected, "a version")
+    hosts.settle()
+    assert wanted() == expected[0]

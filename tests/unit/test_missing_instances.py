@@ -128,6 +128,19 @@ def test_a_number_that_the_autoscaler_lowers_during_a_restart_comes_back(shop):
     assert any("the autoscaler set %s to 2 instances, not 3" % CART in line for line in said)
 
 
+def test_a_former_version_that_the_autoscaler_starts_during_a_restart_is_replaced(shop):
+    n3 = Host(shop, "n3")
+
+    def on_host(*given):
+        shop.autoscale("n1", "org.example:cart:0.9.0", 3)
+        shop.wait_for_quiet()
+        return n3(*given)
+
+    on_host.name = "n3"
+    change(shop, on_host)
+    assert instances(shop) == {CART: ["ACTIVE"] * 3} and numbers(shop) == (3, 1)
+
+
 def test_a_new_leader_that_goes_by_the_blueprint_gets_the_wanted_number(shop):
     run(blueprint, shop, artifact=CART, instances=1)
     shop.set("n2", forgets_scaling=True)

@@ -38,3 +38,8 @@ def is_artifact(text: str) -> bool:
 def base(artifact: str) -> str:
     """``group:artifact`` of ``group:artifact:version``."""
     return artifact.rsplit(":", 1)[0]
+
+
+def version_of(artifact: str) -> list[int]:
+    """The numbers of its version, by which versions are ordered."""
+    return [int(part) for part in re.findall(r"\d+", artifact.rpartition(":")[2])]

@@ -13,13 +13,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
 from ..cluster.failures import DELETED, FAILED, Event
-from ..cluster.names import base
+from ..cluster.names import base, version_of
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
 
@@ -118,8 +117,4 @@ def has_run(blueprint: Kept, saved: State, active: Collection[str]) -> bool:
 
 def _release(blueprint: Kept) -> Any:
     """Orders blueprints by their versions, and by those of their slices."""
-
-    def numbers(artifact: str) -> list[int]:
-        return [int(part) for part in re.findall(r"\d+", artifact.rpartition(":")[2])]
-
-    return numbers(blueprint.id), sorted(map(numbers, blueprint.own)), blueprint.id
+    return version_of(blueprint.id), sorted(map(version_of, blueprint.own)), blueprint.id

@@ -115,7 +115,7 @@ class Keeper:
         self.saved_state.confirm(look)
         self.lost_parts.upload_artifacts(look)
         self.node.restart_if_slices_are_lost(session, look)
-        self.lost_parts.try_again(look)
+        self.lost_parts.try_again(session, look)
         self.saved_state.send_to_other_site(look)
         return True
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 
-from ...cluster.failures import APPLIED, DELETED, FAILED, KINDS, Event, short_reason
+from ...cluster.failures import APPLIED, AUTOSCALED, DELETED, FAILED, KINDS, Event, short_reason
 from ...cluster.times import utc
 from ..client import Client, Endpoint, EndpointTrouble
 from .reading import Fields, read_list
@@ -30,7 +30,7 @@ def slice_events(client: Client, endpoint: Endpoint, since: str = "") -> list[Ev
         if since or error.trouble.kind != "not_aether":
             raise
         return slice_events(client, endpoint, utc(time.time() - RECENT))
-    return [_event(e, e.inner("details")) for e in found if e.text("type") in KINDS]
+    return [_event(e, e.inner("details")) for e in found if _matters(e)]
 
 
 def all_slice_events(client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
@@ -45,11 +45,19 @@ def all_slice_events(client: Client, endpoints: Sequence[Endpoint]) -> list[Even
     return [event for told in client.ask_all(ask, endpoints) for event in told]
 
 
+def _matters(event: Fields) -> bool:
+    """The leader also calls it scaling when it starts a missing instance. That has a trigger."""
+    kind = event.text("type")
+    return kind in KINDS or kind in AUTOSCALED and not event.inner("details").text("trigger")
+
+
 def _event(event: Fields, details: Fields) -> Event:
     at, kind = event.text("timestamp"), event.text("type")
     if kind in (APPLIED, DELETED):
         name = "artifactCoords" if kind == APPLIED else "artifactId"
         return Event(at, kind, blueprint=details.artifact(name))
+    if kind in AUTOSCALED:
+        return Event(at, kind, artifact=details.artifact("artifact"))
     reason = short_reason(details.text("reason")) if kind == FAILED else ""
     instance = details.artifact("artifact"), details.node("nodeId")
     return Event(at, kind, "", *instance, reason)

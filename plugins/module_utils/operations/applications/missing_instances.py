@@ -2,20 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Gives slices their number of instances back.
+"""Gives slices their number of instances back, and their version.
 
 After a restart of the leader, a slice may stay on another number than wanted, for good. While
-members change, the autoscaler may set another wanted one. The blueprint, applied again, ends both
-(docs/product.md 6).
+members change, the autoscaler may set another wanted one. It may also start a former version. The
+blueprint, applied again, ends all that (docs/product.md 6).
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
-from ...cluster.failures import not_started
+from ...cluster.failures import AUTOSCALED, Event, not_started
 from ...cluster.look import Look
 from ...cluster.model import AetherError
+from ...cluster.names import base, version_of
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ..session import Session
 from ..through import write_through
@@ -31,32 +32,49 @@ def start_missing(session: Session, look: Look) -> list[str]:
     Returns a sentence for each of these slices.
     """
     wrong = _may_start(session, given_up(look)) if session.dialect.CAN_APPLY else {}
-    return _apply_again(session, wanted_numbers(look), wrong, "%s had %d of %d instances.")
+    numbers = wanted_numbers(look)
+    reasons = {a: "%s had %d of %d instances." % (a, n, numbers[a][0]) for a, n in wrong.items()}
+    return apply_again(session, numbers, reasons)
 
 
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
-    """Restore the numbers of instances in ``before``. ``room``: how many members stay.
+    """Restore the versions and numbers of instances in ``before``. ``room``: how many members stay.
 
-    Returns a sentence for each slice that has another number.
+    Returns a sentence for each slice that has others.
     """
     text = "While members changed, the autoscaler set %s to %d instances, not %d."
-    now = wanted_numbers(session.last)
-    wrong = autoscaled(before, session.last, room)
-    return _apply_again(session, {**now, **{a: before[a] for a in wrong}}, wrong, text)
+    now, wrong = wanted_numbers(session.last), autoscaled(before, session.last, room)
+    reasons = {a: text % (a, count, before[a][0]) for a, count in wrong.items()}
+    if not set(before) <= set(now):
+        reasons.update(set_back(session, session.events()))
+    return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
 
 
-def _apply_again(
-    session: Session, numbers: Numbers, counts: Mapping[str, int], text: str
-) -> list[str]:
+def set_back(session: Session, events: Iterable[Event]) -> dict[str, str]:
+    """Slices in whose place the autoscaler has started a former version -> a sentence.
+
+    A later version is left alone: the product's own rollouts do not change the blueprint.
+    """
+    scaled = {e.artifact for e in events if e.kind in AUTOSCALED}
+    running = scaled.intersection(wanted_numbers(session.last))
+    named = {a for document in read_documents(session) for a in document.slices} if running else ()
+    return {
+        wanted: "The autoscaler has started the former version %s in place of %s." % (other, wanted)
+        for other in running.difference(named)
+        for wanted in named
+        if base(other) == base(wanted) and version_of(other) < version_of(wanted)
+    }
+
+
+def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) -> list[str]:
     """Apply the blueprints of some slices with these numbers.
 
-    ``counts``: the numbers that the slices have instead, for ``text``. An error is only said.
+    ``reasons``: a sentence for each of these slices. An error is only said.
     """
     dialect, done = session.dialect, list[str]()
     try:
-        for document in read_documents(session) if counts else ():
-            own = sorted(set(counts) & set(document.slices))
-            said = [text % (a, counts[a], numbers[a][0]) for a in own]
+        for document in read_documents(session) if reasons else ():
+            said = [reasons[a] for a in sorted(document.slices) if a in reasons]
             if said:
                 whole, *scaled = former_blueprint(session, document, numbers).steps
                 requests = [dialect.apply(whole["content"]), *(dialect.scale(**s) for s in scaled)]

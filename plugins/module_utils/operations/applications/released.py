@@ -76,7 +76,8 @@ def former_blueprint(
     if document is None or not document.slices:
         return Former()
     known, kept = numbers or wanted_numbers(session.last), kept_file(session, document)
-    own = {a: known.get(a, [n, 1]) for a, n in sorted(document.slices.items())}
+    minimums = {s.artifact: s.minimum for s in kept.slices} if kept else {}
+    own = {a: known.get(a, [n, minimums.get(a, 1)]) for a, n in sorted(document.slices.items())}
     if kept is None or not kept.more:
         slices = [Slice(a, n, max(1, min(n, least))) for a, (n, least) in own.items()]
         kept = made_of(document.id, slices)

@@ -16,7 +16,7 @@ from ...cluster.report import DAY
 from ...saving.keepers import Report
 
 START, RESTART = "site", "rolling_restart"
-APPLY = "scale_slices -e blueprint=FILE"
+APPLY, RELEASE = "scale_slices -e blueprint=FILE", "deploy -e blueprint=FILE"
 # Code of symptoms.py -> play that fixes it. Empty: the sentence says what to do.
 PLAYS = {
     "down": START,

@@ -22,10 +22,11 @@ from ...cluster.report import certificate_line, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.waiting import Polled, Waited
 from ...saving.keepers import ask_keepers, sentence
+from ..applications.missing_instances import set_back
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
 from ..through import failing_with
-from .attention import attention_lines, needs_attention, of_slices
+from .attention import RELEASE, ToFix, attention_lines, needs_attention, of_slices
 from .document import SUBSETS, gather
 
 DEFAULT = ["members", "lifecycle", "slices"]
@@ -99,6 +100,7 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
     present = [blueprint for view in look.reliable[:1] for blueprint in view.blueprints]
     removed = removed_by_product(events, present)
     slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
+    slices += [ToFix(sentence, RELEASE) for sentence in set_back(session, events).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
     return common_result(

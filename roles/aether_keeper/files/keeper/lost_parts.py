@@ -9,9 +9,10 @@ from __future__ import annotations
 import time
 
 from aether.cluster.look import Look
-from aether.cluster.placement import given_up
+from aether.cluster.placement import given_up, wanted_numbers
 from aether.operations.applications.jars import upload_through
-from aether.operations.applications.missing_instances import start_missing
+from aether.operations.applications.missing_instances import apply_again, set_back, start_missing
+from aether.operations.session import Session
 from aether.operations.state.state import restore
 from aether.operations.through import key_refusals
 
@@ -64,16 +65,18 @@ class LostParts:
                 self.host.say("%s is in the cluster's repository again." % artifact)
         self._uploaded = now
 
-    def try_again(self, look: Look) -> None:
+    def try_again(self, session: Session, look: Look) -> None:
         """Apply what the product has removed because a slice could not start, and start instances.
 
         After a failure, a slice may also stay on fewer instances than wanted, for good. The cause
-        may have passed.
+        may have passed. The autoscaler may have replaced a slice by a former version.
         """
         copy, removed = self.host.shelf.copy, self.host.shelf.removals.by_product
         if not copy:
             return
-        lacks = set(given_up(look)).intersection(copy.state.names()) | removed
+        saved, numbers = set(copy.state.names()), wanted_numbers(look)
+        replaced = {} if saved >= set(numbers) else set_back(session, session.events())
+        lacks = saved.intersection(given_up(look)).union(removed, replaced)
         if not self._is_due(lacks) or not self.host.may_change(look):
             return
         if self.host.all_keepers(look).restorers(copy.version)[:1] != [self.host.me]:
@@ -81,9 +84,9 @@ class LostParts:
         log("%s does not run as wanted. The keeper applies it again." % ", ".join(sorted(lacks)))
         if removed:
             self.restore(copy.path)
-        with self.host.connect() as session:
-            session.last = look
-            for sentence in start_missing(session, look):
+        with self.host.connect() as writing:
+            writing.last = look
+            for sentence in start_missing(writing, look) + apply_again(writing, numbers, replaced):
                 log(sentence)
 
     def _is_due(self, lacks: set[str]) -> bool:

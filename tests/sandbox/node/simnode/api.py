@@ -344,12 +344,11 @@ class Api:
                 place = " in local repository: %s at %s" % (entry["artifact"], os.path.join(self.node.settings.local or "/opt/aether/repository", path_of(entry["artifact"])))
                 raise Failure("Artifact not found" + (place if self.node.settings.repositories[0] == "local" else ": %s" % entry["artifact"]))
         changes = {"blueprint/" + identity: {"slices": slices}}
-        old = self.node.store.get("blueprint/" + identity, {"slices": []})
         replaced = {e["artifact"].rsplit(":", 1)[0] for e in slices}
-        for entry in old["slices"]:
+        for artifact, target in self.node.store.items("target/"):
             # Another version of a slice takes its place at once; one that is only left out stays deployed.
-            if entry["artifact"].rsplit(":", 1)[0] in replaced and entry["artifact"] not in {e["artifact"] for e in slices}:
-                changes["target/" + entry["artifact"]] = None
+            if target["owner"] == identity and artifact.rsplit(":", 1)[0] in replaced and artifact not in {e["artifact"] for e in slices}:
+                changes["target/" + artifact] = None
         # A slice that belongs to another blueprint is answered "applied" and not taken; it comes alive when the leader changes.
         owned = {a.rsplit(":", 1)[0] for a, t in self.node.store.items("target/") if t["owner"] != identity}
         for entry in slices:

@@ -156,6 +156,15 @@ class SimCluster:
             self.wait(lambda: all(self.sees_all(n, names[:position]) for n in names[:position]), "all of %s" % ", ".join(names[:position]))
             self.wait_for_quiet()
 
+    def autoscale(self, leader: str, artifact: str, instances: int) -> None:
+        """As the autoscaler does, also with a former version. That replaces the wanted one."""
+        node, name = self.nodes[leader], artifact.rsplit(":", 1)[0]
+        ((wanted, target),) = [(a, t) for a, t in node.store.items("target/") if a.rsplit(":", 1)[0] == name]
+        changes = {"target/" + wanted: None, "target/" + artifact: dict(target, instances=instances, min=instances)}
+        self._call(lambda: node.event("SCALE_UP", "scaled up", {"artifact": artifact, "newInstances": str(instances)}))
+        self._call(lambda: node.consensus.submit(changes))
+        self.wait(lambda: all(artifact in self.get(n, "/api/node/slices").get("slices", ()) for n in self.ids[:instances]), artifact)
+
     def wait_for_quiet(self, seconds: float = 2.5) -> None:
         """Until no member has seen a decision for so many product seconds: what starts then gets in sync."""
         self.wait(lambda: all(node.now() - node.consensus.decided_at > self.t(seconds) for n, node in self.nodes.items() if not self._runs[n].done()), "nothing to be written")
