@@ -39,26 +39,27 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
 
 
 def given_up(look: Look) -> dict[str, int]:
-    """Slices with fewer or more instances than wanted, and none on its way -> how many they have.
+    """Slices that do not come to their wanted number of instances -> how many are active.
 
+    The leader starts all missing instances at once, so those on their way must be enough. One that
+    only seems to be on its way, by an old entry, must not hide that (docs/product.md 5).
     A drain starts an instance before it stops one, so only those on duty can be too many.
     """
     seen, found = look.layout, {}
     if seen is None:
         return {}
     for artifact, wanted in seen.targets.items():
-        active = seen.active(artifact)
-        is_short = len(active) < min(wanted, len(seen.on_duty))
-        is_wrong = is_short or len(seen.on_duty.intersection(active)) > wanted
-        if is_wrong and len(active) == len(seen.hosts[artifact]):
+        active, placed = seen.active(artifact), len(seen.hosts[artifact])
+        has_too_many = placed == len(active) and len(seen.on_duty.intersection(active)) > wanted
+        if has_too_many or placed < min(wanted, len(seen.on_duty)):
             found[artifact] = len(active)
     return found
 
 
 def wanted_numbers(look: Look) -> dict[str, list[int]]:
-    """Artifact -> [wanted instances, minimum]."""
+    """Artifact -> [wanted instances, minimum]. The API hides the minimum without instances: 0."""
     seen = look.layout
-    return {a: [n, seen.minimums.get(a, 1)] for a, n in seen.targets.items()} if seen else {}
+    return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()} if seen else {}
 
 
 def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
