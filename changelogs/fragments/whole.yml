@@ -9,6 +9,7 @@ bugfixes:
   - deploy - keeps a good version when some members still show one of its active instances as loaded.
   - deploy, migrations - the version of a migration may be above 1000, such as a date.
   - deploy - keeps a good version when the members still show an instance of the former one that no node runs, and does not wait for that entry.
+  - Changes of members start missing instances also when an old entry seems to be on its way. Before, each restart could cost an instance until none was left.
   - An old entry of a deleted slice does not count as a wanted instance.
   - A keeper does not report a saved state as damaged while it reads it.
   - Keepers, changes of members and deploy put the released version back when the product's autoscaler has started an older one, and status names that.

@@ -11,7 +11,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprin
     from_data,
     to_toml,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placement import autoscaled
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placement import (
+    autoscaled,
+    given_up,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     missing_instances,
@@ -179,3 +183,29 @@ def test_which_numbers_come_from_the_change_of_members(before, now, room, is_und
     ids, shown = ["n1", "n2", "n3"], {"targets": {CART: now[0]}, "minimums": {CART: now[1]}}
     look = cluster_of(*(member(node, ids, **shown) for node in ids))
     assert bool(autoscaled({CART: [before, 1]}, look, room)) is is_undone
+
+
+@pytest.mark.parametrize(
+    ("states", "found"),
+    [
+        (["ACTIVE", "ACTIVATING", "LOADING"], {}),
+        (["ACTIVE", "ACTIVATING"], {CART: 1}),  # the entry may be old, and stay for minutes
+        (["ACTIVE", "ACTIVE"], {CART: 2}),
+    ],
+)
+def test_instances_on_their_way_must_be_enough(states, found):
+    ids = ["n1", "n2", "n3"]
+    entries = tuple(Instance(CART, node, state) for node, state in zip(ids, states))
+    look = cluster_of(*(member(node, ids, targets={CART: 3}, instances=entries) for node in ids))
+    assert given_up(look) == found
+
+
+def test_a_slice_without_any_instance_gets_the_minimum_of_its_file_again(shop):
+    slices = [{"artifact": CART, "instances": 3, "min_available": 3}]
+    with Session(parameters(blueprint, endpoints=shop.endpoint_list())) as session:
+        text = to_toml(from_data(SHOP["id"], slices)[0])
+        blueprint.once_more(session, content=text, keep_file=True)  # as deploy does
+    give_up(shop, "n1", "n2", "n3")
+    assert len(started(shop)) == 1
+    shop.wait(lambda: instances(shop).get(CART) == ["ACTIVE"] * 3, "three instances")
+    assert numbers(shop) == (3, 3)
