@@ -11,6 +11,8 @@ import os
 import subprocess
 import time
 import zipfile
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 
 from client import Repeated, failure
 from cluster import APPLICATION_PORT, BLUEPRINT, Cluster, ScenarioFailed, Slice
@@ -21,7 +23,7 @@ from upgrade import build
 MEGABYTE = 1 << 20
 KEEPERS = ("-e", "aether_keeper=true")
 STARTED_WITHIN = 15  # seconds
-QUIET = 120  # seconds; the autoscaler compares the load with that of the last minute
+QUIET = 45  # seconds without requests
 WATCHED = 600  # seconds in which a release that was replaced could come back
 
 
@@ -183,21 +185,38 @@ def saved(cluster: Cluster, host: str) -> list[str]:
     return [s["artifact"] for blueprint in state["blueprints"] for s in blueprint["slices"]]
 
 
+def provoke_autoscaler(cluster: Cluster, has_scaled: Callable[[], bool]) -> None:
+    """It wants busy hosts, and far more requests at once than in the minute before."""
+    members = cluster.addresses(cluster.members, APPLICATION_PORT) * 4
+
+    def ask(member: str, ends: float) -> None:
+        while time.monotonic() < ends and not has_scaled():
+            for _request in range(20):
+                failure(member, "GET", cluster.slice.route)
+
+    busy = [subprocess.Popen(["nice", "sh", "-c", "while :; do :; done"]) for _loop in range(8)]
+    try:
+        for _burst in range(3):
+            time.sleep(QUIET)
+            with ThreadPoolExecutor(len(members)) as pool:
+                pool.map(ask, members, [time.monotonic() + 25] * len(members))
+            if has_scaled():
+                return
+    finally:
+        for process in busy:
+            process.kill()
+            process.wait()
+    raise ScenarioFailed("the autoscaler did nothing")
+
+
 def former_version_goes_again(cluster: Cluster) -> None:
-    """busy processors make the autoscaler start a former version; the keepers replace it"""
+    """a jump of the load makes the autoscaler start a former version; the keepers replace it"""
     cluster.prepare(3)  # two instances, so the first version has room for one more
     cluster.play_first("keeper", cluster.members, *KEEPERS)
     first, host = cluster.slice, cluster.members["n1"]
     new = next_version(first, cluster.lab.folder / "good.jar")
     measured(cluster, new, "a version that replaces one with fewer instances")
-    time.sleep(QUIET)
-    busy = [subprocess.Popen(["nice", "sh", "-c", "while :; do :; done"]) for _loop in range(12)]
-    try:
-        cluster.lab.wait(lambda: first.artifact in shown(cluster, host), "the autoscaler", 180)
-    finally:
-        for process in busy:
-            process.kill()
-            process.wait()
+    provoke_autoscaler(cluster, lambda: first.artifact in shown(cluster, host))
     began = time.monotonic()
 
     def is_back() -> bool:

@@ -201,10 +201,10 @@ def test_instances_on_their_way_must_be_enough(states, found):
 
 
 def test_a_slice_without_any_instance_gets_the_minimum_of_its_file_again(shop):
-    slices = [{"artifact": CART, "instances": 3, "min_available": 3}]
+    text = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 3\nminAvailable = 3\n'
     with Session(parameters(blueprint, endpoints=shop.endpoint_list())) as session:
-        text = to_toml(from_data(SHOP["id"], slices)[0])
-        blueprint.once_more(session, content=text, keep_file=True)  # as deploy does
+        blueprint.once_more(session, content=text % (SHOP["id"], CART), keep_file=True)
+    shop._call(shop.nodes["n1"].duties.slices.failing.forget)  # else it removes the blueprint
     give_up(shop, "n1", "n2", "n3")
     assert len(started(shop)) == 1
     shop.wait(lambda: instances(shop).get(CART) == ["ACTIVE"] * 3, "three instances")
