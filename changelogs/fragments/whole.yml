@@ -13,3 +13,4 @@ bugfixes:
   - An old entry of a deleted slice does not count as a wanted instance.
   - A keeper does not report a saved state as damaged while it reads it.
   - Keepers, changes of members and deploy put the released version back when the product's autoscaler has started an older one, and status names that.
+  - A change of members does not end with an error because of an old entry, when all instances run.
