@@ -27,6 +27,17 @@ def nine_members(cluster: Cluster) -> None:
     whole(cluster, "`add_node`: 7 -> 9", "add_node", cluster.with_new("n8", "n9"))
     scale(cluster, 9)
     whole(cluster, "`rolling_restart`: 9", "rolling_restart", cluster.members)
+    lose_power_and_shrink(cluster)
+
+
+def nine_without_power(cluster: Cluster) -> None:
+    """the second half of nine-members, on a cluster that was formed with nine"""
+    cluster.prepare(9)
+    scale(cluster, 9)
+    lose_power_and_shrink(cluster)
+
+
+def lose_power_and_shrink(cluster: Cluster) -> None:
     cluster.play_first("keeper", cluster.members, *KEEPERS)
     time.sleep(10)
     cluster.lose_power(*cluster.members)
@@ -85,4 +96,4 @@ def cpu_seconds(cluster: Cluster) -> float:
     return sum(int(ticks) for both in told for ticks in both) / os.sysconf("SC_CLK_TCK")
 
 
-SCENARIOS = (nine_members, five_members, cost_of_members)
+SCENARIOS = (nine_members, nine_without_power, five_members, cost_of_members)

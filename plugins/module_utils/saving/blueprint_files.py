@@ -50,6 +50,9 @@ def whole_file(state: State, blueprint: Kept) -> str:
 
 
 def text_of(blueprint: Kept) -> str:
-    """A TOML text with the slices of the blueprint. A hidden minimum gets the product's default."""
-    parts = [Slice(a, n, least or math.ceil(n / 2) or 1) for a, n, least in blueprint.slices]
+    """A TOML text with the slices of the blueprint. An unknown minimum gets the usual one."""
+    parts = [
+        Slice(p.artifact, p.instances, p.own_minimum or math.ceil(p.instances / 2) or 1)
+        for p in blueprint.slices
+    ]
     return made_of(blueprint.id, parts).text

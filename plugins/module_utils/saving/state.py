@@ -27,6 +27,11 @@ class Part(NamedTuple):
     instances: int
     minimum: int | None = None
 
+    @property
+    def own_minimum(self) -> int | None:
+        """None also if it is more than a blueprint may have: the autoscaler has raised it."""
+        return self.minimum if (self.minimum or 0) <= self.instances else None
+
 
 @dataclass(frozen=True)
 class Kept:
@@ -84,7 +89,7 @@ class State:
 
 def is_same(one: Kept, other: Kept) -> bool:
     """Whether the slices are the same. Minimums count if both are known."""
-    if any(part.minimum is None for part in one.slices + other.slices):
+    if any(part.own_minimum is None for part in one.slices + other.slices):
         return [part[:2] for part in one.slices] == [part[:2] for part in other.slices]
     return one.slices == other.slices
 
