@@ -263,3 +263,20 @@ def test_an_older_version_that_the_autoscaler_starts_is_replaced(
     hosts.rounds_until(lambda: wanted() and (wanted(), hosts.active("n2")) == expected, "a version")
     hosts.settle()
     assert wanted() == expected[0]
+
+
+@pytest.mark.parametrize("by_earlier_release", [False, True])
+def test_a_slice_that_the_autoscaler_has_scaled_up_comes_back(
+    hosts, monkeypatch, by_earlier_release
+):
+    """Its minimum is more than the instances of its blueprint."""
+    if by_earlier_release:
+        text = TOML + "minAvailable = 3\n"
+        monkeypatch.setattr("aether.operations.state.gathered.text_of", lambda _blueprint: text)
+    hosts.cluster.autoscale("n1", CART, 3)
+    hosts.rounds_until(lambda: hosts.saved("n1").counts == {CART: 3}, "the new number")
+    hosts.settle()
+    assert hosts.saved("n1").blueprints[0].slices == ((CART, 2, 3),)
+    hosts.restart_cluster()
+    hosts.settle()
+    hosts.cluster.wait(lambda: hosts.active("n2") == 3, "three instances")

@@ -32,6 +32,7 @@ from typing import Any
 
 from ..cluster.model import AetherError, Data, Version
 from . import restart_journal, stored
+from .blueprint_files import text_of, whole_file
 from .state import State, as_data, from_data
 
 FORMAT = 2  # the newest; 1 without overrides for single nodes
@@ -69,8 +70,13 @@ class Saved:
         return {name: jar_in(self.path, name) for name in sorted(names)}
 
     def text(self, blueprint: str) -> str:
-        """The blueprint in TOML."""
-        return text_in(self.path, blueprint).read_bytes().decode()
+        """The blueprint in TOML. Earlier releases wrote minimums that the product refuses."""
+        text = text_in(self.path, blueprint).read_bytes().decode()
+        kept = next(b for b in self.state.blueprints if b.id == blueprint)
+        raised = [part.minimum for part in kept.slices if part.minimum != part.own_minimum]
+        if any("minAvailable = %s\n" % minimum in text for minimum in raised):
+            return whole_file(self.state, kept) or text_of(kept)
+        return text
 
 
 def jar_in(path: str, artifact: str) -> Path:
