@@ -89,8 +89,8 @@ class SlicePlan:
 
 
 def as_shown(seen: Layout, artifact: str) -> Slice:
-    """The wanted number, or the instances if the API shows none, and the minimum."""
-    number = seen.targets.get(artifact, len(seen.hosts.get(artifact, ())))
+    """The wanted number and the minimum. The runbook's API shows only the instances."""
+    number = seen.targets.get(artifact, 0 if seen.states else len(seen.hosts.get(artifact, ())))
     return Slice(artifact, number, seen.minimums.get(artifact, 0))
 
 
