@@ -14,4 +14,5 @@ bugfixes:
   - A keeper does not report a saved state as damaged while it reads it.
   - Keepers, changes of members and deploy put the released version back when the product's autoscaler has started an older one, and status names that.
   - A change of members does not end with an error because of an old entry, when all instances run.
-  - A slice that the autoscaler has scaled above the number in its blueprint comes back after a power cut, also from a state that an earlier release has saved. Before, the product refused its saved blueprint.
+  - A slice that the autoscaler has scaled above the number in its blueprint comes back after a power cut, also from a state that an earlier release
+    has saved. Before, the product refused its saved blueprint.
