@@ -46,11 +46,11 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     now, wrong = wanted_numbers(session.last), autoscaled(before, session.last, room)
     reasons = {a: text % (a, count, before[a][0]) for a, count in wrong.items()}
     if not set(before) <= set(now):
-        reasons.update(set_back(session, session.events()))
+        reasons.update(downgraded(session, session.events()))
     return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
 
 
-def set_back(session: Session, events: Iterable[Event]) -> dict[str, str]:
+def downgraded(session: Session, events: Iterable[Event]) -> dict[str, str]:
     """Slices in whose place the autoscaler has started a former version -> a sentence.
 
     A later version is left alone: the product's own rollouts do not change the blueprint.

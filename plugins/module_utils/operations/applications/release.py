@@ -32,7 +32,7 @@ from ..session import Session
 from ..through import able, ask, bad_input, refused
 from .blueprint import Change, with_defaults
 from .jars import Jars, sha1_of
-from .missing_instances import set_back
+from .missing_instances import downgraded
 from .released import read_documents
 
 PATH = re.compile(r"/[!-~]*")
@@ -105,7 +105,7 @@ class Release(Change):
     def _replace_running_version(self) -> None:
         """Take its id. There may be several versions, but only one has the slices."""
         self.documents = read_documents(self.session)
-        slices = {*self.seen.targets, *set_back(self.session, self.session.events())}
+        slices = {*self.seen.targets, *downgraded(self.session, self.session.events())}
         running = running_version(self.blueprint, self.documents, slices)
         self.running, self.id = running, running.id if running else self.id
         try:

@@ -22,7 +22,7 @@ from ...cluster.report import certificate_line, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.waiting import Polled, Waited
 from ...saving.keepers import ask_keepers, sentence
-from ..applications.missing_instances import set_back
+from ..applications.missing_instances import downgraded
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
 from ..through import failing_with
@@ -100,7 +100,7 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
     present = [blueprint for view in look.reliable[:1] for blueprint in view.blueprints]
     removed = removed_by_product(events, present)
     slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
-    slices += [ToFix(sentence, RELEASE) for sentence in set_back(session, events).values()]
+    slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session, events).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
     return common_result(

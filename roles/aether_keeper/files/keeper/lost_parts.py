@@ -11,7 +11,7 @@ import time
 from aether.cluster.look import Look
 from aether.cluster.placement import given_up, wanted_numbers
 from aether.operations.applications.jars import upload_through
-from aether.operations.applications.missing_instances import apply_again, set_back, start_missing
+from aether.operations.applications.missing_instances import apply_again, downgraded, start_missing
 from aether.operations.session import Session
 from aether.operations.state.state import restore
 from aether.operations.through import key_refusals
@@ -75,7 +75,7 @@ class LostParts:
         if not copy:
             return
         saved, numbers = set(copy.state.names()), wanted_numbers(look)
-        replaced = {} if saved >= set(numbers) else set_back(session, session.events())
+        replaced = {} if saved >= set(numbers) else downgraded(session, session.events())
         lacks = saved.intersection(given_up(look)).union(removed, replaced)
         if not self._is_due(lacks) or not self.host.may_change(look):
             return
