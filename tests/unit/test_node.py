@@ -304,10 +304,9 @@ class Unlucky(Host):
 
     def __call__(self, module, options):
         self.made.heal()
-        done = super().__call__(module, options)
-        if len(self.calls) <= self.unlucky:
+        if len(self.calls) < self.unlucky:
             self.made.cut([self.name], ["n5"])
-        return done
+        return super().__call__(module, options)
 
 
 def test_a_member_that_lacks_one_connection_gets_one_more_start():
@@ -320,6 +319,29 @@ def test_a_member_that_lacks_one_connection_gets_one_more_start():
         n4.calls, n4.unlucky = [], 9
         error = fails(five, n4, timeout=2)
         assert "After 2 starts" in error.message and "network between them" in error.message
+
+
+def test_a_member_that_loses_a_connection_after_its_start_gets_all_starts_and_soon(monkeypatch):
+    """It had the connection, so the network is not blocked."""
+    monkeypatch.setattr(arrival, "DROPPED_AFTER", 0.3)
+
+    class Dropping(Host):
+        def __call__(self, module, options):
+            five.heal()
+            done = super().__call__(module, options)
+            if len(self.calls) <= 3:
+                five.wait(lambda: all(five.sees_all(n, FIVE) for n in FIVE), "n4 to be on duty")
+                five.wait_for_quiet()
+                five.cut(["n4"], ["n5"])
+                five.wait(lambda: five.connected("n4") == 3, "n4 to lose n5")
+            return done
+
+    with SimCluster(5) as five:
+        five.start_all()
+        said = []
+        result = change(five, Dropping(five, "n4", content="new"), timeout=20, progress=said.append)
+        assert result["starts"] == 4 and result["seconds"] < 20
+        assert "n4 has lost its connections to n5. Restarting n4 (start 4)" in said
 
 
 def test_no_second_start_for_a_connection_if_the_others_need_the_member(three):

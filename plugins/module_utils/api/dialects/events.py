@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the members remember about blueprints and the start of slices (docs/product.md 6)."""
+"""What the members remember of blueprints, slices and connections (docs/product.md 2 and 6)."""
 
 from __future__ import annotations
 
@@ -43,6 +43,15 @@ def all_slice_events(client: Client, endpoints: Sequence[Endpoint]) -> list[Even
             return []
 
     return [event for told in client.ask_all(ask, endpoints) for event in told]
+
+
+def peers_since_start(client: Client, endpoint: Endpoint) -> set[str]:
+    """The nodes to which a member has been connected, be it for a moment. Empty if unknown."""
+    try:
+        told = read_list(client, endpoint, EVENTS)
+        return {e.inner("details").node("nodeId") for e in told if e.text("type") == "NODE_JOINED"}
+    except EndpointTrouble:
+        return set()
 
 
 def _matters(event: Fields) -> bool:

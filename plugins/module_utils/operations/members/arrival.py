@@ -14,6 +14,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 
 from ...api.client import EndpointTrouble
+from ...api.dialects.events import peers_since_start
 from ...cluster.look import Look
 from ...cluster.membership import held_by, missing_in, unseen_by, why_no_member
 from ...cluster.model import DECOMMISSIONED, ON_DUTY, Data
@@ -24,6 +25,7 @@ from ..session import Session
 from ..through import write_through
 
 OUT_OF_SYNC_AFTER = 4.0  # seconds after which a ready node that is out of sync stays so
+DROPPED_AFTER = 10.0  # the same for a connection that it has lost; it dials every 5 s, or never
 
 
 @dataclass
@@ -42,6 +44,11 @@ class Arrival:
     def succeeded(self) -> bool:
         return self.waited.met and not self.restart
 
+    @property
+    def never_connected(self) -> bool:
+        """Whether it waited in vain for a connection, which is more than having lost one."""
+        return self.restart == "unconnected" and not self.waited.met
+
 
 def wait_for_sync(
     session: Session,
@@ -56,27 +63,29 @@ def wait_for_sync(
     ``among``, ``unlisted``: see why_no_member. ``patience``: seconds for which a ready node may be
     out of sync.
     """
-    is_activated, is_final, stuck = False, False, Lasting()
+    is_activated, restart, stuck, apart = False, "", Lasting(), Lasting()
 
     def poll() -> Polled:
-        nonlocal is_activated, is_final
+        nonlocal is_activated, restart
         look = session.observe()
         lacks = why_no_member(look, node, among, unlisted)
         if lacks and not is_activated:  # a drained leader that returns quickly stays decommissioned
             is_activated = put_on_duty(session, look, node)
         is_stuck = session.dialect.HAS_LIFECYCLE and look.members[node].trouble == "out of sync"
-        is_final = stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER)
-        return not lacks or is_final, " ".join(lacks) or "%s is a member in sync." % node
+        unseen = set(unseen_by(look, node, among) if look.survives({node}) else ())
+        is_apart = apart.has_lasted(unseen, DROPPED_AFTER)
+        if stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER):
+            restart = "out_of_sync"
+            return True, " ".join(lacks)
+        if is_apart and unseen <= session.ask(node, peers_since_start):
+            restart = "unconnected"
+            return True, "%s has lost its connections to %s." % (node, ", ".join(sorted(unseen)))
+        is_late = look.members[node].trouble == "not ready"
+        restart = "not_ready" if is_late else "unconnected" if unseen else ""
+        return not lacks, " ".join(lacks) or "%s is a member in sync." % node
 
     waited = session.wait(poll, timeout, longest_pause=SOON)
-    look, restart = session.last, ""
-    if waited.met:
-        restart = "out_of_sync" if is_final else ""
-    elif look.members[node].trouble == "not ready":
-        restart = "not_ready"
-    elif unseen_by(look, node, among) and look.survives({node}):
-        restart = "unconnected"
-    return Arrival(look, waited, restart)
+    return Arrival(session.last, waited, restart)
 
 
 def wait_for_peers(

@@ -248,26 +248,26 @@ class NodeChange:
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.
 
-        A connection that is missing after two starts in a row is the fault of the network.
+        A connection that two starts in a row never make is the fault of the network.
         """
-        node, before = self.name, ""
+        node, action, before = self.name, self.step.action, Arrival()
         while True:
             verify_start(self.session, node, done["start"], self.wanted)
             arrival = self.wait_for_arrival(led)
             if arrival.succeeded:
                 return arrival
             look, reason = arrival.look, arrival.waited.last
-            is_vain = self.step.action == "restart" or look and look.leader is None
+            is_vain = action == "restart" or look and look.leader is None
             if not self.had_leader and is_vain:
                 # Another restart of this node does not end that (docs/product.md 2).
                 self.session.say(NO_LEADER % reason)
                 return arrival
-            is_blocked = before == arrival.restart == "unconnected" and self.step.action != "form"
+            is_blocked = before.never_connected and arrival.never_connected and action != "form"
             if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
                 text = "After %d starts: %s" % (self.starts, reason)
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
             self.session.say("%s Restarting %s (start %d)" % (reason, node, self.starts + 1))
-            done, before = self.as_it_is(soon=arrival.restart == "out_of_sync"), arrival.restart
+            done, before = self.as_it_is(soon=arrival.restart == "out_of_sync"), arrival
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step
