@@ -18,3 +18,4 @@ bugfixes:
     has saved. Before, the product refused its saved blueprint.
   - A member that loses connections right after its start is restarted after 10 seconds, as often as aether_sync_attempts allows. Before, the
     play took the network for blocked after two starts.
+  - A saved state keeps the whole file of a blueprint whose slice the autoscaler has scaled down. Before, it had only its slices.

@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import (
     Blueprint,
@@ -18,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     text_of,
     whole_file,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.difference import difference
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import (
     Kept,
     Part,
@@ -45,6 +48,15 @@ def test_the_file_in_the_override_is_the_one_that_was_applied():
     text = text_of(KEPT) + "# mine\n"
     assert kept_as(as_note(text)) == text
     assert kept_as(as_note(text.replace("instances = 2", "instances = 3"))) == ""
+
+
+def test_the_file_stays_known_when_the_autoscaler_has_raised_its_minimum():
+    text = text_of(Kept(SHOP, (Part(CART, 5, 3),))) + "# mine\n"
+    scaled = Kept(SHOP, (Part(CART, 5, 4),))
+    state = State((scaled,), {CART: 4}, overrides={note_of(SHOP): as_note(text)})
+    assert whole_file(state, scaled) == text
+    restored = replace(state, blueprints=(Kept(SHOP, (Part(CART, 5, 3),)),))
+    assert difference(state, restored, {}).sentences() == []
 
 
 @pytest.mark.parametrize("note", ["", "1", "[]", "[" * 99_999, "no JSON", '"no TOML"'])

@@ -87,11 +87,12 @@ class State:
         return bool(has_parts) or self.thresholds != defaults
 
 
-def is_same(one: Kept, other: Kept) -> bool:
-    """Whether the slices are the same. Minimums count if both are known."""
-    if any(part.own_minimum is None for part in one.slices + other.slices):
-        return [part[:2] for part in one.slices] == [part[:2] for part in other.slices]
-    return one.slices == other.slices
+def is_same(applied: Kept, shown: Kept) -> bool:
+    """Whether a blueprint, once applied, may show so: the autoscaler raises its minimums."""
+    return len(applied.slices) == len(shown.slices) and all(
+        one[:2] == other[:2] and (one.own_minimum or 0) <= (other.minimum or other.instances)
+        for one, other in zip(applied.slices, shown.slices)
+    )
 
 
 def as_data(state: State) -> dict[str, Any]:
