@@ -16,6 +16,6 @@ bugfixes:
   - A change of members does not end with an error because of an old entry, when all instances run.
   - A slice that the autoscaler has scaled above the number in its blueprint comes back after a power cut, also from a state that an earlier release
     has saved. Before, the product refused its saved blueprint.
-  - A member that loses connections right after its start is restarted after 10 seconds, as often as aether_sync_attempts allows. Before, the
-    play took the network for blocked after two starts.
+  - A node that loses a connection right after its start stays stopped until every member has noticed that, and starts again. Before, the
+    play took the network for blocked, and failed.
   - A saved state keeps the whole file of a blueprint whose slice the autoscaler has scaled down. Before, it had only its slices.

@@ -321,15 +321,20 @@ def test_a_member_that_lacks_one_connection_gets_one_more_start():
         assert "After 2 starts" in error.message and "network between them" in error.message
 
 
-def test_a_member_that_loses_a_connection_after_its_start_gets_all_starts_and_soon(monkeypatch):
-    """It had the connection, so the network is not blocked."""
+def test_a_node_that_a_member_drops_stays_stopped_until_nobody_shows_it(monkeypatch):
+    """It had the connection, so the network is not blocked, and it gets more than two starts."""
     monkeypatch.setattr(arrival, "DROPPED_AFTER", 0.3)
+    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 10.0)
+    seen_at_start = []
 
-    class Dropping(Host):
+    class Dropped(Host):
         def __call__(self, module, options):
+            if options["state"] == "stopped":
+                return super().__call__(module, options)
             five.heal()
+            seen_at_start.append(five.connected("n1"))
             done = super().__call__(module, options)
-            if len(self.calls) <= 3:
+            if len(seen_at_start) <= 2:
                 five.wait(lambda: all(five.sees_all(n, FIVE) for n in FIVE), "n4 to be on duty")
                 five.wait_for_quiet()
                 five.cut(["n4"], ["n5"])
@@ -338,10 +343,11 @@ def test_a_member_that_loses_a_connection_after_its_start_gets_all_starts_and_so
 
     with SimCluster(5) as five:
         five.start_all()
-        said = []
-        result = change(five, Dropping(five, "n4", content="new"), timeout=20, progress=said.append)
-        assert result["starts"] == 4 and result["seconds"] < 20
-        assert "n4 has lost its connections to n5. Restarting n4 (start 4)" in said
+        n4, said = Dropped(five, "n4", content="new"), []
+        result = change(five, n4, progress=said.append)
+        assert n4.calls[:5] == ["restarted", "stopped"] * 2 + ["restarted"] and result["seconds"] < 20
+        assert seen_at_start[:3] == [4, 3, 3] and result["node"]["in_sync"]
+        assert "n4 has lost its connections to n5. Restarting n4 (start 3)" in said
 
 
 def test_no_second_start_for_a_connection_if_the_others_need_the_member(three):

@@ -34,20 +34,17 @@ class Arrival:
 
     ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
     ``unconnected`` (it does not see all that run) or ``not_ready``. Else empty.
+    ``is_dropped``: it had the connections that it lacks, so the network is not blocked.
     """
 
     look: Look | None = None
     waited: Waited = field(default_factory=Waited)
     restart: str = ""
+    is_dropped: bool = False
 
     @property
     def succeeded(self) -> bool:
         return self.waited.met and not self.restart
-
-    @property
-    def never_connected(self) -> bool:
-        """Whether it waited in vain for a connection, which is more than having lost one."""
-        return self.restart == "unconnected" and not self.waited.met
 
 
 def wait_for_sync(
@@ -85,7 +82,7 @@ def wait_for_sync(
         return not lacks, " ".join(lacks) or "%s is a member in sync." % node
 
     waited = session.wait(poll, timeout, longest_pause=SOON)
-    return Arrival(session.last, waited, restart)
+    return Arrival(session.last, waited, restart, waited.met and restart == "unconnected")
 
 
 def wait_for_peers(

@@ -25,7 +25,7 @@ from ..applications.jars import complete_jars, upload_again
 from ..applications.missing_instances import undo_autoscaling
 from ..session import Session, common_result
 from ..through import write_through
-from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync
+from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync, wait_until_gone
 from .hosts import migrating
 from .quorum_check import make_whole
 from .start import verify_start
@@ -250,7 +250,7 @@ class NodeChange:
 
         A connection that two starts in a row never make is the fault of the network.
         """
-        node, action, before = self.name, self.step.action, Arrival()
+        node, action, before = self.name, self.step.action, ""
         while True:
             verify_start(self.session, node, done["start"], self.wanted)
             arrival = self.wait_for_arrival(led)
@@ -262,12 +262,16 @@ class NodeChange:
                 # Another restart of this node does not end that (docs/product.md 2).
                 self.session.say(NO_LEADER % reason)
                 return arrival
-            is_blocked = before.never_connected and arrival.never_connected and action != "form"
+            cause = "" if arrival.is_dropped else arrival.restart
+            is_blocked = before == cause == "unconnected" and action != "form"
             if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
                 text = "After %d starts: %s" % (self.starts, reason)
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
             self.session.say("%s Restarting %s (start %d)" % (reason, node, self.starts + 1))
-            done, before = self.as_it_is(soon=arrival.restart == "out_of_sync"), arrival
+            if arrival.is_dropped:  # a member has missed its stop (docs/product.md 2)
+                self.as_it_is("stopped")
+                wait_until_gone(self.session, node, GATE_TIMEOUT)
+            done, before = self.as_it_is(soon=cause == "out_of_sync"), cause
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step
