@@ -196,6 +196,27 @@ def roll(cluster: Cluster) -> None:
     cluster.measure("`rolling_restart`: 5", "rolling_restart", cluster.members)
 
 
+def missed_stop(cluster: Cluster) -> None:
+    """restart five members; n5 does not hear that n2 stops, and refuses its new connection"""
+    cluster.prepare(5)
+    route = "blackhole " + cluster.lab.ips[cluster.members["n5"]]
+    unit = "[Service]\nExecStop=+ip route add %s\nExecStopPost=-+ip route del %s\n" % (route, route)
+    folder = "/run/systemd/system/aether.service.d"
+
+    def on_n2(command: str) -> None:
+        script = command + " && systemctl daemon-reload"
+        cluster.lab.pool.exec(cluster.members["n2"], "sh", "-c", script, "sh", folder, unit)
+
+    on_n2('mkdir -p "$1" && printf %s "$2" > "$1/unheard.conf"')
+    try:
+        cluster.measure("`rolling_restart`: 5, one misses a stop", "rolling_restart", cluster.members)
+    finally:
+        on_n2('rm "$1/unheard.conf"')
+    told = (cluster.settings.folder / "last-rolling_restart.txt").read_text(encoding="utf-8")
+    if "n2 has lost its connections to n5" not in told:
+        raise ScenarioFailed("n5 has heard of the stop, so this run shows nothing")
+
+
 def replace_same_id(cluster: Cluster) -> None:
     """one of five hosts is gone, and a new host takes its node id"""
     cluster.prepare(5)
@@ -282,6 +303,7 @@ SCENARIOS = {
         majority_of_5_returns,
         grow_to_5,
         roll,
+        missed_stop,
         upgrade,
         power_cut,
         power_cut_with_database,
