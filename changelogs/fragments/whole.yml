@@ -19,3 +19,4 @@ bugfixes:
   - A node that loses a connection right after its start stays stopped until every member has noticed that, and starts again. Before, the
     play took the network for blocked, and failed.
   - A saved state keeps the whole file of a blueprint whose slice the autoscaler has scaled down. Before, it had only its slices.
+  - deploy does not wait in vain for an instance that runs, while the members show different old entries of it.

@@ -72,8 +72,8 @@ def test_an_entry_that_may_be_true_stays(states, state, loaded):
     assert states(state, loaded) == ([state], [state], [])
 
 
-@pytest.mark.parametrize("at_the_leader", ["ACTIVE", "LOADED"])
-def test_a_loaded_instance_is_active_if_another_member_shows_that(monkeypatch, at_the_leader):
+@pytest.mark.parametrize("at_the_leader", ["ACTIVE", "ACTIVATING", "LOADING", "LOADED"])
+def test_a_loaded_instance_is_active_if_the_members_disagree(monkeypatch, at_the_leader):
     ids, known = ["n1", "n2", "n3"], entries.Entries()
     views = [
         View(node, node, node, instances=(Instance(CART, "n3", state),), loaded=frozenset([CART]))
@@ -83,4 +83,5 @@ def test_a_loaded_instance_is_active_if_another_member_shows_that(monkeypatch, a
     for now in (100.0, 100.0 + entries.OLD_AFTER):
         monkeypatch.setattr(entries, "time", SimpleNamespace(monotonic=lambda now=now: now))
         shown.append([view.instances[0].state for view in known.corrected(views)])
-    assert shown == [[at_the_leader, "LOADED", "LOADED"], [at_the_leader] * 3]
+    believed = "LOADED" if at_the_leader == "LOADED" else "ACTIVE"
+    assert shown == [[at_the_leader, "LOADED", "LOADED"], [believed] * 3]
