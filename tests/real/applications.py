@@ -235,9 +235,9 @@ def fifty_releases(cluster: Cluster) -> None:
     first, what = cluster.slice, "one of 50 versions of 5 MB"
     try:
         seconds = [release_large(cluster, first, 5, what, number) for number in range(1, 51)]
-        release_well(cluster, first)
     finally:
         cluster.slice = first
+    cluster.wipe()  # an old entry of one of these versions would start the clock of the next run
     if seconds[-1] > 2 * seconds[0] + 1:
         raise ScenarioFailed("the first took %.1f s, the last %.1f s" % (seconds[0], seconds[-1]))
 
