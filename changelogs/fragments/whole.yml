@@ -20,3 +20,5 @@ bugfixes:
     play took the network for blocked, and failed.
   - A saved state keeps the whole file of a blueprint whose slice the autoscaler has scaled down. Before, it had only its slices.
   - deploy does not wait in vain for an instance that runs, while the members show different old entries of it.
+  - deploy says that a version runs already only when every instance does.
+  - After a power cut, the keepers restore the state when all members are connected to each other. Before, an instance could hang while it loaded.

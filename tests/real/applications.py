@@ -154,6 +154,7 @@ def answers_after_a_power_cut(cluster: Cluster) -> None:
     cluster.judged(what + "until the last one has booted", "well", booted - powered)
     ended = "well" if seconds <= 30 else "the application answered after %.0f s" % seconds
     cluster.judged(what + "from then until the application answers on each", ended, seconds)
+    cluster.measure_return(what + "from then until every instance runs", 420)
 
 
 def corrected_first_release(cluster: Cluster) -> None:

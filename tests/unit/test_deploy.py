@@ -104,6 +104,25 @@ def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
         assert not again["changed"]
 
 
+def test_a_version_runs_already_only_when_every_instance_does(tmp_path, monkeypatch):
+    monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+    with members(tmp_path) as cluster:
+        release(cluster, tmp_path, "1.0.0")
+        for node in cluster.ids:
+            cluster.set(node, slice_delay=10_000)
+        for count in (2, 3):
+            body = {"artifact": "org.example:cart:1.0.0", "instances": count}
+            cluster.post("n1", "/api/scale", body)
+            cluster.wait(lambda n=count: len(instances(cluster)) == n, "%d instances" % count)
+        error = failure(cluster, tmp_path, "1.0.0", healthy_deadline=1.0)
+        assert error.kind == "not_settled" and "has 2 of 3 active" in error.message
+        assert running(cluster) == {"org.example:cart:1.0.0": 2}
+
+
+def instances(cluster):
+    return cluster.get("n1", "/api/slices")["slices"][0]["instances"]
+
+
 @pytest.mark.parametrize("loaded", ["org.example:cart-former:1.0.0", "org.example:cart:1.1.0"])
 def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
     def stays(*_session, **_options):

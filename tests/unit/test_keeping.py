@@ -179,6 +179,7 @@ def test_nothing_is_put_back_while_a_node_starts():
     well = [member(i, MEMBERS, uptime=5) for i in MEMBERS]
     assert forming(*well) == ""
     assert "n3" in forming(*well[:2], replace(well[2], ready=False))
+    assert "n3" in forming(*well[:2], replace(well[2], peers=frozenset(["n1", "n3"])))
     pair = [
         member(
             i, MEMBERS, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY"}, peers=frozenset(["n1", "n2"])

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 
 from ..cluster.failures import Event
 from ..cluster.look import Look
+from ..cluster.membership import unseen_by
 from ..cluster.model import Version
 from ..cluster.times import seconds_of, utc
 from .difference import difference
@@ -181,9 +182,10 @@ def healthy_uptimes(look: Look) -> dict[str, float]:
 def still_forming(look: Look) -> str:
     """Why the keeper must not write to the cluster yet, else empty.
 
-    A write would leave a node that is starting out of sync (docs/product.md 2).
+    A write would leave a node that is starting out of sync (docs/product.md 2). A slice may hang
+    on a node that lacks a connection (docs/product.md 5).
     """
-    missing = [i for i in look.ids if not look.members[i].in_sync]
+    missing = [i for i in look.ids if not look.members[i].in_sync or unseen_by(look, i)]
     youngest = min(look.uptimes.values(), default=0)
     if missing and youngest < PATIENCE:  # later, they only get in sync by a restart
         return "%s may still get in sync." % ", ".join(missing)

@@ -66,6 +66,7 @@ def released(release: Release, check: Check) -> str:
     jars.complete({s.artifact for s in release.blueprint.slices}.difference(release.copies))
     migrate_databases(release, current)
     if not release.plan.changes and former == current:
+        release.carry_out()  # waits for instances that are on their way
         stand_in.stop(session, former)
         if record.former:
             record.end("released", name)
