@@ -31,7 +31,7 @@
           - "{{ aether_healthy_deadline | default(60) }}"
           - "{{ aether_min_healthy_time | default(10) }}"
         aether__migration: "{{ aether_migration_timeout | default(600) if blueprint is search('[.]jar$') else 0 }}"
-        aether_lock_planning_seconds: "{{ 60 + 4 * (aether__healthy | map('float') | max) + aether__migration | float }}"
+        aether_lock_planning_seconds: "{{ 60 + 5 * (aether__healthy | map('float') | max) + aether__migration | float }}"
 
     - name: Finish or undo an interrupted drain
       pragmatica.aether.aether_drain:

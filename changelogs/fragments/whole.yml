@@ -22,3 +22,4 @@ bugfixes:
   - deploy does not wait in vain for an instance that runs, while the members show different old entries of it.
   - deploy says that a version runs already only when every instance does.
   - After a power cut, the keepers restore the state when all members are connected to each other. Before, an instance could hang while it loaded.
+  - deploy waits until no node has the former version loaded, and warns if one keeps it.

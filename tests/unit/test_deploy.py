@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 import contextlib
+from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
@@ -117,6 +119,31 @@ def test_a_version_runs_already_only_when_every_instance_does(tmp_path, monkeypa
         error = failure(cluster, tmp_path, "1.0.0", healthy_deadline=1.0)
         assert error.kind == "not_settled" and "has 2 of 3 active" in error.message
         assert running(cluster) == {"org.example:cart:1.0.0": 2}
+
+
+@pytest.mark.parametrize(("name", "looks"), [("cart", 3), ("cart-former", 3), ("cart", 10_000)])
+def test_a_release_waits_until_no_node_has_the_former_version(tmp_path, monkeypatch, name, looks):
+    """``looks``: for how many of them n2 keeps it, without an entry."""
+    monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+    read_view, wait, left = v1.read_view, deploy.wait_until_unloaded, []
+
+    def keeping(client, endpoint):
+        view = read_view(client, endpoint)
+        kept = {left.pop()} if left and view.id == "n2" else set()
+        return replace(view, loaded=view.loaded | kept) if kept else view
+
+    def keep_and_wait(planned):
+        left.extend(["org.example:%s:1.0.0" % name] * looks)
+        wait(planned)
+        assert bool(left) == (looks > 3)
+
+    with members(tmp_path) as cluster:
+        release(cluster, tmp_path, "1.0.0")
+        monkeypatch.setattr(v1, "read_view", keeping)
+        monkeypatch.setattr(deploy, "wait_until_unloaded", keep_and_wait)
+        result = release(cluster, tmp_path, "1.1.0")
+        assert running(cluster) == {"org.example:cart:1.1.0": 3}
+        assert ("still loaded on n2. It may answer" in result["msg"]) == (looks > 3)
 
 
 def instances(cluster):

@@ -14,6 +14,7 @@ from __future__ import annotations
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
+from ...cluster.waiting import SOON, Polled
 from ..session import Session
 from ..through import failing_with, refused
 from . import stand_in
@@ -22,7 +23,7 @@ from .check import Check
 from .jars import Jars
 from .migrate import migrate
 from .release import Release
-from .released import Former, Record, former_blueprint
+from .released import Former, Record, former_blueprint, renamed
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task
@@ -79,6 +80,7 @@ def released(release: Release, check: Check) -> str:
     try:
         apply(release)
         stand_in.stop(session, former)
+        wait_until_unloaded(release)
         check.judge_new_version()
     except AetherError as error:
         before, failed, is_made = check.before(), error, error.kind != "refused"
@@ -131,6 +133,23 @@ def apply(release: Release) -> None:
         if error.kind != "overruled" or not error.data["shown"]:
             raise
         session.say(error.message)  # the autoscaler wants another number: no fault of the version
+
+
+def wait_until_unloaded(release: Release) -> None:
+    """A node may keep a former version after its entry has gone (docs/product.md 5).
+
+    That is no fault of the new one, so it is only a warning if it stays.
+    """
+    gone = {*release.plan.gone, *(renamed(a, stand_in.SUFFIX) for a in release.plan.gone)}
+
+    def poll() -> Polled:
+        views = release.session.observe().answering
+        late = [view.id for view in views if gone.intersection(view.loaded or ())]
+        return not late, "The former version is still loaded on %s." % ", ".join(late)
+
+    waited = release.session.wait(poll, release.params["timeout"], longest_pause=SOON)
+    if not waited.met:
+        release.remarks.append(waited.last + " It may answer requests. Run rolling_restart.")
 
 
 def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
