@@ -23,3 +23,5 @@ bugfixes:
   - deploy says that a version runs already only when every instance does.
   - After a power cut, the keepers restore the state when all members are connected to each other. Before, an instance could hang while it loaded.
   - deploy waits until no node has the former version loaded, and warns if one keeps it.
+  - If a cluster gets no leader after a power cut, the keepers form it anew 30 seconds after the last start, not after two and a half minutes.
+    Its first node does not connect to a member that is still stopping.

@@ -157,6 +157,20 @@ def answers_after_a_power_cut(cluster: Cluster) -> None:
     cluster.measure_return(what + "from then until every instance runs", 420)
 
 
+def no_leader_after_a_power_cut(cluster: Cluster) -> None:
+    """five hosts boot, and two of the first three nodes do not connect; the keepers form it anew"""
+    cluster.prepare(5)
+    cluster.play_first("keeper", cluster.members, *KEEPERS)
+    time.sleep(10)
+    cluster.lose_power(*cluster.members)
+    cluster.lab.pool.fault("cut", [cluster.members["n2"]], [cluster.members["n3"]], udp=8090)
+    cluster.boot(*cluster.members)
+    for host in cluster.members.values():
+        cluster.lab.pool.wait_until_booted(host)
+    cluster.lab.pool.heal()
+    cluster.measure_return("no play: 5 hosts lose power, and two do not connect at first", 300)
+
+
 def corrected_first_release(cluster: Cluster) -> None:
     """a first release cannot start, the next one runs; ten minutes later it is the only one"""
     cluster.prepare(3, with_state=False)
@@ -247,6 +261,7 @@ SCENARIOS = (
     large_slice,
     changes_in_a_row,
     answers_after_a_power_cut,
+    no_leader_after_a_power_cut,
     corrected_first_release,
     former_version_goes_again,
     fifty_releases,

@@ -162,6 +162,18 @@ def test_a_survivor_that_was_cut_off_has_time_to_restart():
     assert [second for second, line in said if "its keeper should restart it" in line] == [51], said
 
 
+def test_the_first_node_waits_until_the_last_of_the_former_cluster_has_ended():
+    now = [0.0]
+    clock = SimpleNamespace(monotonic=lambda: now[0], sleep=lambda s: now.__setitem__(0, now[0] + s))
+
+    def ask_all(_urls):
+        return {"n3": booting.Peer(booting.SURVIVOR, 0)} if now[0] < 5 else {}
+
+    with mock.patch.multiple(booting, time=clock, ask_all=ask_all):
+        assert booting.wait("n1", dict.fromkeys(THREE, ""), crashed=False).start
+    assert now[0] == 5 + booting.STOPPING
+
+
 def test_nodes_that_boot_together_form_a_cluster():
     with SimCluster(5, time_factor=0.05, formation="fail") as made:
         said = boot_together(made, *FIVE)

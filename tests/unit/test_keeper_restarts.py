@@ -132,6 +132,22 @@ def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
     hosts.rounds_until(lambda: hosts.ending() == cluster.ids, "all nodes to restart")
 
 
+def test_a_new_cluster_that_finds_no_majority_forms_anew_soon(made, monkeypatch):
+    """Also a keeper that looks a moment later restarts its node, when the others have stopped."""
+    monkeypatch.setattr("keeper.own_node.STUCK", 1e9)
+    monkeypatch.setattr("keeper.own_node.FORMED", 1.0)
+    monkeypatch.setattr("keeper.own_node.ran_on", lambda *_given: [])
+    monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
+    hosts = made()
+    cluster = hosts.cluster
+    cluster.cut(["n1"], ["n2", "n3"])
+    cluster.cut(["n2"], ["n3"])
+    cluster.wait(lambda: not any(map(hosts.is_ready, cluster.ids)), "everyone to be alone")
+    assert not any(keeper.round() for keeper in hosts.keepers.values())
+    cluster.kill("n1")
+    hosts.rounds_until(lambda: hosts.ending() == cluster.ids, "all nodes to restart")
+
+
 def test_a_node_that_stays_out_of_sync_is_restarted(made):
     """The keeper leaves a file and ends, and its service restarts the node."""
     hosts = made()

@@ -48,6 +48,7 @@ ANSWER = 2.0  # seconds that a peer has for its whole answer
 LARGEST = 65536  # bytes of an answer
 PAUSE = 1.0
 NOTICED = 30.0  # seconds until a majority has noticed that a node is gone
+STOPPING = 10.0  # seconds for which a node that stops still connects, after its API has closed
 RUNNING = ".running"  # this file exists while the node runs, and remains after a crash
 
 
@@ -188,6 +189,11 @@ def wait(own: str, urls: Mapping[str, str], crashed: bool, planned: bool = False
     while True:
         answers, now = ask_all(others), time.monotonic()
         members = {node: peer.kind for node, peer in answers.items() if peer.kind != FORMING}
+        if known and not (members or planned):  # the last one ends, and must not join this one
+            known = {}
+            time.sleep(STOPPING)
+            changed = time.monotonic()
+            continue
         if members != known:
             known, changed = members, now
         decision = decide(own, list(urls), answers, crashed, planned, now - began, now - changed)

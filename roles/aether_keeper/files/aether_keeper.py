@@ -105,7 +105,7 @@ class Keeper:
         if not look.holds("majority"):
             self.node.regain_majority(session, look)
             return False
-        self.node.alone_since = None
+        self.node.due = None
         if self.node.restart_if_out_of_sync(look):
             return False
         if has_changed or self._must_read(look):

@@ -26,8 +26,8 @@ RESTART_NODE = "restart-node"
 NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 # Seconds without a majority before the keeper acts: if too few members answer, and if they answer
 # and do not come together. A cluster that forms may need more than two minutes, because its nodes
-# wait for earlier ones.
-ALONE, STUCK = 20.0, 150.0
+# wait for earlier ones. Once all of them run, it has FORMED seconds more.
+ALONE, STUCK, FORMED = 20.0, 150.0, 30.0
 # Seconds after its start. The slowest node on a busy machine needed less than half of that.
 NEVER_READY = 90.0
 
@@ -35,13 +35,13 @@ NEVER_READY = 90.0
 class OwnNode:
     """``restarts``: whether the keeper has to end now, so that its service restarts the node.
 
-    ``alone_since``: since when there has been no majority, and whether the node is left over.
+    ``due``: when it acts if there is no majority until then, and whether the node is left over.
     """
 
     def __init__(self, host: Host):
         self.host = host
         self.restarts = False
-        self.alone_since: tuple[float, bool] | None = None
+        self.due: tuple[float, bool] | None = None
         self._wrote = float("-inf")  # when the cluster last accepted a write
 
     def restart(self, why: str, away: float = 0) -> None:
@@ -118,15 +118,17 @@ class OwnNode:
             return
         self.host.say("Nothing is saved while the cluster has no majority.")
         if is_locked(self.host.config.lock):
-            self.alone_since = None
+            self.due = None
             return
         # The others have lost their state, and this node has it, as it has run on.
         run = {me: self.host.run_of_node()}
         has_run_on = me in ran_on(shelf.confirmed, look.uptimes, clock(), run, me)
         left_over = len(look.uptimes) < look.needed and has_run_on
-        if self.alone_since is None or self.alone_since[1] != left_over:
-            self.alone_since = now, left_over
-        if now - self.alone_since[0] < (ALONE if left_over else STUCK):
+        if self.due is None or self.due[1] != left_over:
+            self.due = now + (ALONE if left_over else STUCK), left_over
+        if len(look.uptimes) == len(look.ids) and max(look.uptimes.values()) < STUCK:
+            self.due = min(self.due[0], now + FORMED), left_over
+        if now < self.due[0]:
             return
         others = self.host.other_keepers()
         are_saved = shelf.copy and sum(bool(r.versions) for r in others.values()) + 1 >= look.needed
@@ -139,7 +141,7 @@ class OwnNode:
             # not before it notices the loss.
             log("%s has not noticed that the majority is lost. The keeper makes it notice." % me)
             session.ask(me, session.dialect.make_it_send)
-            self.alone_since = None
+            self.due = None
 
     def _is_spare(self, look: Look) -> bool:
         """Whether the cluster can lose the node now, and nobody changes anything."""
