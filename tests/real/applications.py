@@ -157,8 +157,8 @@ def answers_after_a_power_cut(cluster: Cluster) -> None:
     cluster.measure_return(what + "from then until every instance runs", 420)
 
 
-def no_leader_after_a_power_cut(cluster: Cluster) -> None:
-    """five hosts boot, and two of the first three nodes do not connect; the keepers form it anew"""
+def apart_after_a_power_cut(cluster: Cluster) -> None:
+    """five hosts boot, and two of the first three nodes cannot connect until all have started"""
     cluster.prepare(5)
     cluster.play_first("keeper", cluster.members, *KEEPERS)
     time.sleep(10)
@@ -261,7 +261,7 @@ SCENARIOS = (
     large_slice,
     changes_in_a_row,
     answers_after_a_power_cut,
-    no_leader_after_a_power_cut,
+    apart_after_a_power_cut,
     corrected_first_release,
     former_version_goes_again,
     fifty_releases,
