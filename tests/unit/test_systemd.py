@@ -78,7 +78,8 @@ def test_variables_are_read_as_they_were_given(variables):
         lines = environment_lines(variables).splitlines()
     except ValueError as error:
         assert not all(value.isprintable() for value in variables.values())
-        assert not any(len(value) > 8 and value in str(error) for value in variables.values())
+        text = "The environment variable %s has a line break or another control character."
+        assert str(error) in [text % name + " Remove it." for name in variables], "and no value"
         return
     read = dict(re.fullmatch(r'(\w+)="((?:\\["\\]|[^"\\])*)"', line).groups() for line in lines)
     assert {name: re.sub(r"\\(.)", r"\1", value) for name, value in read.items()} == variables
