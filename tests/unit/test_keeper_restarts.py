@@ -120,14 +120,19 @@ def test_a_survivor_is_not_restarted_without_the_first_member(left_over):
     assert not survivor.round() and hosts.ending() == []
 
 
+def cut_apart(hosts):
+    cluster = hosts.cluster
+    cluster.cut(["n1"], ["n2", "n3"])
+    cluster.cut(["n2"], ["n3"])
+    cluster.wait(lambda: not any(map(hosts.is_ready, cluster.ids)), "everyone to be alone")
+
+
 def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
     """They may stay apart after a failure of the network, although all of them answer."""
     monkeypatch.setattr("keeper.own_node.STUCK", 0.0)
     hosts = made()
     cluster = hosts.cluster
-    cluster.cut(["n1"], ["n2", "n3"])
-    cluster.cut(["n2"], ["n3"])
-    cluster.wait(lambda: not any(map(hosts.is_ready, cluster.ids)), "everyone to be alone")
+    cut_apart(hosts)
     cluster.heal()
     hosts.rounds_until(lambda: hosts.ending() == cluster.ids, "all nodes to restart")
 
@@ -140,9 +145,7 @@ def test_a_new_cluster_that_finds_no_majority_forms_anew_soon(made, monkeypatch)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts = made()
     cluster = hosts.cluster
-    cluster.cut(["n1"], ["n2", "n3"])
-    cluster.cut(["n2"], ["n3"])
-    cluster.wait(lambda: not any(map(hosts.is_ready, cluster.ids)), "everyone to be alone")
+    cut_apart(hosts)
     assert not any(keeper.round() for keeper in hosts.keepers.values())
     cluster.kill("n1")
     hosts.rounds_until(lambda: hosts.ending() == cluster.ids, "all nodes to restart")

@@ -55,14 +55,14 @@ class Entries:
         self._since = {entry: self._since.get(entry, now) for entry in told}
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, False, False
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
-        otherwise = {(e.artifact, e.node) for e in told if e.state != LOADED}
+        in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
             known = WHILE_LOADED if runs else WHILE_NOT_LOADED
             # A node lists loaded and active slices alike, so only another member shows more.
-            is_outdated = state == LOADED and place in otherwise
+            is_outdated = state == LOADED and place in in_other_state
             if entry.node not in loaded or state in known and not is_outdated:
                 continue
             if state == ACTIVE and 2 * count > answering:

@@ -189,7 +189,7 @@ def wait(own: str, urls: Mapping[str, str], crashed: bool, planned: bool = False
     while True:
         answers, now = ask_all(others), time.monotonic()
         members = {node: peer.kind for node, peer in answers.items() if peer.kind != FORMING}
-        if known and not (members or planned):  # the last one ends, and must not join this one
+        if known and not (members or planned):  # the last other node is stopping
             known = {}
             time.sleep(STOPPING)
             changed = time.monotonic()

@@ -88,7 +88,7 @@ class State:
 
 
 def is_same(applied: Kept, shown: Kept) -> bool:
-    """Whether a blueprint, once applied, may show so: the autoscaler raises its minimums."""
+    """Whether the slices are the same. A shown minimum may be higher: the autoscaler raises it."""
     return len(applied.slices) == len(shown.slices) and all(
         one[:2] == other[:2] and (one.own_minimum or 0) <= (other.minimum or other.instances)
         for one, other in zip(applied.slices, shown.slices)

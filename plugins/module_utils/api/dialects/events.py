@@ -46,7 +46,7 @@ def all_slice_events(client: Client, endpoints: Sequence[Endpoint]) -> list[Even
 
 
 def peers_since_start(client: Client, endpoint: Endpoint) -> set[str]:
-    """The nodes to which a member has been connected, be it for a moment. Empty if unknown."""
+    """The nodes to which a member has been connected, even for a moment. Empty if unknown."""
     try:
         told = read_list(client, endpoint, EVENTS)
         return {e.inner("details").node("nodeId") for e in told if e.text("type") == "NODE_JOINED"}

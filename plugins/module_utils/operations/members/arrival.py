@@ -25,7 +25,7 @@ from ..session import Session
 from ..through import write_through
 
 OUT_OF_SYNC_AFTER = 4.0  # seconds after which a ready node that is out of sync stays so
-DROPPED_AFTER = 10.0  # the same for a connection that it has lost; it dials every 5 s, or never
+DROPPED_AFTER = 10.0  # seconds after which a lost connection stays lost
 
 
 @dataclass
@@ -34,13 +34,16 @@ class Arrival:
 
     ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
     ``unconnected`` (it does not see all that run) or ``not_ready``. Else empty.
-    ``is_dropped``: it had the connections that it lacks, so the network is not blocked.
     """
 
     look: Look | None = None
     waited: Waited = field(default_factory=Waited)
     restart: str = ""
-    is_dropped: bool = False
+
+    @property
+    def is_dropped(self) -> bool:
+        """Whether it had the connections that it lacks. Only that ends the wait for them early."""
+        return self.waited.met and self.restart == "unconnected"
 
     @property
     def succeeded(self) -> bool:
@@ -82,7 +85,7 @@ def wait_for_sync(
         return not lacks, " ".join(lacks) or "%s is a member in sync." % node
 
     waited = session.wait(poll, timeout, longest_pause=SOON)
-    return Arrival(session.last, waited, restart, waited.met and restart == "unconnected")
+    return Arrival(session.last, waited, restart)
 
 
 def wait_for_peers(

@@ -248,7 +248,7 @@ class NodeChange:
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.
 
-        A connection that two starts in a row never make is the fault of the network.
+        If it never connects to a member in two starts in a row, the network is blocked.
         """
         node, action, before = self.name, self.step.action, ""
         while True:
