@@ -153,7 +153,7 @@ def check_step(look: Look, step: Step) -> list[Finding]:
         is_oldest = step.action == "restart" and node == oldest_without_leader(look)
         if is_oldest or len(lists) > 1 and node in started_together(look):
             return []
-        return found(no_majority=[look.why_not("majority")])
+        return found(no_majority=look.why_not("majority"))
     problem = unsafe(lists, step, look.leader or min(lists))
     rest = [s for s in look.able if s.id != node]
     # Members that leave may lose their quorum.

@@ -61,6 +61,7 @@ def plan_drain(
     ``deployments``: descriptions of those in progress. ``allow``: codes of ALLOWABLE to override.
     """
     seen = look.layout
+    is_draining = seen.states.get(node) == DRAINING
     survives = look.survives_without.get(node)  # None if the node does not answer
     # Peer lists differ while members are added or removed. Slices can move all the same.
     wrong = [r.sentence for r in look.explaining("complete") if r.code != "lists_differ"]
@@ -69,22 +70,20 @@ def plan_drain(
         "majority": node if survives is False else "",
         "unhealthy": " ".join(wrong),
         "deployment": "; ".join(deployments),
-        "no_member_answers": "" if seen else NO_VIEW,
+        "no_member_answers": "" if look.reliable else NO_VIEW,
         "only_instance": ", ".join(only_host_of(look, node)),
+        "not_a_member": node if seen.states and node not in seen.states else "",
+        "unsettled": " ".join(unsettled(look, () if is_draining else seen.on(node))),
     }
     stuck: list[Finding] = []
     scale: Counts = {}
-    if seen:
-        cases["not_a_member"] = node if seen.states and node not in seen.states else ""
-        if seen.states.get(node) != DRAINING:
-            cases["unsettled"] = " ".join(unsettled(look, seen.on(node)))
-        for artifact in seen.on(node):
-            refusal = _without_room(seen, node, artifact)
-            if refusal and refusal.option == MAKE_ROOM and make_room:
-                now = seen.targets[artifact]
-                scale[artifact] = {"from": now, "to": now - 1}
-            elif refusal:
-                stuck.append(refusal)
+    for artifact in seen.on(node):
+        refusal = _without_room(seen, node, artifact)
+        if refusal and refusal.option == MAKE_ROOM and make_room:
+            now = seen.targets[artifact]
+            scale[artifact] = {"from": now, "to": now - 1}
+        elif refusal:
+            stuck.append(refusal)
     refusals = [
         Finding(code, REFUSALS[code] % about, "allow: [%s]" % code if code in ALLOWABLE else None)
         for code, about in cases.items()
@@ -145,8 +144,6 @@ def what_is_left(look: Look, node: str, failures: Mapping[str, Event] = {}) -> l
     ``hold``: ``failed``, ``moving``, or the code of a refusal. ``failures``: see failures.py.
     """
     seen, left = look.layout, []
-    if seen is None:
-        return []
     for artifact in seen.on(node):
         state, failure = seen.hosts[artifact][node].state, failures.get(artifact)
         refusal = _without_room(seen, node, artifact)

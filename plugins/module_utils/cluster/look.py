@@ -25,7 +25,7 @@ NO_VIEW = "no member in sync with a quorum answers"
 
 
 class Layout(NamedTuple):
-    """Which nodes run which slices, in the view of one reliable member (``witness``).
+    """Which nodes run which slices, in the view of one reliable member (``witness``), or nothing.
 
     ``on_duty``: ids that can take a slice. ``states``: id -> lifecycle state.
     ``hosts``: artifact -> node -> instance.
@@ -300,6 +300,7 @@ class Look:
         return tuple(r for r in self.reasons if requirement in r.blocks or is_lost and r.blocks)
 
     def why_not(self, requirement: str) -> str:
+        """Empty if it holds."""
         return " ".join(reason.sentence for reason in self.explaining(requirement))
 
     @property
@@ -334,12 +335,14 @@ class Look:
     def reliable_ids(self) -> tuple[str, ...]:
         return tuple(view.id for view in self.reliable)
 
+    @property
+    def witness(self) -> View:
+        """The best view. It shows nothing if no member is reliable."""
+        return next(iter(self.reliable), View(""))
+
     @cached_property
-    def layout(self) -> Layout | None:
-        """The slices in the best view, None without any."""
-        if not self.reliable:
-            return None
-        view = self.reliable[0]
+    def layout(self) -> Layout:
+        view = self.witness
         artifacts = {**view.targets, **view.placed}
         hosts = {a: {i.node: i for i in view.placed.get(a, ())} for a in artifacts}
         silent = {*self.ids} - {v.id for v in self.answering if v.ready}

@@ -51,7 +51,7 @@ def regain_majority(cluster: Situation) -> list[Step]:
         stops = [Step(i, "stop", listed, why % i) for i in stuck[:0:-1]]
         why = "%s starts: the cluster has no majority without it."
         return stops + start_in_turn(to_start, listed, running, why)
-    raise Refused(*found(no_majority=[look.why_not("majority")]))
+    raise Refused(*found(no_majority=look.why_not("majority")))
 
 
 def start_in_turn(

@@ -46,8 +46,6 @@ def given_up(look: Look) -> dict[str, int]:
     A drain starts an instance before it stops one, so only those on duty can be too many.
     """
     seen, found = look.layout, {}
-    if seen is None:
-        return {}
     for artifact, wanted in seen.targets.items():
         active, placed = seen.active(artifact), len(seen.hosts[artifact])
         has_too_many = placed == len(active) and len(seen.on_duty.intersection(active)) > wanted
@@ -59,7 +57,7 @@ def given_up(look: Look) -> dict[str, int]:
 def wanted_numbers(look: Look) -> dict[str, list[int]]:
     """Artifact -> [wanted instances, minimum]. The API hides the minimum without instances: 0."""
     seen = look.layout
-    return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()} if seen else {}
+    return {a: [n, seen.minimums.get(a, 0)] for a, n in seen.targets.items()}
 
 
 def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
@@ -88,7 +86,7 @@ def not_activated(look: Look) -> list[str]:
 def replaced(look: Look, gone: str) -> bool:
     """Whether every slice is active as often as there is room, and none is on ``gone``."""
     seen = look.layout
-    if seen is None or seen.on(gone) or given_up(look):
+    if not look.reliable or seen.on(gone) or given_up(look):
         return False
     return all(len(seen.active(artifact)) == len(seen.hosts[artifact]) for artifact in seen.hosts)
 
@@ -96,8 +94,6 @@ def replaced(look: Look, gone: str) -> bool:
 def only_on(look: Look, node: str) -> list[str]:
     """Slices that want several instances, but have their only active one on ``node``."""
     seen = look.layout
-    if seen is None:
-        return []
     several = [artifact for artifact, count in seen.targets.items() if count > 1]
     return [a for a in several if seen.on_duty.intersection(seen.active(a)) == {node}]
 

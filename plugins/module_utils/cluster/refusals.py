@@ -136,12 +136,12 @@ class Refused(Exception):
 
 
 def found(**cases: Collection[str] | bool) -> list[Finding]:
-    """The refusals with these codes, if their case applies. The sentences name the nodes."""
+    """The refusals with these codes, if their case applies. A case may be nodes, or a reason."""
     refusals = []
     for code, nodes in cases.items():
         if nodes:
-            names = "" if isinstance(nodes, bool) else ", ".join(nodes)
-            sentence = REFUSALS[code].replace("%s", names)
+            names = nodes if isinstance(nodes, (str, bool)) else ", ".join(nodes)
+            sentence = REFUSALS[code].replace("%s", str(names))
             refusals.append(Finding(code, sentence, OPTIONS.get(code)))
     return refusals
 
@@ -208,8 +208,4 @@ def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
 def unsafe_to_write(look: Look, allow_starting: bool = False) -> list[Finding]:
     """Refusals of any write to the cluster now."""
     starting = [view.id for view in look.answering if not view.ready]
-    is_lost = not look.holds("majority")
-    return found(
-        no_majority=[look.why_not("majority")] if is_lost else (),
-        starting=() if allow_starting else starting,
-    )
+    return found(no_majority=look.why_not("majority"), starting=not allow_starting and starting)

@@ -19,8 +19,7 @@ WIDTH = 40  # characters for the slices of a member
 
 def slices_per_node(look: Look) -> dict[str, list[str]]:
     """Active slice artifacts per node."""
-    seen, ids = look.layout, look.ids
-    return {i: [a for a in seen.on(i) if i in seen.active(a)] if seen else [] for i in ids}
+    return {i: [a for a in look.layout.on(i) if i in look.layout.active(a)] for i in look.ids}
 
 
 def status_table(look: Look) -> list[str]:

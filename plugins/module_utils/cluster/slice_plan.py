@@ -226,8 +226,6 @@ def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
 
 def progress(look: Look, plan: SlicePlan) -> str:
     """One line: for each slice the active and the wanted instances."""
-    hosts, words = look.layout.hosts if look.layout else {}, []
-    for artifact, count in sorted(plan.wanted.items()):
-        states = [i.state for i in hosts.get(artifact, {}).values()]
-        words.append("%s %d/%d" % (short(artifact), states.count(ACTIVE), count))
-    return ", ".join(words) if look.layout else NO_VIEW
+    wanted = sorted(plan.wanted.items())
+    words = ("%s %d/%d" % (short(a), len(look.layout.active(a)), count) for a, count in wanted)
+    return ", ".join(words) if look.reliable else NO_VIEW

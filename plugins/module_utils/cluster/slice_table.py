@@ -14,8 +14,6 @@ from .report import columns
 def imbalance(look: Look) -> tuple[dict[str, int], list[str]]:
     """(node on duty -> active instances, nodes with two more than the least loaded one)."""
     seen = look.layout
-    if seen is None:
-        return {}, []
     active = [node for artifact in seen.hosts for node in seen.active(artifact)]
     counts = {node: active.count(node) for node in sorted(seen.on_duty)}
     return counts, [n for n, count in counts.items() if count >= min(counts.values()) + 2]
@@ -28,7 +26,7 @@ def slice_table(look: Look) -> list[str]:
     balance.
     """
     seen = look.layout
-    if seen is None:
+    if not look.reliable:
         return ["It is unknown where slices are: %s." % NO_VIEW]
     strangers = [node for placed in seen.hosts.values() for node in placed]
     nodes = [*dict.fromkeys([*look.ids, *strangers])]

@@ -39,7 +39,7 @@ def run(params: Options, session: Session) -> Data:
     before = (others or sorted(known))[0] or None
 
     def result(text: str, after: str | None) -> Data:
-        is_deployed = name in look.reliable[0].targets
+        is_deployed = name in look.witness.targets
         about = {"artifact": name, "sha1": after, "size": len(data), "deployed": is_deployed}
         diff = {"before": {name: before}, "after": {name: after}}
         return common_result(session, look, msg=text, artifact=about, diff=diff)

@@ -212,7 +212,7 @@ class Change:
     @property
     def seen(self) -> Layout:
         """The slices at the last look. Raises AetherError if no member in sync answers."""
-        if self.look.layout is None:
+        if not self.look.reliable:
             raise nobody_answers(self.look)
         return self.look.layout
 
@@ -474,7 +474,7 @@ class Change:
         """``predicted``: in check mode."""
         text = " ".join([text, *self.remarks]).strip()
         common = common_result(self.session, self.look, self.waited, msg=text, remarks=self.remarks)
-        if self.look.layout is None:
+        if not self.look.reliable:
             return common
         hosts, plan, after = self.seen.hosts, self.plan, self.picture(predicted)
         since = max(0.0, round(self.waited.seconds - self.params["stable_for"], 2))

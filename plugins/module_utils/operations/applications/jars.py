@@ -197,7 +197,7 @@ def complete_jars(session: Session, look: Look) -> list[str]:
     try:
         jars = Jars(session, look)
         jars.running, jars.is_uploaded = set(), False  # upload_again does that
-        lost = jars.complete(look.reliable[0].targets)
+        lost = jars.complete(look.witness.targets)
     except AetherError as error:
         return ["A host may lack JARs: %s" % error.message]
     return [text % artifact + " Release it again." for artifact in lost]
@@ -214,7 +214,7 @@ def upload_again(session: Session, node: str) -> None:
     try:
         jars = Jars(session, session.last)
         if jars.asks_cluster:
-            for artifact in sorted(session.last.reliable[0].targets):
+            for artifact in sorted(session.last.witness.targets):
                 upload_through(session, node, artifact, jars.read(artifact))
     except (AetherError, EndpointTrouble) as error:
         session.say("%s has not got every JAR back in its memory: %s" % (node, error))

@@ -24,6 +24,6 @@ class NewEvents:
         if not self._session.dialect.CAN_APPLY or not look.reliable:
             return []
         try:
-            return self._session.ask(look.reliable_ids[0], slice_events, self._since)
+            return self._session.ask(look.witness.id, slice_events, self._since)
         except EndpointTrouble:
             return []  # the next look asks again

@@ -41,8 +41,7 @@ def read_documents(session: Session) -> list[Document]:
     """
     if not session.dialect.CAN_APPLY:
         return []
-    views = session.last.reliable
-    return ask(session, documents, views[0].blueprints if views else ())
+    return ask(session, documents, session.last.witness.blueprints)
 
 
 @dataclass(frozen=True)

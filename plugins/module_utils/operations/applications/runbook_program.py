@@ -48,12 +48,11 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
         )
         raise AetherError("no_cli", text % (program, error)) from error
     said = " ".join(done.stdout.decode("utf-8", "replace").split())[-300:]
-    look = session.last.layout
-    before = look and look.hosts.get(artifact)
+    before = session.last.layout.hosts.get(artifact)
 
     def changed() -> Polled:
-        now = session.observe().layout
-        return now is not None and now.hosts.get(artifact) != before, said
+        look = session.observe()
+        return bool(look.reliable) and look.layout.hosts.get(artifact) != before, said
 
     is_bad = done.returncode or said.lower().startswith("error")
     if is_bad and not session.wait(changed, SHOWS_AFTER, longest_pause=SOON).met:

@@ -252,8 +252,8 @@ class Drain:
             text, wanted = self._put_on_duty(node), {}
             for artifact, counts in sorted(restore.items()):
                 seen, before = self.look.layout, counts["from"]
-                now = seen.targets.get(artifact, 0) if seen else 0
-                if seen and not self._is_member(node):  # nobody can run its instance
+                now = seen.targets.get(artifact, 0)
+                if not self._is_member(node):  # nobody can run its instance
                     before = min(before, len(seen.on_duty))
                 if now == counts["to"] != before:  # else something has changed it since
                     wanted[artifact] = now = before
@@ -377,7 +377,7 @@ class Drain:
     def picture(self) -> Data:
         """The node's state, its slices and the wanted number of each slice, for the diff."""
         seen, node = self.look.layout, self.node
-        if not node or seen is None:
+        if not (node and self.look.reliable):
             return {}
         wanted = {artifact: "%d wanted" % n for artifact, n in seen.targets.items()}
         shown = {node: seen.states.get(node), "slices": seen.on(node), **wanted}

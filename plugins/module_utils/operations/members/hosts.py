@@ -134,7 +134,7 @@ def migrating(session: Session, look: Look) -> list[Finding]:
     if not (session.dialect.CAN_APPLY and look.reliable and look.leader):
         return []
     try:
-        return still_migrating(session.ask(look.reliable_ids[0], schemas))
+        return still_migrating(session.ask(look.witness.id, schemas))
     except EndpointTrouble:
         return []
 

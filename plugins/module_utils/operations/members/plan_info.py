@@ -119,8 +119,6 @@ def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[
 def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
     """Slices that want more instances than members are left: each runs one at most."""
     seen = look.layout
-    if seen is None or not leaving:
-        return []
     left = len(seen.on_duty - set(leaving))
     sentence = (
         "%s has %d instances, and %d members would be left, which run one each. Scale it first:"

@@ -64,7 +64,7 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
             raise _worse(node, found)
         if found or now - began < seconds:
             return False, found or "%s is on trial" % node
-        instances = look.reliable[0].instances
+        instances = look.witness.instances
         idle = ", ".join(i.artifact for i in instances if i.node == node and i.state != ACTIVE)
         return not idle, "%s does not run %s yet" % (node, idle) if idle else ""
 

@@ -292,8 +292,7 @@ class Restore:
 
         def poll() -> Polled:
             look = self.session.observe()
-            targets = {**applied, **look.layout.targets} if look.layout else applied
-            room = len(look.layout.on_duty) if look.layout else 0
+            targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
             names = set(self.saved.state.names()).intersection(targets)
             plan.wanted = {name: min(targets[name], room) for name in names}
             return not lacking(look, plan), progress(look, plan) or "nothing to wait for"

@@ -179,7 +179,7 @@ def of_slices(
         text %= (blueprint, event.artifact, event.node, event.reason, how)
         found.append(ToFix(text, "restore_state" if saved else APPLY))
     seen = look.layout
-    if seen is None or old_entries:
+    if old_entries:
         return found
     for artifact, wanted in seen.targets.items():
         for sentence in unsettled(look, [artifact])[:1]:

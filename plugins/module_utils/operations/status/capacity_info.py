@@ -62,9 +62,7 @@ def run(params: Options, session: Session) -> Data:
 
 
 def advice_for(look: Look, loads: Sequence[Load], profile: str | None) -> Data:
-    targets = look.layout.targets if look.layout else {}
-    lost = "" if look.holds("majority") else look.why_not("majority")
-    return advise(loads, profile or "", targets, lost)
+    return advise(loads, profile or "", look.layout.targets, look.why_not("majority"))
 
 
 def told(advice: Mapping[str, Any], loads: Sequence[Load]) -> Data:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...api.minting import by_hand, times_of
-from ...cluster.look import Layout, Look
+from ...cluster.look import Look
 from ...cluster.model import Data
 from ...cluster.placement import unsettled
 from ...cluster.report import short
@@ -25,13 +25,11 @@ SUBSETS = (
 
 def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, list[str]]:
     """(the document, sentences about parts that could not be read and are null)."""
-    tells, seen = session.dialect.TELLS, look.layout
+    tells, states = session.dialect.TELLS, sorted(look.layout.states.items())
     known = {
         "members": cluster_data(look)["members"],
-        "lifecycle": [{"node": n, "state": s} for n, s in sorted(seen.states.items())]
-        if seen
-        else None,
-        "slices": _slices(look, seen) if seen else None,
+        "lifecycle": [{"node": n, "state": s} for n, s in states] if look.reliable else None,
+        "slices": _slices(look) if look.reliable else None,
     }
     document: Data = of_cluster(
         {
@@ -73,7 +71,8 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
     return document, troubles
 
 
-def _slices(look: Look, seen: Layout) -> list[Data]:
+def _slices(look: Look) -> list[Data]:
+    seen = look.layout
     return [
         {
             "artifact": artifact,

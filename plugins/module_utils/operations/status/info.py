@@ -97,8 +97,7 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
     }
     has_events = look.reliable and session.dialect.CAN_APPLY
     events = session.events() if has_events else []
-    present = [blueprint for view in look.reliable[:1] for blueprint in view.blueprints]
-    removed = removed_by_product(events, present)
+    removed = removed_by_product(events, look.witness.blueprints)
     slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
     slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session, events).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)

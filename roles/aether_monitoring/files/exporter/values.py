@@ -54,7 +54,7 @@ def of_certificate(found: Mapping[str, Any], node: str = "", file: str = "") -> 
 
 def of_look(look: Look, events: Sequence[Event]) -> Iterator[Sample]:
     """What follows from the answers of all members."""
-    layout = look.layout
+    layout, witness = look.layout, look.witness
     for node, member in look.members.items():
         yield from ((metric, getattr(member, name), node) for name, metric in OF_MEMBER.items())
         view = look.view(node)
@@ -68,9 +68,7 @@ def of_look(look: Look, events: Sequence[Event]) -> Iterator[Sample]:
     yield "aether_cluster_complete", look.holds("complete")
     for code, node in sorted({(r.code, r.node or "") for r in look.reasons}):
         yield "aether_cluster_finding", 1, code, node
-    # Lifecycle and slices in the view of the best witness. Without one they are unknown.
-    witness = look.view(layout.witness) if layout else None
-    if layout is None or witness is None:
+    if not look.reliable:  # lifecycle and slices are unknown
         return
     yield "aether_cluster_on_duty_members", len(layout.on_duty)
     for node, state in layout.states.items():
