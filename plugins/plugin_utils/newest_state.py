@@ -10,8 +10,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ..module_utils.cluster.model import Data, Version
-from ..module_utils.saving.versions import Keepers
+from ..module_utils.cluster.model import Data
+from ..module_utils.saving.versions import Keepers, Version
 from ..module_utils.saving.versions import Report as Claim
 
 SAVED = re.compile(r"-(\d{8}T\d{6}Z)-(\d+)$")

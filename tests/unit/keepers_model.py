@@ -32,7 +32,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures
     FAILED,
     Event,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Version
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keeping
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import state as states
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.difference import difference
@@ -48,6 +47,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import (
     Keepers,
     Report,
+    Version,
     mark,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.wanted_state import Removals

@@ -15,7 +15,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.v1 
     DEFAULT_THRESHOLDS,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Version
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keepers, keeping
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keeping import (
     NOTHING,
@@ -34,6 +33,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import (
     Keepers,
     Report,
+    Version,
     mark,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.newest_state import newest_state

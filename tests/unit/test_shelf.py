@@ -12,10 +12,10 @@ import random
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Version
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved, shelf
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State, digest
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Version
 
 STATES = [State(levels={"a": "LEVEL%d" % n}) for n in range(4)]
 

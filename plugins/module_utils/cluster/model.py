@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 
 from .findings import Finding
 
@@ -129,17 +129,6 @@ def without_passive(views: Sequence[View], ids: Sequence[str]) -> list[View]:
         *(v.core_nodes | set(v.lifecycle) | {v.id} for v in views if v.answers)
     )
     return [replace(v, peers=v.peers & members) for v in views]
-
-
-class Version(NamedTuple):
-    """Identifies a saved state, equally on all hosts.
-
-    The greatest is the newest. Dates count only between equal numbers.
-    """
-
-    number: int
-    at: str
-    digest: str
 
 
 def with_code(sentence: str, code: str) -> str:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 from .model import Data
@@ -33,3 +34,8 @@ def options(kind: str = "", /, **defaults: Any) -> dict[str, Data]:
 def required(**kinds: str) -> dict[str, Data]:
     """Options that a task must have, with their types."""
     return {name: {"type": kind, "required": True} for name, kind in kinds.items()}
+
+
+def with_defaults(spec: Mapping[str, Data], **given: Any) -> Data:
+    """The options for an operation that another one runs, without Ansible."""
+    return {**{name: option.get("default") for name, option in spec.items()}, **given}

@@ -19,11 +19,10 @@ from typing import Any, NamedTuple
 from ..cluster.failures import Event
 from ..cluster.look import Look
 from ..cluster.membership import unseen_by
-from ..cluster.model import Version
 from ..cluster.times import seconds_of, utc
 from .difference import difference
 from .state import State, Thresholds, digest
-from .versions import Keepers
+from .versions import Keepers, Version
 from .wanted_state import removals, wanted
 
 FORMED_ANEW = "The cluster has started again without its state."

@@ -30,10 +30,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import AetherError, Data, Version
+from ..cluster.model import AetherError, Data
 from . import restart_journal, stored
 from .blueprint_files import text_of, whole_file
 from .state import State, as_data, from_data
+from .versions import Version
 
 FORMAT = 2  # the newest; 1 without overrides for single nodes
 PART = ".part"

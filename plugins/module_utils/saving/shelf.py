@@ -22,12 +22,12 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
-from ..cluster.model import AetherError, Data, Version
+from ..cluster.model import AetherError, Data
 from . import stored
 from .keeping import Confirmed, outdated
 from .saved import MANIFEST, PART, Saved, read, writing
 from .state import digest
-from .versions import Report, mark, version_from
+from .versions import Report, Version, mark, version_from
 from .wanted_state import Removals
 
 CONFIRMED = "confirmed.json"

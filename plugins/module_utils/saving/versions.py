@@ -19,9 +19,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
-from ..cluster.model import Version
 from ..cluster.quorum import majority
 from . import stored
 
@@ -32,6 +31,17 @@ OLD = 120.0  # seconds after which a state counts as one that the members do not
 VALID = re.compile(r"([0-9]{4}(-[0-9]{2}){2}T([0-9]{2}:){2}[0-9]{2}Z)? [0-9a-z]{1,64}")
 
 Mark = tuple[int, str]
+
+
+class Version(NamedTuple):
+    """Identifies a saved state, equally on all hosts.
+
+    The greatest is the newest. Dates count only between equal numbers.
+    """
+
+    number: int
+    at: str
+    digest: str
 
 
 def mark(version: Version) -> Mark:

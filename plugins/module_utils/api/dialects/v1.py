@@ -89,7 +89,7 @@ def read_view(client: Client, endpoint: Endpoint) -> View:
         *(("blueprint %s" % identity, "%d slices" % size) for identity, size in sizes.items()),
         *(
             ("threshold %s" % metric, "%s/%s" % levels)
-            for metric, levels in _alert_levels(client, endpoint).items()
+            for metric, levels in alert_levels(client, endpoint).items()
             if DEFAULT_THRESHOLDS.get(metric) != levels
         ),
         *(("slice %s" % artifact, "%d wanted" % n) for artifact, n in in_blueprints.items()),
@@ -365,14 +365,14 @@ def forget_override(key: str, node: str = "") -> Write:
     return "DELETE", _below(_below(CONFIG + "/node", node) if node else CONFIG, key), None
 
 
-def _alert_levels(client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
+def alert_levels(client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
     """Metric -> (warning, critical)."""
     found = read(client, endpoint, THRESHOLDS).each()
     return {m: (v.need("warning", NUMBER), v.need("critical", NUMBER)) for m, v in found}
 
 
 def thresholds(client: Client, endpoint: Endpoint) -> Entries:
-    found = _alert_levels(client, endpoint).items()
+    found = alert_levels(client, endpoint).items()
     return [{"metric": m, "warning": low, "critical": high} for m, (low, high) in found]
 
 

@@ -29,7 +29,7 @@ from ...cluster.findings import Finding
 from ...cluster.look import Layout, Look
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.names import base
-from ...cluster.options import options, required
+from ...cluster.options import options, required, with_defaults
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import (
     ALLOWABLE,
@@ -152,11 +152,7 @@ def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], lis
 def once_more(session: Session, **options: Any) -> Data:
     """Another change, with all that a user could allow."""
     allowed = dict.fromkeys(ALLOWABLE.values(), True)
-    return run(with_defaults({**allowed, "stable_for": 0.0, **options}), session)
-
-
-def with_defaults(options: Mapping[str, Any]) -> Data:
-    return {**{name: spec.get("default") for name, spec in ARGUMENT_SPEC.items()}, **options}
+    return run(with_defaults(ARGUMENT_SPEC, **allowed | options, stable_for=0.0), session)
 
 
 def restore(session: Session, steps: Iterable[Mapping[str, Any]], **options: Any) -> None:

@@ -19,6 +19,7 @@ from ...cluster.migrations import pending, still_migrating
 from ...cluster.model import AetherError, Options
 from ...cluster.names import base
 from ...cluster.needs import Manifest, Resource, refusals_of
+from ...cluster.options import with_defaults
 from ...cluster.succession import running_version, with_id
 from ...cluster.text_files import read_text
 from ...host.slice_jar import (
@@ -30,7 +31,7 @@ from ...host.slice_jar import (
 )
 from ..session import Session
 from ..through import able, ask, bad_input, refused
-from .blueprint import Change, with_defaults
+from .blueprint import ARGUMENT_SPEC, Change
 from .jars import Jars, sha1_of
 from .missing_instances import downgraded
 from .released import read_documents
@@ -64,7 +65,7 @@ class Release(Change):
             blueprint, remarks = self._read_files(params)
             lack = "does not accept whole blueprints. Use scale_slices."
             session.require(session.dialect.CAN_APPLY, lack)
-            super().__init__(with_defaults(options), session, blueprint, remarks)
+            super().__init__(with_defaults(ARGUMENT_SPEC, **options), session, blueprint, remarks)
             self.name = self.id
             self._replace_running_version()
             self.refusals = self.prepare()

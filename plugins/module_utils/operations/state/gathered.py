@@ -57,7 +57,7 @@ def check(session: Session, source: str = "") -> None:
 class Gathered:
     """``told``: what each member shows. ``agreed``: who agrees. ``state``: what counts.
 
-    ``before``: a saved state to compare it with, whose artifacts are looked for, too.
+    ``before``: a saved state, whose artifacts are looked for, too. ``difference``: to that one.
     ``unreadable``: artifact -> error. ``removed``: sentences about blueprints that the product has
     removed.
     """
@@ -69,28 +69,31 @@ class Gathered:
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
         self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
-        former = before.state.artifacts if before and self.told else ()
-        names = sorted({*self.agreed.state.names(), *former})
+        former = before.state.artifacts if before else ()
+        names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
         shown, self.unreadable = ask_each(session, self.agreed.members, questions)
         found = {name: (entry["sha1"], entry["size"]) for name, entry in shown.items() if entry}
         self.state = replace(self.agreed.state, artifacts=found)
+        self.difference = Difference()
+        if before:
+            # Where hosts can be reached, their disks have the JARs, whatever the repository has.
+            left_out = {*before.left_out, *(former if session.disks else ())}
+            now = self.since(before.state)
+            self.difference = difference(before.state, now, self.defaults, left_out)
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
         """The state that one member shows, without artifacts. Raises EndpointTrouble."""
         dialect = self.session.dialect
         view = next(view for view in self.look.answering if view.endpoint == endpoint.url)
         shown = documents(client, endpoint, sorted(view.blueprints))
-        thresholds = {
-            entry["metric"]: (float(entry["warning"]), float(entry["critical"]))
-            for entry in dialect.thresholds(client, endpoint)
-        }
+        levels = dialect.alert_levels(client, endpoint).items()
         # A member without a quorum keeps its slices, but hides them (recording failures).
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
         return State(
             tuple(_kept(document, view.minimums) for document in shown),
             None if is_hidden else dict(view.targets),
-            thresholds,
+            {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
             dialect.overrides(client, endpoint),
         )
@@ -126,15 +129,6 @@ class Gathered:
         )
         found = sorted(removed_by_product(self.session.events(), present).items())
         self.removed = [text % (i, e.artifact, e.node, e.reason) for i, e in found]
-
-    def differs_from(self, before: Saved) -> Difference:
-        """The difference to a saved state.
-
-        Where the hosts can be reached, their disks have the JARs, whatever the repository has.
-        """
-        on_disks = before.state.artifacts if self.session.disks is not None else ()
-        left_out = {*before.left_out, *on_disks}
-        return difference(before.state, self.since(before.state), self.defaults, left_out)
 
     def since(self, before: State) -> State:
         """The state, with the former overrides of nodes that do not tell theirs now."""

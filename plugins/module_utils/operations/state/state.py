@@ -10,15 +10,16 @@ when every slice is active and every member in sync shows the state again (docs/
 
 from __future__ import annotations
 
-import base64
 import os
 import time
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
+from ...api.dialects.v1 import OWN_NOTE
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.findings import Finding
+from ...cluster.look import Look
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
@@ -32,10 +33,11 @@ from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import summary
 from ..applications.jars import Jars
 from ..session import Session
-from ..through import Request, key_refusals, refused, write_through
+from ..through import Request, failing_with, key_refusals, refused, write_through
+from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
 
-ARGUMENT_SPEC = {
+ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
     "allow": {"type": "list", "elements": "str", "choices": list(ALLOWABLE), "default": []},
     "state": {"choices": ["saved", "restored", "noted", "fetched"], "default": "restored"},
@@ -52,52 +54,51 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``cannot``, ``no_member_answers``, ``refused``,
     ``incomplete``, ``unwritable``, ``write_failed``, ``not_settled``, ``differs``.
     """
-    params = {**params, "path": os.path.abspath(os.path.expanduser(params["path"]))}
-    if params["state"] == "noted":
-        return _note(params, session)
-    if params["state"] == "fetched":
-        return _fetch(params, session)
+    path, state = os.path.abspath(os.path.expanduser(params["path"])), params["state"]
+    if state == "fetched":
+        return full_restart.fetch(session, params["copy"], path)
+    if state == "noted":
+        return full_restart.note(session, path, params["phase"], params["source"])
     check(session, params["source"])
-    return save(params, session) if params["state"] == "saved" else restore(params, session)
+    if state == "saved":
+        return save(path, params, session)
+    restore = Restore(path, params, session)
+    with failing_with(restore.result):
+        return restore.result(restore.carry_out())
 
 
 # --- save
 
 
-def save(params: Options, session: Session) -> Data:
-    path = params["path"]
+def save(path: str, params: Options, session: Session) -> Data:
     files = _read_files(params["blueprint_files"])
-    gathered = Gathered(session, session.look(), params["source"])
-    gathered.find_removed()
-    result = partial(gathered.result, path=path)
-    if not gathered.told:
-        text = "Nothing was saved: %s" % gathered.sentence()
-        raise AetherError("no_member_answers", text, result=result())
-    if os.path.isdir(path):
-        there = saved.read(path)
-        differs = gathered.differs_from(there).sentences()
-        if not differs:
+    before = saved.read(path) if os.path.isdir(path) else None
+    now = Gathered(session, session.look(), params["source"], before)
+    now.find_removed()
+    result, shown = partial(now.result, path=path), now.sentence()
+    with failing_with(result):
+        if not now.told:
+            raise AetherError("no_member_answers", "Nothing was saved: %s" % shown)
+        differs = "; ".join(now.difference.sentences())
+        if before and differs:
+            text = (
+                "'%s' has another state, saved at %s, and is not overwritten. Give a new directory."
+                " Differences: %s."
+            )
+            raise AetherError("other_state", text % (path, before.version.at, differs))
+        if before:
             return result("This state is saved in %s already." % path)
-        text = (
-            "'%s' has another state, saved at %s, and is not overwritten. Give a new directory."
-            " Differences: %s."
-        )
-        text = text % (path, there.version.at, "; ".join(differs))
-        raise AetherError("other_state", text, result=result())
-    refuse_losses(params, gathered, files)
-    if session.check_mode:
-        return result("Would be saved in %s: %s" % (path, gathered.sentence()), changed=True)
-    with saved.writing(path) as folder:
-        store(folder, gathered, files, params["overrides"], cluster=params["cluster"])
-        refuse_losses(params, gathered, files)  # some artifacts may be unreadable
-    text = "Saved in %s and read back: %s" % (path, gathered.sentence())
-    left_out = saved.read(path).left_out
-    if left_out:
-        text += " LOST, as allowed: %s." % ", ".join(left_out)
-    more = {}
+        refuse_losses(params, now, files)
+        if session.check_mode:
+            return result("Would be saved in %s: %s" % (path, shown), changed=True)
+        with saved.writing(path) as folder:
+            store(folder, now, files, params["overrides"], cluster=params["cluster"])
+            refuse_losses(params, now, files)  # some artifacts may be unreadable
+    text, lost = "Saved in %s and read back: %s" % (path, shown), saved.read(path).left_out
+    done = result(text + (" LOST, as allowed: %s." % ", ".join(lost) if lost else ""), changed=True)
     if params["packed"]:
-        more["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
-    return result(text, changed=True, **more)
+        done["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
+    return done
 
 
 def _read_files(paths: Sequence[str]) -> list[Blueprint]:
@@ -131,52 +132,21 @@ def refuse_losses(params: Options, gathered: Gathered, files: Sequence[Blueprint
     if gathered.tie():
         found.append(Finding("tied", gathered.tie()))
     if found:
-        raise refused(found, result=gathered.result(path=params["path"]))
+        raise refused(found)
 
 
 # --- restore
 
 
-def restore(params: Options, session: Session) -> Data:
-    """Newer state stays, unless ``overwrite`` is set."""
-    run = Restore(params, session)
-    steps, path = run.plan(), run.saved.path
-    for step in steps:
-        run.send(step)
-    if session.check_mode:
-        text = "Would be restored: %s." % "; ".join(run.done)
-        return run.result(text if steps else "Nothing differs from %s." % path)
-    run.wait_until_active()
-    left = run.difference()
-    if left.steps(run.replaces):
-        text = "Everything was sent, but the cluster still differs from %s: %s."
-        text = text % (path, "; ".join(left.sentences()))
-        raise AetherError("differs", text, difference=left.sentences(), result=run.result())
-    text = "Nothing differs from what was saved in %s." % path
-    if run.done:
-        text = "Restored from %s: %s." % (path, "; ".join(run.done))
-    text += " Every slice is active."
-    if run.downtime:
-        down = " The cluster was down for %s s, from the first stop until every slice was active."
-        text += down % run.downtime
-    if left.newer:
-        text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
-    # The first release also named notes of the product, which it writes again by itself.
-    lost = [name for name in run.saved.left_out if not name.startswith(session.dialect.OWN_NOTE)]
-    if lost:
-        text += " Not restored, because it was not saved: %s." % ", ".join(lost)
-    return run.result(text)
-
-
 class Restore:
     """``saved``: the state to restore. ``now``: that of the cluster. ``done``: what was sent.
 
-    ``replaces``: whether newer state of the cluster is replaced.
+    ``replaces``: whether newer state of the cluster is replaced. That needs ``overwrite``.
     """
 
-    def __init__(self, params: Options, session: Session):
+    def __init__(self, path: str, params: Options, session: Session):
         self.session, self.params = session, params
-        found = saved.read(params["path"])
+        found = saved.read(path)
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
         self.saved = replace(found, left_out=lost)
@@ -185,12 +155,42 @@ class Restore:
         self.applied: set[str] = set()  # slices
         self.downtime: float | None = None
         self.waited = Waited()
-        session.look()
+        self.compare(session.look())
 
-    def difference(self) -> Difference:
-        """To the state that the members show at the last look."""
-        self.now = Gathered(self.session, self.session.last, before=self.saved)
-        return self.now.differs_from(self.saved)
+    def compare(self, look: Look) -> Difference:
+        self.now = Gathered(self.session, look, before=self.saved)
+        return self.now.difference
+
+    def carry_out(self) -> str:
+        """Returns what was done, as sentences."""
+        steps, path = self.plan(), self.saved.path
+        for step in steps:
+            self.send(step)
+        done = "; ".join(self.done)
+        if self.session.check_mode:
+            return "Would be restored: %s." % done if steps else "Nothing differs from %s." % path
+        self.wait_until_active()
+        left = self.compare(self.session.last)
+        if left.steps(self.replaces):
+            text = "Everything was sent, but the cluster still differs from %s: %s."
+            text = text % (path, "; ".join(left.sentences()))
+            raise AetherError("differs", text, difference=left.sentences())
+        text = "Nothing differs from what was saved in %s." % path
+        if done:
+            text = "Restored from %s: %s." % (path, done)
+        text += " Every slice is active."
+        if self.downtime:
+            down = (
+                " The cluster was down for %s s, from the first stop until every slice was active."
+            )
+            text += down % self.downtime
+        if left.newer:
+            text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
+        # The first release also named notes of the product, which it writes again by itself.
+        lost = [name for name in self.saved.left_out if not name.startswith(OWN_NOTE)]
+        if lost:
+            text += " Not restored, because it was not saved: %s." % ", ".join(lost)
+        return text
 
     def result(self, text: str = "") -> Data:
         return self.now.result(
@@ -204,7 +204,7 @@ class Restore:
 
     def plan(self) -> list[Step]:
         """What to send. Raises AetherError, before anything is sent."""
-        difference, params = self.difference(), self.params
+        difference, params = self.now.difference, self.params
         newer = [step.why for step in difference.newer]
         if newer and self.replaces and not params["overwrite"]:
             text = (
@@ -212,8 +212,7 @@ class Restore:
                 " %s. To overwrite it, set aether_state_overwrite=true."
             )
             text = text % (self.saved.path, self.saved.version.at, "; ".join(newer))
-            about = {"newer": newer, "difference": difference.sentences()}
-            raise AetherError("newer_state", text, result=self.result(), **about)
+            raise AetherError("newer_state", text, newer=newer, difference=difference.sentences())
         steps = difference.steps(self.replaces)
         if not steps:
             return []
@@ -230,7 +229,7 @@ class Restore:
             refusals.append(Finding("override", text % key))
         refusals = refusals or self._complete_jars(steps)
         if refusals:
-            raise refused(refusals, result=self.result())
+            raise refused(refusals)
         return steps
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
@@ -252,8 +251,7 @@ class Restore:
             return bool(views) and all(step.name in view.targets for view in views), text
 
         def took_effect() -> bool:
-            self.session.observe()
-            left = self.difference().steps()
+            left = self.compare(self.session.observe()).steps()
             return (step.kind, step.name) not in {(s.kind, s.name) for s in left}
 
         if step.kind == "count" and not self.session.check_mode:
@@ -306,49 +304,6 @@ class Restore:
                 " again, and it continues."
             )
             text = text % (self.waited.seconds, "; ".join(left) or self.waited.last)
-            raise AetherError("not_settled", text, left=left, result=self.result())
+            raise AetherError("not_settled", text, left=left)
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
-
-
-# --- a full restart
-
-
-def _note(params: Options, session: Session) -> Data:
-    """Right before the first stop of a full restart, the members must show the saved state."""
-    path, phase = params["path"], params["phase"]
-    if not phase:
-        raise AetherError("bad_input", "state: noted needs the option 'phase'.")
-    # Without a majority nothing can change, and members hide their state.
-    if phase == "stopping" and (look := session.look()).holds("majority"):
-        before = saved.read(path)
-        found = Gathered(session, look, params["source"], before).differs_from(before).sentences()
-        if found:
-            text = (
-                "No node was stopped. The cluster changed after the save: %s. Run the play again."
-            )
-            raise AetherError("late_change", text % "; ".join(found), difference=found)
-    return {
-        "changed": True,
-        "path": path,
-        "journal": [{"phase": phase, "at": round(time.time(), 3), "ids": list(session.members)}],
-        "downtime_seconds": None,
-        "msg": "%s is %s now." % (path, phase),
-    }
-
-
-def _fetch(params: Options, session: Session) -> Data:
-    """Copy the saved state of a full restart from the host, if another controller has begun it.
-
-    Also in check mode, which needs it.
-    """
-    answer: Data = {}
-    if session.on_host is not None:
-        answer = session.on_host("ansible.builtin.slurp", {"src": params["copy"]})
-    if "content" not in answer:
-        text = "The saved state of the interrupted full restart cannot be fetched: %s"
-        raise AetherError("incomplete", text % answer.get("msg", "no answer"))
-    saved.unpack(base64.b64decode(answer["content"]), params["path"])
-    found = saved.read(params["path"])
-    text = "The state that was saved at %s is in %s now." % (found.version.at, found.path)
-    return {"changed": True, "path": found.path, "msg": text}

@@ -10,14 +10,11 @@ neither in the cluster nor on disk.
 
 from __future__ import annotations
 
-import os
-
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options
-from ...cluster.times import stamp
 from ...saving import restart_journal, saved
-from ..former_results import of_cluster
 from ..session import Session
+from . import full_restart
 from .gathered import Gathered, check
 
 ARGUMENT_SPEC = {
@@ -33,9 +30,9 @@ def run(params: Options, session: Session) -> Data:
     before = saved.read(params["path"]) if params["path"] else None
     gathered = Gathered(session, session.look(), params["source"], before)
     gathered.find_removed()
-    result = _place_of_restart(params, session) if params["directory"] else {"saved": []}
+    result = full_restart.place(params, session) if params["directory"] else {"saved": []}
     if before is not None:
-        differs = gathered.differs_from(before)
+        differs = gathered.difference
         newer = [step.why for step in differs.newer]
         result.update(
             equal=bool(gathered.told) and not differs.steps(),
@@ -54,24 +51,3 @@ def run(params: Options, session: Session) -> Data:
             text = text % ("; ".join(newer), before.path)
             raise AetherError("newer_state", text, result=gathered.result(**result))
     return gathered.result(gathered.sentence(), **result)
-
-
-def _place_of_restart(params: Options, session: Session) -> Data:
-    """Where the state of a full restart is on the controller, an interrupted one or a new one."""
-    found, phase, host = saved.listing(params["directory"]), "", ""
-    folder = session.folder if params["temporary"] and session.folder else params["directory"]
-    name = "%s-%s" % (params["cluster"], stamp())
-    known = restart_journal.interrupted(params["hosts"])
-    left = restart_journal.interrupted_here(found, [e.url for e in session.endpoints])
-    if known is not None:
-        (name, host), phase = known, restart_journal.UNFINISHED[0]
-    elif left is not None:
-        folder, name, phase = params["directory"], os.path.basename(left["path"]), left["phase"]
-    path = os.path.join(folder, name)
-    return {
-        "saved": [of_cluster(entry) for entry in found],
-        "path": path,
-        "phase": phase,
-        "unfinished": path if phase else "",
-        "fetch_from": "" if os.path.isdir(path) else host,
-    }

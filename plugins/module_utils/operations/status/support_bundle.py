@@ -9,12 +9,12 @@ It changes nothing, and does not wait.
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 
 from ...cluster.changes import plan_changes
 from ...cluster.look import Look
 from ...cluster.model import Data, Options
-from ...cluster.options import options
+from ...cluster.options import options, with_defaults
 from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
@@ -55,14 +55,13 @@ def run(params: Options, session: Session) -> Data:
 
 def left_to_do(params: Options, look: Look) -> list[str]:
     """The steps until the members are as the inventory says. They show how far a change came."""
-    options = {name: option.get("default") for name, option in plan_info.ARGUMENT_SPEC.items()}
-    options.update({name: params[name] for name in ("hosts", "remove", "replace")})
-    options.update(allow_even=True, allow_small=True)
+    options = with_defaults(plan_info.ARGUMENT_SPEC, **params, allow_even=True, allow_small=True)
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
-    plan = plan_changes(look, wanted({**options, "change": change}))
+    want = wanted({**options, "change": change})
+    plan = plan_changes(look, want)
     if plan.done:
-        plan = plan_changes(look, wanted({**options, "change": "upgrade"}))
+        plan = plan_changes(look, replace(want, change="upgrade"))
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
     found = [refusal.sentence for refusal in silent(params["hosts"], look, plan)]

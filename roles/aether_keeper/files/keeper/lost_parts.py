@@ -9,11 +9,12 @@ from __future__ import annotations
 import time
 
 from aether.cluster.look import Look
+from aether.cluster.options import with_defaults
 from aether.cluster.placement import given_up, wanted_numbers
 from aether.operations.applications.jars import upload_through
 from aether.operations.applications.missing_instances import apply_again, downgraded, start_missing
 from aether.operations.session import Session
-from aether.operations.state.state import restore
+from aether.operations.state import state
 from aether.operations.through import key_refusals
 
 from .host import Host, log
@@ -32,19 +33,19 @@ class LostParts:
         self._uploaded = float("-inf")  # when all artifacts were in the repository
 
     def restore(self, path: str) -> None:
-        """Send what the cluster lacks of a saved state."""
-        parameters = {
-            "path": path,
-            "overrides": {},
-            "overwrite": False,
-            "keep_newer": True,
-            "allow_starting": True,  # still_forming has waited long enough
-            "since": 0.0,
-            "timeout": SLICES_START,
-            "stable_for": 0.5,
-        }
+        """Send what the cluster lacks of a saved state.
+
+        A node may be starting: still_forming has waited long enough.
+        """
+        options = with_defaults(
+            state.ARGUMENT_SPEC,
+            path=path,
+            keep_newer=True,
+            allow_starting=True,
+            timeout=SLICES_START,
+        )
         with self.host.connect() as session:
-            log(restore(parameters, session)["msg"])
+            log(state.run(options, session)["msg"])
 
     def upload_artifacts(self, look: Look) -> None:
         """Upload the saved artifacts through the own node, once after each of its starts.

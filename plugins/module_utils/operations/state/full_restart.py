@@ -1,0 +1,74 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The saved state of a full restart: where it is, and whether it is still that of the cluster."""
+
+from __future__ import annotations
+
+import base64
+import os
+import time
+
+from ...cluster.model import AetherError, Data, Options
+from ...cluster.times import stamp
+from ...saving import restart_journal, saved
+from ..former_results import of_cluster
+from ..session import Session
+from .gathered import Gathered
+
+
+def place(params: Options, session: Session) -> Data:
+    """Where it is on the controller, that of an interrupted restart or of a new one."""
+    found, phase, host = saved.listing(params["directory"]), "", ""
+    folder = session.folder if params["temporary"] and session.folder else params["directory"]
+    name = "%s-%s" % (params["cluster"], stamp())
+    known = restart_journal.interrupted(params["hosts"])
+    left = restart_journal.interrupted_here(found, [e.url for e in session.endpoints])
+    if known is not None:
+        (name, host), phase = known, restart_journal.UNFINISHED[0]
+    elif left is not None:
+        folder, name, phase = params["directory"], os.path.basename(left["path"]), left["phase"]
+    path = os.path.join(folder, name)
+    return {
+        "saved": [of_cluster(entry) for entry in found],
+        "path": path,
+        "phase": phase,
+        "unfinished": path if phase else "",
+        "fetch_from": "" if os.path.isdir(path) else host,
+    }
+
+
+def fetch(session: Session, copy: str, path: str) -> Data:
+    """Get the host's ``copy``, if another controller has begun the restart.
+
+    Also in check mode, which needs it.
+    """
+    answer = session.on_host("ansible.builtin.slurp", {"src": copy}) if session.on_host else {}
+    if "content" not in answer:
+        text = "The saved state of the interrupted full restart cannot be fetched: %s"
+        raise AetherError("incomplete", text % answer.get("msg", "no answer"))
+    saved.unpack(base64.b64decode(answer["content"]), path)
+    text = "The state that was saved at %s is in %s now." % (saved.read(path).version.at, path)
+    return {"changed": True, "path": path, "msg": text}
+
+
+def note(session: Session, path: str, phase: str | None, source: str) -> Data:
+    """Right before the first stop, the members must show the saved state."""
+    if not phase:
+        raise AetherError("bad_input", "state: noted needs the option 'phase'.")
+    # Without a majority nothing can change, and members hide their state.
+    if phase == "stopping" and session.look().holds("majority"):
+        found = Gathered(session, session.last, source, saved.read(path)).difference.sentences()
+        if found:
+            text = (
+                "No node was stopped. The cluster changed after the save: %s. Run the play again."
+            )
+            raise AetherError("late_change", text % "; ".join(found), difference=found)
+    return {
+        "changed": True,
+        "path": path,
+        "journal": [{"phase": phase, "at": round(time.time(), 3), "ids": list(session.members)}],
+        "downtime_seconds": None,
+        "msg": "%s is %s now." % (path, phase),
+    }
