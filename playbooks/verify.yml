@@ -25,9 +25,8 @@
     # A new cluster without a leader may need the restart of several members, one after the other.
     - name: Restart members that only a restart helps
       ansible.builtin.include_tasks: tasks/restart_stuck.yml
-      loop: [4, 3, 2, 1, 0]
+      loop: "{{ [4, 3, 2, 1, 0] if aether__stuck else [] }}"
       loop_control: {loop_var: aether__restarts_left}
-      when: aether__stuck | length > 0
 
     - name: Look at the members and the slices
       pragmatica.aether.aether_info:

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 bugfixes:
+  - status, save_state, recover and the keepers do not wait for the events of members whose hosts are down.
   - A slice with an instance on each member keeps its number when members restart or leave, also if busy processors make the autoscaler change it meanwhile.
   - A slice that was scaled down has no instance too many after the leader has changed.
   - aether_node - a member that comes back without a connection to another one gets one more start.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which running blueprint does a new one replace?
+"""Which running blueprint does a new one replace, and which slices run in a former version?
 
 A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. But to the
 product each id is another blueprint, and it never gives the slices of one to another
@@ -12,10 +12,10 @@ product each id is another blueprint, and it never gives the slices of one to an
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from .blueprints import Blueprint, Document, from_toml
-from .names import base
+from .names import base, version_of
 
 
 def running_version(
@@ -31,6 +31,20 @@ def running_version(
         key=lambda d: (d.id == blueprint.id, len(names & set(map(base, d.slices)))),
         default=None,
     )
+
+
+def former_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:
+    """Slices that run in place of a later version in a blueprint -> that version.
+
+    The other way round is no fault: the product's own rollouts do not change the blueprint.
+    """
+    named = {artifact for document in documents for artifact in document.slices}
+    return {
+        other: wanted
+        for other in set(running) - named
+        for wanted in named
+        if base(other) == base(wanted) and version_of(other) < version_of(wanted)
+    }
 
 
 def renamed_in(text: str, name: str, new: str, count: int = 0) -> str:

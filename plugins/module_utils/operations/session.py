@@ -118,12 +118,24 @@ class Session:
         raise AetherError("bad_input", text % (node, node))
 
     def ask(self, node: str, question: Question, *more: Any) -> Any:
-        """What one member answers to a function of the dialect. Raises EndpointTrouble."""
-        return question(self.client, self.endpoint_of(node), *more)
+        """What one member answers to a function of the dialect. Raises EndpointTrouble.
+
+        A question may need many requests. Together they take no longer than reading a view.
+        """
+        with self.client.within(requests=2):
+            return question(self.client, self.endpoint_of(node), *more)
+
+    def ask_witness(self, question: Question, *more: Any) -> Any:
+        """What the best member of the last look tells of applications. None if it does not."""
+        if self.last.reliable and self.dialect.CAN_APPLY:
+            with suppress(EndpointTrouble):
+                return self.ask(self.last.witness.id, question, *more)
+        return None
 
     def events(self) -> list[Event]:
-        """Of slices and blueprints, from all members that tell theirs."""
-        return all_slice_events(self.client, self.endpoints)
+        """Of slices and blueprints, from all members that answered at the last look."""
+        members = [self.endpoint_of(view.id) for view in self.last.answering]
+        return all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
 
     def require(self, is_able: bool, lack: str) -> None:
         """Raise AetherError (``cannot``) unless the dialect is able. ``lack``: what it lacks."""
@@ -135,17 +147,10 @@ class Session:
         dialect = self.dialect  # detected here once, not in every thread
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
         look = self.gathered(views)
-        if not self.entries.unproven or not dialect.CAN_APPLY:
+        if not self.entries.unproven:
             return look
-        self.entries.started = self._started(look)
+        self.entries.started = active_since_start(self.ask_witness(slice_events) or ())
         return self.gathered(views)
-
-    def _started(self, look: Look) -> frozenset[tuple[str, str]]:
-        """The instances that have become active since their last start."""
-        for view in look.answering[:1]:
-            with suppress(EndpointTrouble):
-                return active_since_start(self.ask(view.id, slice_events))
-        return frozenset()
 
     def gathered(self, views: Sequence[View]) -> Look:
         """A look with these views, one for each endpoint."""

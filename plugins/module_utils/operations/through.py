@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
-from ..api.client import Answer, EndpointTrouble
+from ..api.client import Answer, EndpointTrouble, Write
 from ..cluster.findings import Finding
 from ..cluster.look import Look
 from ..cluster.model import AetherError, Data, explain
@@ -27,8 +27,6 @@ FINAL = re.compile(
     r" with 4\d\d: |Artifact not found|blueprint minimum|not part of any active blueprint"
     r"|Invalid |TOML"
 )
-
-Request = tuple[str, str, Any]  # method, path, body
 
 
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
@@ -46,13 +44,11 @@ def bad_input(findings: Sequence[str]) -> AetherError:
 def ask(session: Session, question: Question, *more: Any, members: Sequence[str] = ()) -> Any:
     """The answer of the first of ``members`` that can be read; by default the reliable ones.
 
-    Raises AetherError (``no_member_answers``). A question may need many requests. Together they
-    take no longer than reading a view.
+    Raises AetherError (``no_member_answers``).
     """
     for member in sorted(members or able(session), key=session.hanging.count):
         try:
-            with session.client.within(requests=2):
-                return session.ask(member, question, *more)
+            return session.ask(member, question, *more)
         except EndpointTrouble as error:
             last = error
             session.hanging += [member] if error.trouble.kind == "hanging" else []
@@ -66,8 +62,7 @@ def ask_members(
 
     def ask_one(member: str) -> Any:
         try:
-            with session.client.within(requests=2):
-                return session.ask(member, question, *more)
+            return session.ask(member, question, *more)
         except EndpointTrouble as error:
             return error
 
@@ -135,7 +130,7 @@ def failing_with(result: Callable[[], Data]) -> Iterator[None]:
 
 def write_through(
     session: Session,
-    request: Request,
+    request: Write,
     why: str,
     took_effect: Callable[[], bool],
     believe: bool = True,

@@ -16,6 +16,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
+from ...api.client import Write
 from ...cluster.blueprints import (
     Blueprint,
     Document,
@@ -45,7 +46,6 @@ from ...cluster.text_files import read_text
 from ...cluster.waiting import SOON, Lasting, Polled, Waited
 from ..session import Session, common_result
 from ..through import (
-    Request,
     ask,
     bad_input,
     failing_with,
@@ -313,7 +313,7 @@ class Change:
 
     # --- the change
 
-    def write(self, request: Request, why: str) -> None:
+    def write(self, request: Write, why: str) -> None:
         before = self.own
 
         def took_effect() -> bool:

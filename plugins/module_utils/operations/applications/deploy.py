@@ -157,9 +157,10 @@ def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
 
     An error is only said: the new version runs, and the next release tries again.
     """
+    views = session.observe().reliable
     try:
-        if session.observe().reliable:  # else nobody tells what other applications need
-            jars.clean({*former.counts, *session.last.witness.targets})
+        if views:  # else nobody tells what other applications need
+            jars.clean({*former.counts, *views[0].targets})
     except AetherError as error:
         session.say("Old JARs stay on the hosts: %s" % error.message)
 

@@ -51,13 +51,13 @@ class Watch:
         self.taken: set[str] = set()
         self.untaken: list[str] = []
         self._states: dict[str, Lasting] = defaultdict(Lasting)
-        self._events = NewEvents(self.session, self.session.last)
+        self._events = NewEvents(self.session)
 
     def check(self, look: Look) -> None:
         """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; or Missing."""
         if not look.reliable:
             return
-        events, wanted = self._events.read(look), set(self.plan.wanted).difference(self.plan.gone)
+        events, wanted = self._events.read(), set(self.plan.wanted).difference(self.plan.gone)
         failed = [e for e in lasting_failures(events) if e.artifact in wanted]
         shown = [identity for view in look.reliable for identity in view.blueprints]
         is_removed = self.identity not in ["", *shown]

@@ -11,13 +11,13 @@ blueprint, applied again, ends all that (docs/product.md 6).
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
-from ...cluster.failures import AUTOSCALED, Event, not_started
+from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
 from ...cluster.model import AetherError
-from ...cluster.names import base, version_of
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
+from ...cluster.succession import former_versions
 from ..session import Session
 from ..through import write_through
 from .released import former_blueprint, read_documents
@@ -46,24 +46,17 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     now, wrong = wanted_numbers(session.last), autoscaled(before, session.last, room)
     reasons = {a: text % (a, count, before[a][0]) for a, count in wrong.items()}
     if not set(before) <= set(now):
-        reasons.update(downgraded(session, session.events()))
+        reasons.update(downgraded(session))
     return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
 
 
-def downgraded(session: Session, events: Iterable[Event]) -> dict[str, str]:
-    """Slices in whose place the autoscaler has started a former version -> a sentence.
-
-    A later version is left alone: the product's own rollouts do not change the blueprint.
-    """
-    scaled = {e.artifact for e in events if e.kind in AUTOSCALED}
-    running = scaled.intersection(wanted_numbers(session.last))
-    named = {a for document in read_documents(session) for a in document.slices} if running else ()
-    return {
-        wanted: "The autoscaler has started the former version %s in place of %s." % (other, wanted)
-        for other in running.difference(named)
-        for wanted in named
-        if base(other) == base(wanted) and version_of(other) < version_of(wanted)
-    }
+def downgraded(session: Session) -> dict[str, str]:
+    """Slices in whose place the autoscaler has started a former version -> a sentence."""
+    running = session.last.layout.targets
+    former = former_versions(read_documents(session), running) if running else {}
+    scaled = {e.artifact for e in session.events() if e.kind in AUTOSCALED} if former else ()
+    text = "The autoscaler has started the former version %s in place of %s."
+    return {wanted: text % (other, wanted) for other, wanted in former.items() if other in scaled}
 
 
 def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) -> list[str]:

@@ -6,24 +6,17 @@
 
 from __future__ import annotations
 
-from ...api.client import EndpointTrouble
 from ...api.dialects.events import slice_events
 from ...cluster.failures import Event
-from ...cluster.look import Look
 from ..session import Session
 
 
 class NewEvents:
     """Events of slices since this was made. There are none for an API without events."""
 
-    def __init__(self, session: Session, look: Look):
+    def __init__(self, session: Session):
         self._session, self._since = session, ""
-        self._since = max((event.at for event in self.read(look)), default="")
+        self._since = max((event.at for event in self.read()), default="")
 
-    def read(self, look: Look) -> list[Event]:
-        if not self._session.dialect.CAN_APPLY or not look.reliable:
-            return []
-        try:
-            return self._session.ask(look.witness.id, slice_events, self._since)
-        except EndpointTrouble:
-            return []  # the next look asks again
+    def read(self) -> list[Event]:
+        return self._session.ask_witness(slice_events, self._since) or []

@@ -106,7 +106,7 @@ class Release(Change):
     def _replace_running_version(self) -> None:
         """Take its id. There may be several versions, but only one has the slices."""
         self.documents = read_documents(self.session)
-        slices = {*self.seen.targets, *downgraded(self.session, self.session.events())}
+        slices = {*self.seen.targets, *downgraded(self.session)}
         running = running_version(self.blueprint, self.documents, slices)
         self.running, self.id = running, running.id if running else self.id
         try:

@@ -37,10 +37,8 @@ def renamed(artifact: str, suffix: str) -> str:
 def read_documents(session: Session) -> list[Document]:
     """The blueprints of the cluster. Only they show which slice belongs to which of them.
 
-    Some APIs have none.
+    Some APIs show none.
     """
-    if not session.dialect.CAN_APPLY:
-        return []
     return ask(session, documents, session.last.witness.blueprints)
 
 

@@ -18,6 +18,7 @@ from contextlib import nullcontext
 from functools import partial
 from typing import Callable
 
+from ...api.client import Write
 from ...cluster.drain_plan import (
     ALLOWABLE,
     Counts,
@@ -34,7 +35,7 @@ from ...cluster.placement import unsettled
 from ...cluster.waiting import SOON, Polled, Waited
 from ...saving.intents import Intents
 from ..session import Session, common_result
-from ..through import Request, ask, key_refusals, write_through
+from ..through import ask, key_refusals, write_through
 
 ARGUMENT_SPEC = {
     "allow": {"type": "list", "elements": "str", "choices": list(ALLOWABLE), "default": []},
@@ -313,7 +314,7 @@ class Drain:
         return waited
 
     def _write(
-        self, request: Request, why: str, took_effect: Callable[[], bool], only: str = ""
+        self, request: Write, why: str, took_effect: Callable[[], bool], only: str = ""
     ) -> None:
         def look_again() -> bool:
             self.session.observe()

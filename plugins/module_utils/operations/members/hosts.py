@@ -16,7 +16,7 @@ from statistics import mode
 from typing import Any
 from urllib.parse import urlsplit
 
-from ...api.client import Endpoint, EndpointTrouble
+from ...api.client import Endpoint
 from ...api.dialects.application import schemas
 from ...cluster.findings import Finding
 from ...cluster.look import Look
@@ -126,17 +126,12 @@ def silent(hosts: Sequence[Host], look: Look, plan: Plan) -> list[Finding]:
     return found(silent=[h["id"] for h in hosts if h["id"] in unknown and h["seen"].get("active")])
 
 
-def migrating(session: Session, look: Look) -> list[Finding]:
+def migrating(session: Session) -> list[Finding]:
     """A restart of members during a migration stops the whole application (docs/product.md 6).
 
     Without a leader no migration goes on, and a restart may bring one.
     """
-    if not (session.dialect.CAN_APPLY and look.reliable and look.leader):
-        return []
-    try:
-        return still_migrating(session.ask(look.witness.id, schemas))
-    except EndpointTrouble:
-        return []
+    return still_migrating(session.last.leader and session.ask_witness(schemas) or {})
 
 
 def obstacles(hosts: Sequence[Host], plan: Plan) -> list[Finding]:

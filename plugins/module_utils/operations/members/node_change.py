@@ -164,7 +164,7 @@ class NodeChange:
             peers = look.peer_lists.get(node, look.listed)
             refusals = check_step(look, replace(step, peers=step.peers or tuple(peers)))
             if step.action != "join":  # a member that is down may start at any time
-                refusals += migrating(session, look)
+                refusals += migrating(session)
             last = only_on(look, node)
             if last and not refusals and time.monotonic() - self.began < SLICES_TIMEOUT:
                 text = "%s runs the only instance of %s: another one must start first"

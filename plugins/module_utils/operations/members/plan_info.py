@@ -99,7 +99,7 @@ def _plan(
         plan = plan_changes(look, replace(want, restarted_within=within))
         refusals = [*plan.refusals, *silent(hosts, look, plan)]
         if want.change not in ("start", "full_restart") and plan.steps:
-            refusals += migrating(session, look)
+            refusals += migrating(session)
         plans.append((look, replace(plan, refusals=tuple(refusals)), began))
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
         return not passing, " ".join(passing)

@@ -39,8 +39,8 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
 
     ``path``: a path of the application that is asked, too; or empty.
     """
-    look, began = session.observe(), time.monotonic()
-    events = NewEvents(session, look)
+    session.observe()
+    events, began = NewEvents(session), time.monotonic()
     members = [session.endpoint_of(member) for member in able(session)]
     asked = [Requests(session.client, members, PATH, {})]
     if path:
@@ -50,7 +50,7 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
     def trouble(look: Look, now: float) -> str:
         found = [slower(node, requests.between(now - WINDOW)) for requests in asked]
         if look.reliable and look.members[node].in_sync:
-            failed = [event for event in lasting_failures(events.read(look)) if event.node == node]
+            failed = [event for event in lasting_failures(events.read()) if event.node == node]
             found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
             found.append(fuller(node, measure(session, look, able(session), {})))
         else:

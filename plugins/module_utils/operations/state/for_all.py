@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from itertools import product
 from typing import Any, Callable
 
+from ...api.client import Write
 from ...cluster.model import AetherError, Data
 from ...cluster.options import options
 from ...cluster.refusals import unsafe_to_write
@@ -17,7 +18,6 @@ from ...cluster.waiting import SOON, Polled, Waited
 from ...host.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
 from ..through import (
-    Request,
     able,
     ask,
     ask_members,
@@ -36,7 +36,7 @@ def set_for_all(
     session: Session,
     read: Question,
     wanted: Shown,
-    request: Callable[[str, Any], Request],
+    request: Callable[[str, Any], Write],
     described: Callable[[Shown], Shown],
     node: str = "",
 ) -> Data:

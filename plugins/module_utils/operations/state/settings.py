@@ -13,12 +13,12 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from ...api.client import Client, Endpoint
+from ...api.client import Client, Endpoint, Write
 from ...cluster.model import Data, Options
 from ...cluster.options import options
 from ...host.configuration import is_hidden
 from ..session import Session
-from ..through import Request, bad_input
+from ..through import bad_input
 from .for_all import HIDDEN, SPEC, Shown, set_for_all
 
 ARGUMENT_SPEC = {
@@ -43,7 +43,7 @@ def run(params: Options, session: Session) -> Data:
             for name, value in values.items()
         }
 
-    def request(setting: str, value: Any) -> Request:
+    def request(setting: str, value: Any) -> Write:
         kind, _space, name = setting.partition(" ")
         if kind == "logging":
             return dialect.set_level(name, value) if value else dialect.forget_level(name)

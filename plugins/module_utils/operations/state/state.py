@@ -16,6 +16,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
+from ...api.client import Write
 from ...api.dialects.v1 import OWN_NOTE
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.findings import Finding
@@ -33,7 +34,7 @@ from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import summary
 from ..applications.jars import Jars
 from ..session import Session
-from ..through import Request, failing_with, key_refusals, refused, write_through
+from ..through import failing_with, key_refusals, refused, write_through
 from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
 
@@ -264,7 +265,7 @@ class Restore:
         if step.kind == "blueprint":
             self.applied |= step.value.own
 
-    def _request(self, step: Step) -> Request:
+    def _request(self, step: Step) -> Write:
         dialect, name, value = self.session.dialect, step.name, step.value
         if step.kind == "override":
             node, key = node_of(name)

@@ -9,12 +9,12 @@ from __future__ import annotations
 import re
 import sys
 
-from ...api.client import Client, Endpoint
+from ...api.client import Client, Endpoint, Write
 from ...cluster.load import THRESHOLDS
 from ...cluster.model import Data, Options
 from ...cluster.options import options, required
 from ..session import Session
-from ..through import Request, bad_input
+from ..through import bad_input
 from .for_all import SPEC, Shown, set_for_all
 
 ARGUMENT_SPEC = {
@@ -33,7 +33,7 @@ def run(params: Options, session: Session) -> Data:
     def read(client: Client, member: Endpoint) -> Shown:
         return {shown["metric"]: shown for shown in dialect.thresholds(client, member)}
 
-    def request(_metric: str, levels: Shown | None) -> Request:
+    def request(_metric: str, levels: Shown | None) -> Write:
         return dialect.set_threshold(**levels) if levels else dialect.remove_threshold(metric)
 
     def described(shown: Shown) -> Shown:

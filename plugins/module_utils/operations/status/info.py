@@ -10,6 +10,7 @@ It fails only if a condition of ``wait_for`` is not met in time.
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from typing import Any
 
 from ...cluster.failures import not_started, removed_by_product
@@ -95,11 +96,11 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
         for member, r in (keepers or {}).items()
         if r.version
     }
-    has_events = look.reliable and session.dialect.CAN_APPLY
-    events = session.events() if has_events else []
+    events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
     slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
-    slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session, events).values()]
+    with suppress(AetherError):  # the table shows a member that does not answer
+        slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
     return common_result(

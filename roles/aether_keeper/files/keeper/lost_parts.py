@@ -76,7 +76,7 @@ class LostParts:
         if not copy:
             return
         saved, numbers = set(copy.state.names()), wanted_numbers(look)
-        replaced = {} if saved >= set(numbers) else downgraded(session, session.events())
+        replaced = {} if saved >= set(numbers) else downgraded(session)
         lacks = saved.intersection(given_up(look)).union(removed, replaced)
         if not self._is_due(lacks) or not self.host.may_change(look):
             return
