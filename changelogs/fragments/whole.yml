@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 bugfixes:
-  - status, save_state, recover and the keepers do not wait for the events of members whose hosts are down.
+  - Plays and keepers wait less for a member whose host is down. They try to connect once in each look, and do not ask it for its events.
+  - preflight names a node id that two hosts have once, not three times.
   - A slice with an instance on each member keeps its number when members restart or leave, also if busy processors make the autoscaler change it meanwhile.
   - A slice that was scaled down has no instance too many after the leader has changed.
   - aether_node - a member that comes back without a connection to another one gets one more start.

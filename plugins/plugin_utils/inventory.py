@@ -160,6 +160,9 @@ def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
     wrong = wrong_variables(hosts, MEMBER_VARIABLES)
     found = [] if wrong else [member_of(host) for host in hosts]
     wrong += wrong_members(found).values()
+    ids = [member["id"] for member in found]
+    twice = "%(host)s and another host have the node id %(id)s. Set aether_node_id"
+    wrong += [twice % member for member in found if ids.count(member["id"]) > 1]
     if wrong:
         raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
     return found
@@ -190,15 +193,13 @@ def member_of(variables: HostVariables) -> Member:
 
 
 def wrong_members(found: Sequence[Member]) -> dict[str, str]:
-    """Host -> what is wrong with its id or address."""
-    ids, wrong = [member["id"] for member in found], {}
+    """Host -> what is wrong with the form of its id, or with its address."""
+    wrong = {}
     are_apart = not all(LOOPBACK.fullmatch(member["address"]) for member in found)
     for member in found:
         address, text = member["address"], ""
         if not is_node_id(member["id"]):
             text = "aether_node_id of %(host)s is '%(id)s'. Use letters, digits, '.', '_' and '-'"
-        elif ids.count(member["id"]) > 1:
-            text = "%(host)s and another host have the node id %(id)s. Set aether_node_id"
         elif ":" in address or not is_host(address):
             text = (
                 "the address of %(host)s is '%(address)s'. Set aether_address to a host name or an"

@@ -234,7 +234,8 @@ def test_no_private_key_and_no_passphrase_is_left_anywhere(runbook, left, monkey
         refused = lab.play("rolling_restart", THREE, *arguments, ok=False, **variables)
         plain.chmod(0o600)
         done = lab.play("rolling_restart", THREE, *arguments, **variables)
-    assert "n3.key has a private key, and other users can read it (mode 0644)" in refused.text, refused.tail()
+    # The path is from the vault, so ansible-core 2.22 hides it.
+    assert " has a private key, and other users can read it (mode 0644)" in refused.text, refused.tail()
     for host in THREE:
         assert lab.pool.exec(host, "cat", "/etc/aether/node.key").stdout == given[host]
         assert lab.pool.exec(host, "stat", "-c", "%a %U", "/etc/aether/node.key").stdout.strip() == "400 aether"

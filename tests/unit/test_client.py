@@ -101,6 +101,17 @@ def test_reads_give_up_and_say_why():
     assert caught.value.trouble.kind == "down" and len(script.asked) == 3
 
 
+def test_a_member_that_was_down_gets_one_try_until_it_answers():
+    dead = httpx.ConnectTimeout("slow")
+    script = Script(dead, dead, dead, dead, ok(), dead, ok())
+    client = script.client()
+    for asked in (3, 4):
+        with pytest.raises(EndpointTrouble):
+            client.read(N1[0], "/x")
+        assert len(script.asked) == asked
+    assert [client.read(N1[0], "/x").status for _read in range(2)] == [200, 200]
+
+
 def test_a_port_where_nobody_listens_is_not_tried_again():
     script = Script(httpx.ConnectError("[Errno 111] Connection refused"))
     with pytest.raises(EndpointTrouble) as caught:

@@ -134,6 +134,7 @@ class Client:
                 raise AetherError("bad_input", text)
             self._headers["X-API-Key"] = api_key
         self._connections: Data = {}
+        self._down: set[str] = set()  # URLs whose last request got no connection
         self._sockets: dict[str, WeakSet[socket.socket]] = defaultdict(WeakSet)
 
     def close(self) -> None:
@@ -168,9 +169,10 @@ class Client:
         """GET; raises EndpointTrouble unless the status is in ``accept``.
 
         It is repeated after connection errors and answers such as 503. A read that timed out is
-        not: the member hangs, and the caller asks again anyway. ``most``: bytes of the answer.
+        not: the member hangs, and the caller asks again anyway. Nor is one of a member that was
+        down before, because each try at a dead host takes seconds. ``most``: bytes of the answer.
         """
-        attempt = 0
+        attempt, retries = 0, 0 if endpoint.url in self._down else retries
         with self.within() as deadline:
             while True:
                 try:
@@ -229,6 +231,7 @@ class Client:
         ``headers``: beside the usual ones. Raises EndpointTrouble if there is no answer.
         """
         url, begun = endpoint.url, time.monotonic()
+        self._down.discard(url)
         content: Data = {"json": body}
         if isinstance(body, (bytes, str)):
             content = {"content": body}
@@ -292,6 +295,7 @@ class Client:
         if is_connected:
             text = "%s closed the connection during %s (%s)." % (url, path, said)
             return EndpointTrouble("down", text, may_pass=True)
+        self._down.add(url)
         text = "no connection to %s (%s); is the node running?" % (url, said)
         # Where the port is closed, another try does not help.
         return EndpointTrouble("down", text, may_pass="refused" not in said.lower())
