@@ -4,26 +4,6 @@
 
 from __future__ import annotations
 
-import sys
-import time
-from collections.abc import Mapping
-from typing import Any
-
-import yaml
-from ansible import constants as C
-from ansible import context
-from ansible.plugins.callback.default import CallbackModule as Default
-
-from ..plugin_utils.plain import plain
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.task_results import module_of, name_of, parts_of
-
-try:
-    from rich.live import Live
-    from rich.text import Text
-except ImportError:
-    Live = None  # type: ignore[assignment,misc]
-
 DOCUMENTATION = r"""
 name: progress
 type: stdout
@@ -43,6 +23,26 @@ extends_documentation_fragment:
   - result_format_callback
 author: Contributors to the pragmatica.aether project (@pragmaticalabs)
 """
+
+import sys
+import time
+from collections.abc import Mapping
+from typing import Any
+
+import yaml
+from ansible import constants as C
+from ansible import context
+from ansible.plugins.callback.default import CallbackModule as Default
+
+from ..plugin_utils.plain import plain
+from ..plugin_utils.reasons import reason
+from ..plugin_utils.task_results import module_of, name_of, parts_of
+
+try:
+    from rich.live import Live
+    from rich.text import Text
+except ImportError:
+    Live = None  # type: ignore[assignment,misc]
 
 
 class LogOnly:

@@ -4,21 +4,6 @@
 
 from __future__ import annotations
 
-import json
-import os
-import re
-import subprocess
-import sys
-import tempfile
-from typing import Any
-
-from ansible import constants as C
-from ansible import context
-from ansible.module_utils.parsing.convert_bool import boolean
-
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.task_results import CHANGING, TaskResults, module_of, name_of
-
 DOCUMENTATION = r"""
 name: support_bundle
 type: notification
@@ -34,6 +19,21 @@ description:
     beside each callback that prints.
 author: Contributors to the pragmatica.aether project (@pragmaticalabs)
 """
+
+import json
+import os
+import re
+import subprocess
+import sys
+import tempfile
+from typing import Any
+
+from ansible import constants as C
+from ansible import context
+from ansible.module_utils.parsing.convert_bool import boolean
+
+from ..plugin_utils.reasons import reason
+from ..plugin_utils.task_results import CHANGING, TaskResults, module_of, name_of
 
 PLAY = "pragmatica.aether.support_bundle"
 BY_HAND = "To gather a support bundle, run the same command with %s instead of its playbook." % PLAY

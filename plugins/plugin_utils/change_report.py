@@ -201,9 +201,9 @@ def page(report: Mapping[str, Any]) -> str:
     lines += [report["left"], ""]
     total, table = report["seconds"] or 1, [["AFTER", "TOOK", "", "HOST", "WHAT"]]
     for at, seconds, host, what in sorted(_rows(report), key=itemgetter(0)):
-        bar = " " * min(WIDTH - 1, int(WIDTH * at / total))
-        bar += "━" * max(1, round(WIDTH * seconds / total))
-        table.append([_time(at), _time(seconds), bar, host, what])
+        span = " " * min(WIDTH - 1, int(WIDTH * at / total))
+        span += "━" * max(1, round(WIDTH * seconds / total))
+        table.append([_time(at), _time(seconds), span, host, what])
     text = "\n".join([*lines, *columns(table), "", *report["table"], "", report["command"]])
     return PAGE % (renews, escape(title), escape(text))
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Mapping, Sequence
+from types import MappingProxyType
 from typing import Any
 
 from ansible.utils.vars import merge_hash
@@ -34,7 +35,9 @@ cert_path = "{0}/node.pem"
 key_path = "{0}/node.key"
 """
 # Of a node that is not changed.
-NO_STEP: Data = {"action": "", "node": "n1", "entries": ["n1:h:1"], "endpoints": ()}
+NO_STEP: Variables = MappingProxyType(
+    {"action": "", "node": "n1", "entries": ["n1:h:1"], "endpoints": ()}
+)
 
 
 class NodeFiles:

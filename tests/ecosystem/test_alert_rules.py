@@ -117,7 +117,10 @@ def watched(programs, tmp_path_factory):
         for position, node in enumerate(cluster.ids):
             cluster.start(node, certificate_days=0.5 if node == "n2" else 7.0, request_latency=100.0)
             cluster.wait(lambda: cluster.connected(node) >= position, "%s to see %d" % (node, position), seconds=60)
-        cluster.wait(lambda: all(cluster.sees_all(n, cluster.ids) for n in cluster.ids), "the cluster", seconds=90)
+            if position:  # a node that starts during a write stays out of sync
+                started = cluster.ids[: position + 1]
+                cluster.wait(lambda: all(cluster.sees_all(n, started) for n in started), "the cluster", seconds=90)
+                cluster.wait_for_quiet()
         cluster.request("POST", "n1", "/api/blueprint", SHOP)
         made = Watched(cluster, programs, tmp_path_factory.mktemp("watched"))
         try:

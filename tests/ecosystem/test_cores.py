@@ -31,7 +31,7 @@ def test_operations_find_their_cluster(version, members, tmp_path, monkeypatch):
     monkeypatch.setattr(cases.Play, "playbook", str(core(version).path / "bin" / "ansible-playbook"))
     cases.test_a_task_names_only_what_it_wants(members, tmp_path)
     cases.test_the_order_of_precedence(members, tmp_path)
-    cases.test_what_the_inventory_lacks_is_one_sentence(members, tmp_path)
+    cases.test_what_the_inventory_lacks_is_one_sentence(tmp_path)
     cases.test_two_clusters_in_one_inventory(tmp_path)
     cases.test_it_can_ask_from_another_host(members, tmp_path)
 

@@ -125,7 +125,8 @@ def on_this_machine(task):
 def run(name, folder, cluster, systemd, *arguments):
     """What ansible-playbook prints; it has to end well."""
     hosts = {node: host(folder, cluster, systemd, node) for node in cluster.ids}
-    variables = {"aether_lock_path": str(folder / "lock")}
+    (folder / "data").mkdir(exist_ok=True)
+    variables = {"aether_lock_path": str(folder / "lock"), "aether_data_dir": str(folder / "data"), "aether_user": "root"}
     (folder / "inventory.json").write_text(json.dumps({"aether_nodes": {"hosts": hosts, "vars": variables}}), encoding="utf-8")
     plays = yaml.safe_load((EXAMPLES / name).read_text(encoding="utf-8"))
     for play in plays:

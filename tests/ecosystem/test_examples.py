@@ -42,11 +42,17 @@ def joining(cluster):
     cluster.wait(lambda: cluster.connected("n4") >= 0, "n4 to answer; %s" % cluster.logs["n4"][-3:])
 
 
+def released(cluster):
+    """A restore needs the JAR of the slice, too."""
+    cluster.request("PUT", "n1", "/repository/org/example/cart/1.0.0/cart-1.0.0.jar", b"a slice")
+    cluster.request("POST", "n1", "/api/blueprint", SHOP.format("1.0.0"))
+
+
 SCENES = {
     "Delete a blueprint and its slices": lambda cluster: cluster.request("POST", "n1", "/api/blueprint", OLD),
     "Wait until n4 is a member in sync": joining,
     "Wait until n4 is gone from every view": lambda cluster: cluster.stop("n4"),
-    "Save the state": lambda cluster: cluster.request("POST", "n1", "/api/blueprint", SHOP.format("1.0.0")),
+    "Save the state": released,
     "Restore the state": lambda cluster: cluster.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0"),
     "Drain n3 for maintenance": lambda cluster: cluster.request("POST", "n1", "/api/blueprint", SHOP.format("1.0.0")),
 }
@@ -162,6 +168,8 @@ def test_every_example_runs_and_again_and_in_check_mode_against_a_cluster_that_t
         }
         (tmp_path / "data").mkdir()
         variables = {"aether_jar": str(tmp_path / "my-slice-1.0.0.jar"), "aether_data_dir": str(tmp_path / "data"), "aether_user": "root"}
+        if path.stem == "aether_plan_info":  # it writes nothing, and refuses a temporary folder
+            del variables["aether_data_dir"]
         inventory = {"all": {"hosts": {"localhost": host}}, "aether_nodes": {"hosts": hosts, "vars": variables}}
         (tmp_path / "inventory.yml").write_text(yaml.safe_dump(inventory), encoding="utf-8")
         (tmp_path / "examples.yml").write_text(yaml.safe_dump(play(path, cluster, tmp_path), sort_keys=False), encoding="utf-8")

@@ -146,7 +146,7 @@ def test_the_oldest_python_of_a_host_imports_everything_and_runs_a_module(instal
     # What the collection decides there, and how its client takes what it is answered.
     files = [str(tests / ("test_%s.py" % name)) for name in PURE]
     only = ("-c", os.devnull, "--rootdir", str(tests), "--noconftest", "-p", "no:cacheprovider", "-q")
-    code, text = old.run("python", "-m", "pytest", *only, *files, cwd=old.path, PYTHONPATH=os.pathsep.join([str(place), str(tests)]))
+    code, text = old.run("python", "-m", "pytest", *only, *files, cwd=old.path, PYTHONPATH=os.pathsep.join([str(place), str(tests), str(ROOT / "tests" / "sandbox" / "node")]))
     assert code == 0 and re.search(r"^\d{3,} passed", text, re.M), text[-4000:]
     # The newest core ships the module to that Python instead of running the operation in its own process.
     run = installed(max(CORES), "", members.ports)

@@ -240,13 +240,15 @@ def test_a_node_that_does_not_get_in_while_the_cluster_forms(lab):
 def test_members_restart_in_turn_until_a_new_cluster_has_a_leader(lab):
     lab.empty()
 
-    def two_wait(_process):
+    def all_wait(_process):
+        """As soon as two have restarted, they may agree before the third one answers."""
         lab.switch_now("n1", lost_vote=True)
-        lab.wait(lambda: lab.runs("n3"), "n3 to start")
-        lab.switch_now("n2", lost_vote=True)
+        lab.wait(lambda: lab.seen("n3"), "n3 to start")
+        for host in ("n2", "n3"):
+            lab.switch_now(host, lost_vote=True)
 
-    result = lab.play_until("site", THREE, "Step 1 of 3", two_wait)
-    assert result.code == 0 and len([done for done in result.changes if "Restart the member" in done]) == 2, result.tail()
+    result = lab.play_until("site", THREE, "Step 1 of 3", all_wait)
+    assert result.code == 0 and len([done for done in result.changes if "Restart the member" in done]) >= 2, result.tail()
     assert lab.lists(THREE) == {h: THREE for h in THREE} and lab.at_one("n1", THREE)
 
 

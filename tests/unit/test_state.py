@@ -19,6 +19,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.v1 import DEFAULT_THRESHOLDS
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
@@ -520,3 +521,14 @@ def test_the_runbooks_api_and_bad_input_are_refused_in_a_sentence(tmp_path):
             error = failing(call)
             assert error.kind == "cannot" and "'runbook' shows no blueprints" in error.message
         assert failing(run, operation, cluster, state="noted", path=str(tmp_path)).kind == "bad_input"
+
+
+def test_a_jar_on_no_host_may_be_in_a_remote_repository(tmp_path, monkeypatch):
+    monkeypatch.setattr(v1, "repositories", lambda *_asked: ["local", "remote", "central"])
+    stored = Path(__file__).resolve().parents[1] / "stored" / "df76dc8" / "save_state"
+    with SimCluster(3) as cluster:
+        hosts = disks.LocalDisks(tmp_path, cluster.ids)
+        disks.start(cluster, hosts)
+        monkeypatch.setattr(saved.Saved, "jars", {})  # as states of today, which only name them
+        given = {"path": str(stored), "overrides": {"shop.password": "x"}, "check_mode": True}
+        assert "Would be restored" in disks.run(operation, cluster, hosts, **given)["msg"]

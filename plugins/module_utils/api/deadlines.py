@@ -56,7 +56,7 @@ class Deadline:
 
 
 _exchanges: dict[object, tuple[Deadline, Iterable[socket.socket]]] = {}
-_is_busy, _watcher = threading.Event(), threading.Thread()
+_is_busy = threading.Event()
 
 
 def _watch() -> None:
@@ -71,6 +71,7 @@ def _watch() -> None:
                     connection.shutdown(socket.SHUT_RDWR)
 
 
+_watcher = threading.Thread(target=_watch)  # started with the first exchange, as a new one
 _current: contextvars.ContextVar[Deadline | None]
 _current = contextvars.ContextVar("deadline", default=None)
 

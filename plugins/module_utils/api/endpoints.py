@@ -59,7 +59,7 @@ def parse_endpoints(texts: Sequence[str]) -> tuple[Endpoint, ...]:
             wrong.append(re.sub(r"//.*@", "//***@", text))  # without a password
             continue
         endpoint = Endpoint(entry["url"], entry["name"])
-        if any(endpoint.url == e.url or endpoint.name == e.name is not None for e in found):
+        if any(endpoint.url == e.url or e.name and endpoint.name == e.name for e in found):
             wrong.append("%s (given twice)" % text)
         found.append(endpoint)
     if wrong:

@@ -124,7 +124,8 @@ def _read(
 
 def count_findings(number: Any, where: str, most: int = 0) -> list[str]:
     """``most``: 0 for any."""
-    if type(number) is int and 1 <= number <= (most or number):
+    is_whole = isinstance(number, int) and not isinstance(number, bool)
+    if is_whole and 1 <= number <= (most or number):
         return []
     rule = "from 1 to %d" % most if most else "of 1 or more"
     return ["%s: is %r, and must be a whole number %s." % (where, number, rule)]

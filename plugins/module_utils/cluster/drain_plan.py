@@ -138,14 +138,16 @@ def why_not_drained(look: Look, node: str) -> list[str]:
     ]
 
 
-def what_is_left(look: Look, node: str, failures: Mapping[str, Event] = {}) -> list[dict[str, str]]:
+def what_is_left(
+    look: Look, node: str, failures: Mapping[str, Event] | None = None
+) -> list[dict[str, str]]:
     """The slices that are still on ``node``, and why.
 
     ``hold``: ``failed``, ``moving``, or the code of a refusal. ``failures``: see failures.py.
     """
     seen, left = look.layout, []
     for artifact in seen.on(node):
-        state, failure = seen.hosts[artifact][node].state, failures.get(artifact)
+        state, failure = seen.hosts[artifact][node].state, (failures or {}).get(artifact)
         refusal = _without_room(seen, node, artifact)
         hold, text = "moving", "%s is still on %s (%s)" % (artifact, node, state)
         if failure and failure.node not in seen.active(artifact):

@@ -20,6 +20,9 @@ controller:
 The reasons are in docs/product.md 2. Standard library only, and no other file of the collection.
 """
 
+# pylint: disable=ansible-bad-function
+# This is a program of its own, so it prints to its journal.
+
 from __future__ import annotations
 
 import json

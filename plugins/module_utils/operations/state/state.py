@@ -234,7 +234,10 @@ class Restore:
         return steps
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
-        """Put the JARs of the blueprints to restore where the members look for them."""
+        """Put the JARs of the blueprints to restore where the members look for them.
+
+        One that is nowhere is refused, unless they also look in a remote repository.
+        """
         missing = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         if self.session.disks is None or not missing:
             return []
@@ -242,8 +245,10 @@ class Restore:
         for artifact in sorted(missing & set(own)):
             jars.store(artifact, own[artifact].read_bytes())
         lost = jars.complete(missing - set(own))
+        if not lost or set(jars.places) - {"local", "builtin"}:
+            return []
         text = "No host has the JAR of %s. Copy it there with aether_artifact."
-        return [Finding("artifact", text % ", ".join(lost))] if lost else []
+        return [Finding("artifact", text % ", ".join(lost))]
 
     def send(self, step: Step) -> None:
         def is_shown() -> Polled:
