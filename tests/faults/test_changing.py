@@ -236,7 +236,7 @@ def test_a_node_that_does_not_get_in_while_the_cluster_forms(lab):
     assert lab.lists(THREE) == {h: THREE for h in THREE} and lab.at_one("n3", THREE)
 
 
-@pytest.mark.fault("the formation", "the members wait for the votes of two")
+@pytest.mark.fault("the formation", "the members wait for the votes of several")
 def test_members_restart_in_turn_until_a_new_cluster_has_a_leader(lab):
     lab.empty()
 
