@@ -26,6 +26,7 @@ def release(cluster: Cluster) -> None:
         releases(cluster, first)
     finally:  # the next scenario needs the first version
         cluster.slice = first
+    cluster.wipe()  # and its own blueprint, which has other numbers
 
 
 def releases(cluster: Cluster, first: Slice) -> None:

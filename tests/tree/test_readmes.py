@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The tables of variables in the roles' READMEs are those of their argument specs."""
+"""What the roles tell of themselves is what their argument specs have."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
+import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
@@ -22,3 +23,13 @@ ROLES = [path.parent for path in sorted(ROOT.glob("roles/*/defaults"))]
 def test_a_readme_has_todays_variables(role):
     written = (role / "README.md").read_text(encoding="utf-8")
     assert BEGIN in written and written == readme(role), "run python tests/tools/tables.py"
+
+
+@pytest.mark.parametrize("meta", sorted(ROOT.glob("roles/*/meta")), ids=lambda p: p.parent.name)
+def test_galaxy_gets_the_description_of_a_role(meta):
+    info, specs = (
+        yaml.safe_load((meta / name).read_text(encoding="utf-8"))
+        for name in ("main.yml", "argument_specs.yml")
+    )
+    described = specs["argument_specs"]["main"]["short_description"]
+    assert info["galaxy_info"]["description"] == described
