@@ -77,6 +77,8 @@ def save_and_restore(cluster: Cluster) -> None:
     path = ("-e", "aether_state_path=%s" % saved)
     cluster.measure("`save_state`", "save_state", cluster.members, *path, *save_options(cluster))
     cluster.form(3)
+    # A saved state names the JARs, and these hosts have lost them.
+    cluster.play_first(BLUEPRINT_PLAY, cluster.members, "--tags=jars", *cluster.blueprint_options())
     cluster.has_state = True
     cluster.measure("`restore_state`", "restore_state", cluster.members, *path)
 

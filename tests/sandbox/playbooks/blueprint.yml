@@ -38,6 +38,7 @@
             src: "{{ sandbox_slice_jar | default(sandbox_jar) }}"
           loop: "{{ sandbox_slices }}"
           when: sandbox_blueprint_file is not defined or sandbox_slice_jar is defined
+          tags: jars
 
         - name: Apply the blueprint
           pragmatica.aether.aether_blueprint:
