@@ -34,6 +34,8 @@ def lab(tmp_path):
 def test_recover(lab, play):
     for host in ("n4", "n5"):
         lab.pool.kill(host)
-    lab.pool.exec("n3", "sh", "-c", "systemctl kill --signal=KILL aether; systemctl stop aether")
+    # With a majority of keepers, they would restart the nodes at some moment of --check.
+    stop = "systemctl kill --signal=KILL aether; systemctl stop aether aether-keeper"
+    lab.pool.exec("n3", "sh", "-c", stop)
     play.works(FIVE)
     assert lab.lists(THREE) == {host: THREE for host in THREE} and lab.active("n1") == 5
