@@ -4,9 +4,9 @@
 ---
 bugfixes:
   - Plays and keepers wait less for a member whose host is down. They try to connect once in each look, and do not ask it for its events.
-  - A restore does not refuse a JAR that no host has, if the members also look in a remote repository.
+  - If the members also use a remote repository, a restore goes on when no host has a JAR.
   - The collection passes ansible-test sanity, and Galaxy shows a description of each role.
-  - preflight names a node id that two hosts have once, not three times.
+  - If two hosts have the same node id, preflight says that once, not three times.
   - A slice with an instance on each member keeps its number when members restart or leave, also if busy processors make the autoscaler change it meanwhile.
   - A slice that was scaled down has no instance too many after the leader has changed.
   - aether_node - a member that comes back without a connection to another one gets one more start.

@@ -169,8 +169,8 @@ class Client:
         """GET; raises EndpointTrouble unless the status is in ``accept``.
 
         It is repeated after connection errors and answers such as 503. A read that timed out is
-        not: the member hangs, and the caller asks again anyway. Nor is one of a member that was
-        down before, because each try at a dead host takes seconds. ``most``: bytes of the answer.
+        not: the member hangs, and the caller asks again anyway. A member that was down gets one
+        try only, because each try at a dead host takes seconds. ``most``: bytes of the answer.
         """
         attempt, retries = 0, 0 if endpoint.url in self._down else retries
         with self.within() as deadline:

@@ -71,7 +71,7 @@ def _watch() -> None:
                     connection.shutdown(socket.SHUT_RDWR)
 
 
-_watcher = threading.Thread(target=_watch)  # started with the first exchange, as a new one
+_watcher = threading.Thread(target=_watch)  # never runs: the first exchange replaces it
 _current: contextvars.ContextVar[Deadline | None]
 _current = contextvars.ContextVar("deadline", default=None)
 

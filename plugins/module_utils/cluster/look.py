@@ -337,7 +337,7 @@ class Look:
 
     @property
     def witness(self) -> View:
-        """The best view. It shows nothing if no member is reliable."""
+        """The first reliable view, usually the leader's. Without one, it shows nothing."""
         return next(iter(self.reliable), View(""))
 
     @cached_property

@@ -126,7 +126,7 @@ class Session:
             return question(self.client, self.endpoint_of(node), *more)
 
     def ask_witness(self, question: Question, *more: Any) -> Any:
-        """What the best member of the last look tells of applications. None if it does not."""
+        """What the last look's witness says about applications. None without an answer."""
         if self.last.reliable and self.dialect.CAN_APPLY:
             with suppress(EndpointTrouble):
                 return self.ask(self.last.witness.id, question, *more)

@@ -236,7 +236,7 @@ class Restore:
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them.
 
-        One that is nowhere is refused, unless they also look in a remote repository.
+        A missing JAR refuses the restore, unless the members also use a remote repository.
         """
         missing = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         if self.session.disks is None or not missing:
