@@ -10,8 +10,8 @@ module: aether_host_info
 short_description: Gather facts about Aether on a host
 version_added: 0.1.0
 description:
-  - Returns Java, user, directories, releases, service, peer list, and the load of the host. Changes
-    nothing, and needs no library.
+  - Returns Java, user, directories, releases, service, peer list, the running process, and the load
+    of the host. Changes nothing, and needs no library.
 options:
   state_dir:
     description: Where saved states of the cluster are.
@@ -138,6 +138,49 @@ node_id:
   description: The id of the node in the service's unit. Empty without a unit.
   returned: always
   type: str
+foreign:
+  description:
+    - Paths of the service's unit and of C(aether.toml), if the collection has not written them.
+    - Only the play C(adopt) replaces such files.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.5.0
+  sample: [/etc/systemd/system/aether.service]
+command:
+  description: The command line of the running process, without secrets. Empty if none runs.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.5.0
+running_jar:
+  description: The path of the JAR that the running process has open. Empty if none runs.
+  returned: always
+  type: str
+  version_added: 0.5.0
+  sample: /opt/aether/releases/9f86d081884c/aether-node.jar
+drop_ins:
+  description:
+    - The drop-ins of the service that others have written, also those for all services.
+    - Each has its C(path), the names of the settings that it C(sets), the names of the variables in
+      its C(environment), and its C(user) and C(group), which are empty if it sets none.
+  returned: always
+  type: list
+  elements: dict
+  version_added: 0.5.0
+digests:
+  description: By path, the sha256 of C(aether.toml), and of the collection's lines in C(aether.env)
+    and C(secrets.env).
+  returned: always
+  type: dict
+  version_added: 0.5.0
+changed_since_start:
+  description: Paths of the node's unit and configuration that were written after its process
+    started.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.5.0
 repositories:
   description: Where the node looks for slices, from its C(aether.toml). Empty without one.
   returned: always
@@ -201,10 +244,10 @@ from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
+from ..module_utils.host.running import UNIT, what_runs
 from ..module_utils.host.sections import repositories_in
 from ..module_utils.host.service import properties
 
-UNIT = "/etc/systemd/system/%s.service"
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
 SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
@@ -278,6 +321,7 @@ def main() -> None:
         has_secrets=bool(secrets and os.path.exists(secrets[1])),
         peers=peers_of(command),
         node_id=node_id_of(command),
+        **what_runs(given, unit),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/replaced.conf"),
         has_states=os.path.exists(given["state_dir"]),

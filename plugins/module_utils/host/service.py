@@ -25,7 +25,7 @@ TAIL = 200  # lines
 PROPERTIES = (
     "Id,LoadState,ActiveState,SubState,MainPID,ExecMainCode,ExecMainStatus,InvocationID,ExecStart,"
     "ControlGroup,WorkingDirectory,Result,NRestarts,UnitFileState,NeedDaemonReload,"
-    "ExecMainStartTimestamp,InactiveEnterTimestamp"
+    "ExecMainStartTimestamp,InactiveEnterTimestamp,FragmentPath"
 )
 IN_USE = {"tcp": "0A", "udp": "07"}  # states of sockets as /proc/net has them
 KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended

@@ -24,6 +24,11 @@ def with_lines(text: str, lines: str) -> str:
     return others + (BEGIN + lines + END if lines else "")
 
 
+def own_lines(text: str) -> str:
+    """What the collection wrote."""
+    return text.partition(BEGIN)[2].partition(END)[0]
+
+
 def _without_own(text: str) -> str:
     """What the administrator wrote."""
     before, begin, rest = text.partition(BEGIN)
