@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2] / "plugins" / "module_utils"
-FLOORS = ("cluster", "api", "saving", "host", "operations")  # from the lowest
+FLOORS = ("cluster", "api", "generations", "saving", "host", "operations")  # from the lowest
 
 
 def imported(path):

@@ -20,6 +20,9 @@ ARTIFACT = re.compile(
 )
 HOST = re.compile(r"[\w.:\[\]-]+")  # a name, or an address of either kind
 LONGEST = 200
+# Words in a version.
+BEFORE_RELEASE = {"alpha": 0, "beta": 1, "milestone": 2, "m": 2, "rc": 3, "cr": 3, "snapshot": 4}
+SAME_AS_RELEASE = ("final", "ga", "release")
 
 
 def is_node_id(text: str) -> bool:
@@ -40,6 +43,17 @@ def base(artifact: str) -> str:
     return artifact.rsplit(":", 1)[0]
 
 
-def version_of(artifact: str) -> list[int]:
-    """The numbers of its version, by which versions are ordered."""
-    return [int(part) for part in re.findall(r"\d+", artifact.rpartition(":")[2])]
+def version_of(artifact: str) -> list[tuple[int, int, str]]:
+    """What orders versions as Maven does: 1.0.0-alpha, 1.0.0-rc2, 1.0.0-rc10, 1.0.0, 1.0.0-1.
+
+    ``artifact``: ``group:artifact:version``, or a version alone.
+    """
+    parts = re.findall(r"[0-9]{1,18}|[a-z]+", artifact.rpartition(":")[2].lower())
+    return [_rank(part) for part in [*parts, ""] if part not in SAME_AS_RELEASE]
+
+
+def _rank(part: str) -> tuple[int, int, str]:
+    """Words of a version before its release, then the end of a version, other words, numbers."""
+    if part in BEFORE_RELEASE:
+        return -1, BEFORE_RELEASE[part], ""
+    return (1, int(part), "") if part.isdigit() else (0, 0, part)

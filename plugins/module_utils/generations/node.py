@@ -1,0 +1,42 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which release a running node is (docs/product.md 1)."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from ..api.client import Client, Endpoint, EndpointTrouble
+from ..cluster.names import is_node_id
+from .release import ALPHA, NONE, Release, of_version
+
+# Their nodes give the same answers.
+OF_APRIL = Release("1.0.0-alpha or the April candidate", ALPHA)
+# Where a node shows its version -> the name if it has that path, and its build has no version.
+STATUS_PATHS = {
+    "/api/v1/nodes/status/": "1.0.0-rc3 or later",
+    "/api/nodes/status/": "1.0.0-rc1 or 1.0.0-rc2",
+}
+PUBLISHED = Release("1.0.0-rc1 or later", NONE)  # all that a node shows without a key
+
+
+def of_node(client: Client, endpoint: Endpoint) -> Release | None:
+    """None if nothing answers there, or not as a node of Aether 1.0 does."""
+    with client.within():
+        try:
+            live = client.read(endpoint, "/health/live", accept=(200, 503), retries=0)
+        except EndpointTrouble:
+            return None
+        node = live.get("nodeId")
+        if not (isinstance(node, str) and is_node_id(node)):
+            return None
+        if live.get("state") is None and live.get("ready") is None:
+            return OF_APRIL
+        with suppress(EndpointTrouble):
+            for path, name in STATUS_PATHS.items():
+                status = client.read(endpoint, path + node, accept=(200, 404), retries=0)
+                if status.status == 200:
+                    return of_version(str(status.get("buildVersion"))) or Release(name, NONE)
+        return PUBLISHED

@@ -1,0 +1,62 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The releases of Aether, and which of them the collection operates (docs/product.md 1)."""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+from ..cluster.names import version_of
+
+# Generations. The releases of one generation have the same API, and change members in the same way.
+ALPHA, RC4, NONE = "alpha", "rc4", "none"
+
+# What the collection operates: (generation, whether it is later than rc4) -> how messages name it.
+OPERATED = {
+    (ALPHA, False): "1.0.0-alpha and the April candidate",
+}
+
+VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")
+BUILD = re.compile(r"(-SNAPSHOT)?(\+.*)?$")  # says nothing about the release
+
+
+class Release(NamedTuple):
+    """``name``: for people. ``is_later``: later than 1.0.0-rc4, and taken for its generation."""
+
+    name: str
+    generation: str
+    is_later: bool = False
+
+    @property
+    def is_operated(self) -> bool:
+        return (self.generation, self.is_later) in OPERATED
+
+
+APRIL_CANDIDATE = Release("the April candidate", ALPHA)
+
+
+def of_version(version: str) -> Release | None:
+    """The release with this version. None if the text is no version, such as ``unknown``."""
+    if not VERSION.fullmatch(version):
+        return None
+    place, rc4 = version_of(BUILD.sub("", version)), version_of("1.0.0-rc4")
+    if place <= version_of("1.0.0-alpha"):
+        return Release(version, ALPHA)
+    return Release(version, NONE if place < rc4 else RC4, place > rc4)
+
+
+def refusal(subject: str, release: Release | None) -> str:
+    """Why the collection leaves this release alone, and what works instead.
+
+    ``subject``: the beginning of the sentence, such as "n1 runs". Empty for a release that it
+    operates, and for None: what shows no release is not refused.
+    """
+    if release is None or release.is_operated:
+        return ""
+    return (
+        "%s Aether %s, which this collection cannot operate. It operates %s. Use one of these, or"
+        " the product's own tools." % (subject, release.name, ", and ".join(OPERATED.values()))
+    )
