@@ -24,12 +24,20 @@ from types import SimpleNamespace
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.action.aether_lock import name_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.booting import ask_at_once
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (
+    SIGNALS,
+    end_with_parent,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.other_hosts import (
     connect,
     run_script,
     use_become,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import (
+    has_tasks,
+    name_of,
+    tasks_have_ended,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import (
     TaskResults,
@@ -40,6 +48,9 @@ PATIENCE = 10.0  # seconds for all hosts together
 # Everybody can read the file, and only root can remove it.
 COMMAND = '! grep -qsF \'"run": "%s"\' %s || rm -f %s'
 LEFT = "%s cannot be reached. If the lock of this run is left there, it expires by itself."
+
+WAITS = "The lock is returned when the last task has ended. It may have to start a member again."
+STAYS = "A task of this run is still at work. The lock stays, and expires by itself."
 
 
 class CallbackModule(TaskResults):
@@ -53,12 +64,19 @@ class CallbackModule(TaskResults):
         atexit.register(self._return, pause=1.0)
         interrupt = signal.getsignal(signal.SIGINT)
         self._end_run = interrupt if callable(interrupt) else signal.default_int_handler
-        for number in (signal.SIGTERM, *([signal.SIGINT] if callable(interrupt) else [])):
-            signal.signal(number, self._interrupt)
+        for number in SIGNALS:
+            if signal.getsignal(number) != signal.SIG_IGN:  # as with nohup
+                signal.signal(number, self._interrupt)
         sys.unraisablehook = self._dropped
+        os.register_at_fork(after_in_child=self._watch_worker)
+
+    def _watch_worker(self) -> None:
+        """After SIGKILL, the tasks of other collections would go on, too."""
+        if os.getppid() == self._process:
+            end_with_parent(self._process)
 
     def _interrupt(self, number: int, frame: Any) -> None:
-        """SIGTERM ends the run as Ctrl-C does. By default, the process would end at once."""
+        """Each signal ends the run as Ctrl-C does. By default, the process would end at once."""
         if os.getpid() != self._process:  # a worker, which has inherited this
             os._exit(1)
         # While the process forks, Ansible could hang.
@@ -95,6 +113,20 @@ class CallbackModule(TaskResults):
             self._task = None  # the hosts need no second visit, least of all those that are down
         self._return()
 
+    def _is_last(self) -> bool:
+        """Wait until no task of this run is at work. False if one still is."""
+        run = name_of(self._process)
+        if has_tasks(run):
+            self._warn(WAITS)
+        if tasks_have_ended(run):
+            return True
+        self._warn(STAYS)
+        return False
+
+    def _warn(self, text: str) -> None:
+        with suppress(OSError):  # the terminal may have gone
+            self._display.warning(text)
+
     def _return(self, pause: float = 0.0) -> None:
         """Return the lock on all hosts of the cluster, also on those outside of the play.
 
@@ -103,6 +135,8 @@ class CallbackModule(TaskResults):
         if self._task is None or os.getpid() != self._process:
             return
         time.sleep(pause)
+        if not self._is_last():
+            return
         action = SimpleNamespace(_task=self._task, _play_context=self._context)
         self._task = None
         known, template = self.variables()
@@ -118,7 +152,7 @@ class CallbackModule(TaskResults):
             returned = [time.monotonic() < deadline and ask(host) for host in hosts]
         left = [host for host, is_free in zip(hosts, returned) if not is_free]
         if left:
-            self._display.warning(LEFT % ", ".join(left))
+            self._warn(LEFT % ", ".join(left))
 
 
 def has_returned(action: Any, host: str, variables: Mapping[str, Any]) -> bool:

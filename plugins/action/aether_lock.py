@@ -11,18 +11,18 @@ from __future__ import annotations
 
 import os
 import socket
-import uuid
 from typing import Any
 
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.cluster.model import Data
-from ..module_utils.host.machine import read_text
+from ..plugin_utils.runs import belong_to_run, dead, name_of
 
 
 class ActionModule(ActionBase):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
+        belong_to_run()
         lock = {
             **self._task.args,
             # Tasks run in child processes of ansible-playbook. The run is named after that parent.
@@ -36,41 +36,3 @@ class ActionModule(ActionBase):
             if answer.get("held") or other in lock["instead_of"] or not dead(other):
                 return answer
             lock["instead_of"].append(other)
-
-
-def controller() -> str:
-    """A name for this machine or container: host name, boot of the kernel, process name space.
-
-    Containers may share host name and hardware address, but do not see each other's processes.
-    """
-    try:
-        with open("/proc/sys/kernel/random/boot_id", encoding="ascii") as file:
-            where = "%s-%d" % (file.read()[:8], os.stat("/proc/self/ns/pid").st_ino)
-    except OSError:  # no Linux
-        where = "%012x" % uuid.getnode()
-    return "%s/%s" % (socket.gethostname(), where)
-
-
-def name_of(pid: int) -> str:
-    """The name of the run with this process id, with its start time, as ids are used again."""
-    return "%s/%d/%s" % (controller(), pid, started(pid))
-
-
-def started(pid: int) -> str:
-    """The start time of a process, in the system's own unit. Empty if it has ended."""
-    status = read_text("/proc/%d/stat" % pid)
-    return status.rpartition(")")[2].split()[19] if status else ""
-
-
-def dead(run: str) -> bool:
-    """True if this run has ended. False for runs of other controllers, which are hidden here."""
-    where, _slash, process = run.rpartition("/")[0].rpartition("/")
-    if where != controller():
-        return False
-    try:
-        os.kill(int(process), 0)
-    except ProcessLookupError:
-        return True
-    except PermissionError:  # it runs, as another user
-        return False
-    return name_of(int(process)) != run

@@ -19,6 +19,7 @@ from .api.connection import CONNECTION_SPEC, environment_names
 from .api.redaction import to_show
 from .cluster.brevity import brief, brief_progress
 from .cluster.model import AetherError, Data, Options, with_code
+from .operations.ending import end_with_reader
 from .operations.former_results import of_failure
 from .operations.session import Session
 
@@ -61,6 +62,7 @@ def run_module(operation: Any) -> None:
     module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
     if needs_cluster(operation) and missing_httpx():
         module.fail_json(msg=with_code(missing_httpx(), "no_httpx"))
+    end_with_reader()
     result = run_operation(operation, module.params, module.check_mode)
     (module.fail_json if result.pop("failed", False) else module.exit_json)(**result)
 

@@ -61,9 +61,13 @@ options:
     default: 0.0
     version_added: 0.3.0
   check_path:
-    description: With O(trial_seconds), a path of your application that is asked on every member as well, such as V(/shop/health).
+    description: With O(trial_seconds), a path of your application that is asked on every member as well, such as V(/shop/health). The member must answer it without an error.
     type: str
     version_added: 0.3.0
+  check_headers:
+    description: Headers for the requests to O(check_path), such as C(Authorization).
+    type: dict
+    version_added: 0.5.0
 attributes:
   diff_mode:
     support: full

@@ -36,6 +36,7 @@ from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
+from .runs import belong_to_run
 from .task_results import module_of
 from .variables import as_list
 
@@ -49,6 +50,7 @@ class OperationAction(ActionBase):
         result: Data = super().run(tmp, task_vars)
         if too_old():
             raise AnsibleActionFail(too_old())
+        belong_to_run()
         module, task_vars = module_of(self._task), task_vars or {}
         name = module.partition("_")[2]
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)

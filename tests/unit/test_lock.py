@@ -11,8 +11,8 @@ import os
 import subprocess
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.action import aether_lock as controller
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import locking
+from ansible_collections.pragmatica.aether.plugins.plugin_utils import runs as controller
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.locking import lock_verdict
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -19,7 +19,8 @@ from types import SimpleNamespace
 import pytest
 from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
-from ansible_collections.pragmatica.aether.plugins.action.aether_lock import name_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import SIGNALS
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import name_of
 
 CALLBACKS = Path(__file__).resolve().parents[2] / "playbooks" / "callback_plugins"
 SUDO = """#!/bin/sh
@@ -55,7 +56,8 @@ def action(password=None):
 def signals(monkeypatch):
     """Puts back what the callback replaces."""
     monkeypatch.setattr(sys, "unraisablehook", sys.unraisablehook)
-    former = {number: signal.getsignal(number) for number in (signal.SIGINT, signal.SIGTERM)}
+    monkeypatch.setattr(os, "register_at_fork", lambda **_hooks: None)
+    former = {number: signal.getsignal(number) for number in SIGNALS}
     yield
     for number, known in former.items():
         signal.signal(number, known)

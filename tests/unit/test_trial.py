@@ -66,12 +66,24 @@ def test_a_member_as_good_as_the_others_passes(on_trial):
     on_trial()
 
 
-def test_a_member_that_does_not_tell_its_port_costs_no_trial(on_trial, monkeypatch):
+def test_a_path_that_cannot_be_asked_fails_the_trial(on_trial, monkeypatch):
     def silent(_client, _member):
         raise EndpointTrouble("down", "it does not answer")
 
     monkeypatch.setattr(trial, "member_settings", silent)
-    on_trial("/cart/count")
+    with pytest.raises(AetherError, match="n2 has given no answer to /cart/count"):
+        on_trial("/cart/count")
+
+
+def test_a_path_that_fails_on_every_member_fails_the_trial(on_trial):
+    with pytest.raises(AetherError, match="n2 has given no good answer to /nowhere"):
+        on_trial("/nowhere")
+
+
+def test_a_trial_without_any_answer_fails(on_trial, monkeypatch):
+    monkeypatch.setattr(trial.Requests, "_ask", lambda _self, _endpoint: None)
+    with pytest.raises(AetherError, match="n2 has given no answer to /api/health"):
+        on_trial()
 
 
 @pytest.mark.parametrize(

@@ -10,16 +10,39 @@ error is healthy (docs/product.md 9).
 
 from __future__ import annotations
 
+import re
 import threading
 import time
 from collections.abc import Mapping, Sequence
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from ..cluster.answers import Answered
+from ..cluster.model import AetherError
 from .client import Answer, Client, Endpoint, EndpointTrouble
 
 Self = TypeVar("Self", bound="Requests")
 PAUSE = 0.25  # seconds between two requests to one member
+PATH = re.compile(r"/[!-~]*")
+HEADER_NAME, HEADER_VALUE = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII), re.compile(r"[\t -~]*")
+
+
+def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
+    """The headers as text. Raises AetherError (``bad_input``) if no request can be made of both."""
+    if path and not PATH.fullmatch(path):
+        text = "check_path is %r. Give only the path, such as /notes/count."
+        raise AetherError("bad_input", text % path)
+    found = {}
+    for name, value in headers.items():
+        written = str(value).lower() if isinstance(value, bool) else str(value).strip()
+        is_plain = isinstance(value, (str, int, float)) and HEADER_VALUE.fullmatch(written)
+        if not (is_plain and HEADER_NAME.fullmatch(str(name))):
+            text = (
+                "The header %r of check_headers cannot be sent. Give a name without spaces, and a"
+                " number or one line of ASCII text."
+            )
+            raise AetherError("bad_input", text % name)
+        found[str(name)] = written
+    return found
 
 
 class Requests:
@@ -29,9 +52,10 @@ class Requests:
     """
 
     def __init__(
-        self, client: Client, endpoints: Sequence[Endpoint], path: str, headers: Mapping[str, str]
+        self, client: Client, endpoints: Sequence[Endpoint], path: str, headers: Mapping[str, Any]
     ):
-        self._client, self._path, self._headers = client, path, dict(headers)
+        self._client, self._path, self._headers = client, path, checked_headers(path, headers)
+        self.members = [endpoint.name or endpoint.url for endpoint in endpoints]
         self._answers: list[Answered] = []
         self._end = threading.Event()
         self._threads = [
@@ -61,6 +85,8 @@ class Requests:
                 problem = "" if answer.status < 400 else _problem(answer)
             except EndpointTrouble as error:
                 problem = error.trouble.text
+            except Exception as error:  # else the thread ends unseen; the text may have a header
+                problem = "nothing, as the request ends with %s" % type(error).__name__
             seconds = time.monotonic() - at
             self._answers.append(Answered(at, endpoint.name or endpoint.url, seconds, problem))
             self._end.wait(PAUSE)

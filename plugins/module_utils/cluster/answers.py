@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from statistics import median
 from typing import NamedTuple
 
@@ -77,3 +77,16 @@ def failing_member(answers: Sequence[Answered], seconds: float) -> Answered | No
         if own[-1].problem and own[-1].at - good >= seconds:
             return own[-1]
     return None
+
+
+def unproven(answers: Sequence[Answered], members: Collection[str], path: str) -> str:
+    """Why the answers do not show that ``path`` works on each member. Empty if they do."""
+    if not members:
+        return "%s could not be asked on any member" % path
+    for member in sorted(members):
+        own = measure(a for a in answers if a.member == member)
+        if not own.requests:
+            return "%s has given no answer to %s" % (member, path)
+        if own.failed == own.requests:
+            return "%s has given no good answer to %s (%s)" % (member, path, own.problem)
+    return ""

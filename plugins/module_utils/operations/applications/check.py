@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from ...api.application import Requests
 from ...api.client import Endpoint
-from ...cluster.answers import Answered, Measured, failing_member, measure, worse
+from ...cluster.answers import Answered, Measured, failing_member, measure, unproven, worse
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.waiting import Polled
 from ..session import Session
@@ -72,6 +72,7 @@ class Check(Requests):
                 text = text % (failing.member, self.path, failing.problem)
                 raise AetherError("bad_version", text, node=failing.member)
             trouble = worse(before, measure(self.between(max(began, now - healthy_time))))
+            trouble = trouble or unproven(answers, worked or self.members, self.path)
             words = "%s is asked on every member, and works" % self.path
             return now - began >= healthy_time and not trouble, trouble or words
 
@@ -88,7 +89,10 @@ class Check(Requests):
         """On every member that worked before. Returns whether it does, and the end of a text."""
         began = time.monotonic()
         wanted = {a.member for a in self.during("before") if not a.problem}
-        wanted = wanted or {a.member for a in self.between(0.0)}
+        wanted = wanted or set(self.members)
+
+        if self.path and not wanted:
+            return False, "could not be asked on any member"
 
         def poll() -> Polled:
             late = wanted - {a.member for a in self.between(began) if not a.problem}

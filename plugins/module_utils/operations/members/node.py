@@ -22,9 +22,11 @@ from .arrival import (
 )
 from .node_change import CONNECTED_TIMEOUT, SYNC_TIMEOUT, NodeChange
 from .quorum_check import refuse_strangers
+from .trial import application_of
 
 STATES = ("present", "absent", "connected", "started", "restarted", "stopped")
 ARGUMENT_SPEC = {
+    "check_headers": {"type": "dict", "no_log": True},
     "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
     **options(name=str, state=STATES, timeout=float, check_path=str, attempts=8),
     **options(step={}, service={}, artifacts={}, trial_seconds=0.0),
@@ -43,6 +45,7 @@ def run(params: Options, session: Session) -> Data:
     refuse_strangers(session, node, *params["earlier"])
     session.sought = node
     if state not in TIMEOUTS:
+        application_of(params)  # refuses them before the member is touched
         return with_history(session, lambda: NodeChange(params, session).run())
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
     if state == "connected":

@@ -23,13 +23,14 @@ from ...cluster.plan import Step
 from ...cluster.waiting import SOON, Polled
 from ..applications.jars import complete_jars, upload_again
 from ..applications.missing_instances import undo_autoscaling
+from ..ending import finished_first
 from ..session import Session, common_result
 from ..through import write_through
 from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync, wait_until_gone
 from .hosts import migrating
 from .quorum_check import make_whole
 from .start import verify_start
-from .trial import try_out
+from .trial import application_of, try_out
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0
@@ -114,6 +115,7 @@ class NodeChange:
             **node_result(arrival.look, node),
         )
 
+    @finished_first()  # the host would go on, and nobody would know how long
     def on_host(self, **options: Any) -> Data:
         """Run aether_service on the node's host."""
         arguments = {**self.service, "node_id": self.name, "state": self.state, **options}
@@ -180,6 +182,7 @@ class NodeChange:
         self.had_leader = look.leader is not None
         return look.leader == node
 
+    @finished_first()
     def restart_leader(self) -> Data:
         """It stops first. If its new files cannot be written, it starts again all the same."""
         self.as_it_is("stopped")
@@ -231,7 +234,7 @@ class NodeChange:
             if arrival.look and arrival.succeeded:  # else no member has a leader
                 upload_again(session, self.name)
             if seconds and self.step.action == "restart":
-                try_out(session, self.name, seconds, self.params["check_path"] or "")
+                try_out(session, self.name, seconds, *application_of(self.params))
             return arrival
         except AetherError as error:
             raise self.undone(done, error) from error
@@ -268,10 +271,11 @@ class NodeChange:
                 text = "After %d starts: %s" % (self.starts, reason)
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
             self.session.say("%s Restarting %s (start %d)" % (reason, node, self.starts + 1))
-            if arrival.is_dropped:  # a member has missed its stop (docs/product.md 2)
-                self.as_it_is("stopped")
-                wait_until_gone(self.session, node, GATE_TIMEOUT)
-            done, before = self.as_it_is(soon=cause == "out_of_sync"), cause
+            with finished_first():
+                if arrival.is_dropped:  # a member has missed its stop (docs/product.md 2)
+                    self.as_it_is("stopped")
+                    wait_until_gone(self.session, node, GATE_TIMEOUT)
+                done, before = self.as_it_is(soon=cause == "out_of_sync"), cause
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step

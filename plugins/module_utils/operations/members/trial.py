@@ -7,19 +7,20 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from contextlib import ExitStack
+from typing import Any
 
-from ...api.application import Requests
+from ...api.application import Requests, checked_headers
 from ...api.client import Endpoint
 from ...api.dialects.application import member_settings
 from ...api.endpoints import at_port
-from ...cluster.answers import Answered, worse
+from ...cluster.answers import Answered, unproven, worse
 from ...cluster.answers import measure as counted
 from ...cluster.failures import lasting_failures
 from ...cluster.load import Load
 from ...cluster.look import Look
-from ...cluster.model import ACTIVE, AetherError
+from ...cluster.model import ACTIVE, AetherError, Options
 from ...cluster.waiting import Lasting, Polled
 from ..applications.new_events import NewEvents
 from ..session import Session
@@ -34,27 +35,41 @@ PATH = "/api/health"  # of the management port, which every member answers at on
 FULLER = 0.2  # part of the heap by which a member may exceed the others
 
 
-def try_out(session: Session, node: str, seconds: float, path: str = "") -> None:
+def application_of(params: Options) -> tuple[str, dict[str, str]]:
+    """(path, headers) that the task gives for a trial. Raises AetherError (``bad_input``)."""
+    path = params["check_path"] or ""
+    return path, checked_headers(path, params["check_headers"] or {})
+
+
+def try_out(
+    session: Session,
+    node: str,
+    seconds: float,
+    path: str = "",
+    headers: Mapping[str, Any] | None = None,
+) -> None:
     """The member must be as good as the others for so many seconds, or AetherError (``worse``).
 
-    ``path``: a path of the application that is asked, too; or empty.
+    ``path``: a path of the application that is asked, too, with ``headers``; or empty.
     """
     session.observe()
     events, began = NewEvents(session), time.monotonic()
     members = [session.endpoint_of(member) for member in able(session)]
-    asked = [Requests(session.client, members, PATH, {})]
+    asked = {PATH: Requests(session.client, members, PATH, {})}
     if path:
-        asked.append(Requests(session.client, _applications(session), path, {}))
+        asked[path] = Requests(session.client, _applications(session), path, headers or {})
     troubled = Lasting()
 
     def trouble(look: Look, now: float) -> str:
-        found = [slower(node, requests.between(now - WINDOW)) for requests in asked]
+        answers = {where: requests.between(now - WINDOW) for where, requests in asked.items()}
+        found = [slower(node, told) for told in answers.values()]
         if look.reliable and look.members[node].in_sync:
             failed = [event for event in lasting_failures(events.read()) if event.node == node]
             found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
             found.append(fuller(node, measure(session, look, able(session), {})))
         else:
             found.append("%s is not in sync" % node)
+        found += [unproven(told, [node], where) for where, told in answers.items()]
         return next(filter(None, found), "")
 
     def poll() -> Polled:
@@ -69,7 +84,7 @@ def try_out(session: Session, node: str, seconds: float, path: str = "") -> None
         return not idle, "%s does not run %s yet" % (node, idle) if idle else ""
 
     with ExitStack() as asking:
-        for requests in asked:
+        for requests in asked.values():
             asking.enter_context(requests)
         waited = session.wait(poll, seconds + SLICES_START_WITHIN)
     if not waited.met:

@@ -1,0 +1,98 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A task ends with its run, however that ends.
+
+Ansible tells its workers of SIGINT and SIGTERM only, and tells modules on a host nothing. So each
+watches for itself. What would leave a member stopped is finished first.
+"""
+
+from __future__ import annotations
+
+import os
+import select
+import signal
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from glob import glob
+
+from ..host.machine import read_text
+
+SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT)
+LOOK_EVERY = 0.05  # seconds
+
+_unfinished = threading.RLock()  # held while the process must not end
+_has_ended = threading.Event()
+
+
+@contextmanager
+def finished_first() -> Iterator[None]:
+    """If the run ends during this block, the task ends right after it."""
+    # Programs inherit the mask, so Ctrl-C in a terminal does not reach ssh either.
+    former = signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
+    is_outermost = not set(SIGNALS) <= set(former)
+    with _unfinished:
+        if is_outermost and _has_ended.is_set():
+            _end()
+        try:
+            yield
+        finally:
+            signal.pthread_sigmask(signal.SIG_SETMASK, former)
+            if is_outermost and _has_ended.is_set():
+                _end()
+
+
+def end_with_parent(parent: int) -> None:
+    """In a worker of Ansible: end when the process ``parent`` has gone, or a signal was noted."""
+
+    def watch() -> None:
+        while os.getppid() == parent and not _has_ended.wait(LOOK_EVERY):
+            pass
+        _end()
+
+    threading.Thread(target=watch, daemon=True).start()
+
+
+def end_on_signals() -> None:
+    """Leave signals to the watcher of ``end_with_parent``. Those that are ignored stay so."""
+    for number in SIGNALS:
+        if signal.getsignal(number) != signal.SIG_IGN:
+            signal.signal(number, lambda _number, _frame: _has_ended.set())
+
+
+def end_with_reader() -> None:
+    """In a module on a host: end when nobody reads its output, as the connection is closed."""
+    output = select.poll()
+    output.register(sys.stdout, 0)  # errors and hang-ups are always reported
+
+    def watch() -> None:
+        if output.poll()[0][1] & (select.POLLERR | select.POLLHUP):
+            _end()
+
+    threading.Thread(target=watch, daemon=True).start()
+
+
+def _end() -> None:
+    """End this process, and the programs that it has started: ssh would keep a module alive."""
+    _has_ended.set()
+    with _unfinished:
+        for process in _descendants(os.getpid()):
+            with suppress(OSError):
+                os.kill(process, signal.SIGTERM)
+        os._exit(1)  # pylint: disable=ansible-bad-function
+
+
+def _descendants(process: int) -> list[int]:
+    """Empty on a system without /proc."""
+    children: dict[int, list[int]] = {}
+    for path in glob("/proc/[0-9]*/stat"):
+        fields = read_text(path).rpartition(")")[2].split()
+        if fields:
+            children.setdefault(int(fields[1]), []).append(int(path.split("/")[2]))
+    found = list(children.get(process, ()))
+    for child in found:
+        found.extend(children.get(child, ()))
+    return found
