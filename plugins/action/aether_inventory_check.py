@@ -140,8 +140,9 @@ class ActionModule(ActionBase):
             if name == "blueprint":
                 here = self._variables.get("playbook_dir", "")
                 places = [os.path.join(place, path) for place in ("", here, here + "/files")]
-                # undeploy has the id of an application.
-                if path and ":" not in path and not any(map(os.path.isfile, places)):
+                # undeploy has the id of an application. With aether_via, that host has the file.
+                is_here = path and ":" not in path and not self._inventory.variable("aether_via")
+                if is_here and not any(map(os.path.isfile, places)):
                     yield with_code(
                         "No changes were made. The controller has no file %s. Correct blueprint."
                         % path,

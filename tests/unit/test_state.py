@@ -488,7 +488,7 @@ def test_the_jars_go_where_the_members_look_for_them(tmp_path):
         disks.start(cluster, hosts)
         stored = Path(__file__).resolve().parents[1] / "stored" / "df76dc8" / "save_state"
         given = {"overrides": {"shop.password": "x"}, "timeout": 10.0, "stable_for": 0.1}
-        with pytest.raises(AetherError, match="No host has the JAR of org.example:cart:1.0.0"):
+        with pytest.raises(AetherError, match="org.example:cart:1.0.0 is neither on the hosts"):
             disks.run(operation, cluster, hosts, path=str(stored), **given)
         put = hosts.folders["n2"].store(CART, hashlib.sha1(b"jar").hexdigest())
         assert hosts.run({"n2": put}, b"jar")["n2"][0] == 0

@@ -28,6 +28,8 @@ cat > "$new" || exit 1
 [ "$(sha1sum < "$new")" = "$3  -" ] || { echo "it did not arrive whole" >&2; exit 1; }
 sync "$new" 2>/dev/null; mv -f "$new" "$2" && : > "${2%/*}/.copied"
 """
+# Until a play has made the folder, the node of an earlier release has only that in its home.
+ENTER = '{ cd "$1" || cd "${1%/*}/.m2/repository"; } 2>/dev/null'
 # Others may have put JARs there, too. What was copied within the last hour may be released next.
 ALL = """\
 cd "$1" 2>/dev/null && find . -name .copied -mmin +60 | while read -r copied; do
@@ -52,9 +54,14 @@ def path_of(artifact: str) -> str:
     return "%s/%s.jar" % ("/".join(folders), "-".join(names))
 
 
+def checksums_in(output: bytes) -> dict[str, str]:
+    """Path -> SHA-1, from what ``JarFolder.checksums`` has printed."""
+    return {path: sha1 for sha1, path in map(str.split, output.decode().splitlines())}
+
+
 @dataclass(frozen=True)
 class JarFolder:
-    """``user``: the node's. ``saved``: the folder of saved states."""
+    """``user``: the node's, empty to stay the same user. ``saved``: the folder of states."""
 
     path: str
     user: str
@@ -62,7 +69,7 @@ class JarFolder:
 
     def checksums(self, artifacts: Iterable[str]) -> str:
         """Prints "SHA-1  path" for each JAR that is there."""
-        script = 'cd "$1" 2>/dev/null || exit 0; shift; sha1sum "$@" 2>/dev/null; :'
+        script = ENTER + ' || exit 0; shift; sha1sum "$@" 2>/dev/null; :'
         return self._as_user(script, *map(path_of, artifacts))
 
     def store(self, artifact: str, sha1: str) -> str:
@@ -71,7 +78,7 @@ class JarFolder:
 
     def read(self, artifact: str) -> str:
         """Prints the JAR."""
-        return self._as_user('cat "$1/$2"', path_of(artifact))
+        return self._as_user(ENTER + ' && cat "$2"', path_of(artifact))
 
     def clean(self, needed: Iterable[str]) -> str:
         """Removes JARs that are neither ``needed`` nor in a saved state."""
@@ -81,4 +88,6 @@ class JarFolder:
     def _as_user(self, script: str, *words: str) -> str:
         """``$1`` is the folder, then come the words."""
         user, line = quote(self.user), " ".join(map(quote, (script, "sh", self.path, *words)))
+        if not self.user:
+            return "sh -c " + line
         return "$([ $(id -un) = %s ] || echo runuser -u %s --) sh -c %s" % (user, user, line)

@@ -8,7 +8,7 @@
         manifest.json                       cluster, date and source, SHA-256 of each file
         state.json                          the state, see state.py
         blueprints/GROUP_NAME_VERSION.toml
-        artifacts/GROUP_NAME_VERSION.jar    what was in the cluster's own repository
+        artifacts/GROUP_NAME_VERSION.jar    from the hosts' disks, or the cluster's repository
 
 All files are written to ``DIRECTORY.part``, which is renamed at the end. So a saved state is
 complete or missing, even if the process is killed. The manifest shows whether a file was changed

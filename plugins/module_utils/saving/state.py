@@ -67,7 +67,7 @@ class State:
     ``counts``: artifact -> instances wanted now, None if the member hides them.
     ``thresholds``: metric -> (warning, critical), with the defaults. ``levels``: logger -> level.
     ``overrides``: configuration overrides, None for a value that the API hides (agreement.py).
-    ``artifacts``: the blueprints' artifacts in the repository, name -> (sha1, size).
+    ``artifacts``: the JARs that the blueprints need, as far as they are found: (sha1, size).
     """
 
     blueprints: tuple[Kept, ...] = ()

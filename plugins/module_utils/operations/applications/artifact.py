@@ -37,18 +37,20 @@ def run(params: Options, session: Session) -> Data:
     known = set(jars.checksums([name])[name].values())
     others = sorted(known - {"", sha1})
     before = (others or sorted(known))[0] or None
+    refusals = jars.refusals(name, len(data))
+    # A later task that reaches the hosts copies it from the cluster's repository.
+    warnings = [finding.sentence for finding in refusals if finding.code == "jar_disk"]
 
     def result(text: str, after: str | None) -> Data:
         is_deployed = name in look.witness.targets
         about = {"artifact": name, "sha1": after, "size": len(data), "deployed": is_deployed}
         diff = {"before": {name: before}, "after": {name: after}}
-        return common_result(session, look, msg=text, artifact=about, diff=diff)
+        done = common_result(session, look, msg=text, artifact=about, diff=diff)
+        return {**done, "warnings": warnings} if warnings else done
 
     if known == {sha1}:
         return result("%s is in the repository already, with the same content." % name, sha1)
-    found = jars.refusals(name, len(data))
-    remarks = [finding.sentence for finding in found if finding.code == "jar_disk"]
-    found = [finding for finding in found if finding.code != "jar_disk"]
+    found = [finding for finding in refusals if finding.code != "jar_disk"]
     if jars.is_uploaded:
         found += unsafe_to_write(look, params["allow_starting"])
         found += key_refusals("OPERATOR", session)
@@ -63,7 +65,7 @@ def run(params: Options, session: Session) -> Data:
             raise refused(found, sha1=before)
         jars.store(name, data)
     verb = "would be put into the repository" if session.check_mode else "is in the repository now"
-    return result(" ".join(["%s %s (%d bytes)." % (name, verb, len(data)), *remarks]), sha1)
+    return result("%s %s (%d bytes)." % (name, verb, len(data)), sha1)
 
 
 def _read_jar(params: Options) -> bytes:

@@ -13,6 +13,8 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
 
 from ...api.client import EndpointTrouble
 from ...api.dialects.v1 import download
@@ -20,7 +22,7 @@ from ...cluster.findings import Finding
 from ...cluster.look import Look
 from ...cluster.model import AetherError
 from ...cluster.waiting import SOON, Polled
-from ...host.jar_folder import JarFolder, path_of
+from ...host.jar_folder import JarFolder, checksums_in, path_of
 from ..session import Session
 from ..through import able, ask, ask_members, write_through
 
@@ -33,19 +35,61 @@ CLUSTER = "cluster"  # a place beside the nodes
 class Jars:
     """``folders``: on the hosts of all members, also of those that do not run yet.
 
-    ``running``: members whose hosts must be reachable. ``places``: where the members look, in this
-    order. ``asks_cluster``: whether the cluster's own repository is the first. ``is_uploaded``:
-    whether that needs the JARs, too.
+    ``running``: members whose hosts must be reachable, unless they ask the cluster's own
+    repository first.
     """
 
     def __init__(self, session: Session, look: Look, shown_within: float = 30.0):
         self.session, self.shown_within = session, shown_within
         self.folders: dict[str, JarFolder] = dict(session.disks.folders if session.disks else {})
         self.running = {view.id for view in look.answering}
-        self.places: list[str] = ask(session, session.dialect.repositories)
-        self.asks_cluster = self.places[:1] == ["builtin"]
-        self.is_uploaded = self.asks_cluster or session.disks is None
+        self._look = look
         self._read: dict[str, bytes] = {}
+
+    @cached_property
+    def places(self) -> list[str]:
+        """Where the members look, in this order. Empty if they do not show it."""
+        answering = [view.id for view in self._look.reliable or self._look.answering]
+        return list(ask(self.session, self.session.dialect.repositories, members=answering))
+
+    @property
+    def asks_cluster(self) -> bool:
+        """Whether the cluster's own repository is the first place."""
+        return self.places[:1] == ["builtin"]
+
+    @cached_property
+    def is_uploaded(self) -> bool:
+        """Whether the cluster's own repository needs the JARs, too."""
+        return self.asks_cluster or self.session.disks is None
+
+    def needed(self, slices: Iterable[str] | None = None) -> set[str]:
+        """Every JAR that a node looks for to run these slices, by default those that run now.
+
+        New members, restarts, saved states and restores all ask here.
+        """
+        return set(self._look.layout.targets if slices is None else slices)
+
+    def missing(self, nowhere: Collection[str]) -> list[Finding]:
+        """The refusal for JARs that were found nowhere.
+
+        There is none if the members may find them in a place that this task has not seen: a remote
+        repository, or the disk of a host that it does not reach.
+        """
+        if not nowhere:
+            return []
+        sees_disks = {view.id for view in self._look.answering} <= set(self.folders)
+        seen = {"builtin", "local"} if sees_disks else {"builtin"}
+        if not self.places or not seen.issuperset(self.places):
+            return []
+        text = (
+            "The JAR of %s is neither on the hosts nor in the cluster's repository. Release it with"
+            " deploy, or copy it with aether_artifact."
+        )
+        return [Finding("no_artifact", text % ", ".join(sorted(nowhere)))]
+
+    def provide(self, slices: Iterable[str] | None = None) -> list[Finding]:
+        """Copy what these slices need to where it is missing. Returns the refusal, if any."""
+        return self.missing(self.complete(self.needed(slices)))
 
     def checksums(self, artifacts: Iterable[str]) -> dict[str, dict[str, str]]:
         """Of each artifact: place -> SHA-1, empty where it is missing."""
@@ -53,7 +97,7 @@ class Jars:
         found: dict[str, dict[str, str]] = {name: {} for name in names}
         asked = self.folders.items() if names else ()
         for node, output in self._run({n: f.checksums(names) for n, f in asked}).items():
-            lines = {path: sha1 for sha1, path in map(str.split, output.decode().splitlines())}
+            lines = checksums_in(output)
             for name in names:
                 found[name][node] = lines.get(path_of(name), "")
         for name in names if self.is_uploaded else ():
@@ -92,6 +136,14 @@ class Jars:
             self._upload(artifact, data)
         self._read[artifact] = data
 
+    def store_all(self, files: Mapping[str, Path]) -> None:
+        """As ``store``, for artifact -> file. The hosts are asked once if they have them all."""
+        for artifact, known in self.checksums(files).items():
+            data = files[artifact].read_bytes()
+            if set(known.values()) != {sha1_of(data)}:
+                self.store(artifact, data)
+            self._read[artifact] = data
+
     def complete(self, artifacts: Iterable[str]) -> list[str]:
         """Copy JARs to where they are missing. Returns those that are nowhere."""
         late = [a for a, known in self.checksums(artifacts).items() if not all(known.values())]
@@ -111,8 +163,8 @@ class Jars:
         if self.session.disks is None and not self.asks_cluster:
             text = (
                 "This task does not reach the disks of the hosts, where the members look for JARs:"
-                " it runs on another host (aether_via, delegate_to, async), or has the option"
-                " endpoints. Run it on a controller that reaches the hosts. Or set"
+                " it runs on another host (aether_via, delegate_to, async), or its endpoints are"
+                " not in the inventory. Run it on a controller that reaches the hosts. Or set"
                 " aether_repositories: [builtin, local], and run rolling_restart."
             )
             found.append(Finding("jar_disk", text))
@@ -129,7 +181,7 @@ class Jars:
     def _run(
         self, scripts: Mapping[str, str], data: bytes = b"", **patience: float
     ) -> dict[str, bytes]:
-        """The outputs. A host whose node does not run either gets its JARs before it starts."""
+        """The outputs. A host that is left out gets its JARs before its node starts next."""
         found = {}
         done = self.session.disks.run(scripts, data, **patience) if scripts else {}
         for node, (code, output) in done.items():
@@ -137,7 +189,7 @@ class Jars:
                 found[node] = output
                 continue
             reason = output.decode("utf-8", "replace").strip()
-            if node in self.running:
+            if node in self.running and not self.asks_cluster:
                 text = "The JARs on the host of %s cannot be read or written: %s"
                 raise AetherError("jar_disk", text % (node, reason), node=node)
             del self.folders[node]
@@ -193,14 +245,12 @@ def complete_jars(session: Session, look: Look) -> list[str]:
     """
     if session.disks is None or not session.dialect.CAN_STORE or not look.reliable:
         return []
-    text = "The JAR of %s is neither on a host's disk nor in the cluster's repository."
     try:
         jars = Jars(session, look)
         jars.running, jars.is_uploaded = set(), False  # upload_again does that
-        lost = jars.complete(look.witness.targets)
+        return [finding.sentence for finding in jars.provide()]
     except AetherError as error:
         return ["A host may lack JARs: %s" % error.message]
-    return [text % artifact + " Release it again." for artifact in lost]
 
 
 def upload_again(session: Session, node: str) -> None:
@@ -214,7 +264,7 @@ def upload_again(session: Session, node: str) -> None:
     try:
         jars = Jars(session, session.last)
         if jars.asks_cluster:
-            for artifact in sorted(session.last.witness.targets):
+            for artifact in sorted(jars.needed()):
                 upload_through(session, node, artifact, jars.read(artifact))
     except (AetherError, EndpointTrouble) as error:
         session.say("%s has not got every JAR back in its memory: %s" % (node, error))

@@ -33,7 +33,7 @@ from ...saving.blueprint_files import text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, summary
-from ..applications.jars import sha1_of
+from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..through import ask_each, ask_members
 
@@ -59,13 +59,15 @@ class Gathered:
 
     ``before``: a saved state, whose artifacts are looked for, too. ``difference``: to that one.
     ``unreadable``: artifact -> error. ``removed``: sentences about blueprints that the product has
-    removed.
+    removed. ``without_jar``: artifacts for which ``find_jars`` has found nothing.
     """
 
     def __init__(self, session: Session, look: Look, source: str = "", before: Saved | None = None):
         self.session, self.look = session, look
         self.defaults = session.dialect.DEFAULT_THRESHOLDS
         self.removed: list[str] = []
+        self.without_jar: list[str] = []
+        self._jars: Jars | None = None
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
         self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
@@ -77,10 +79,42 @@ class Gathered:
         self.state = replace(self.agreed.state, artifacts=found)
         self.difference = Difference()
         if before:
-            # Where hosts can be reached, their disks have the JARs, whatever the repository has.
-            left_out = {*before.left_out, *(former if session.disks else ())}
+            left_out = {*before.left_out, *self._not_uploaded(before.state)}
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, left_out)
+
+    def _not_uploaded(self, before: State) -> set[str]:
+        """The saved JARs that the cluster's repository need not have: the disks have them."""
+        if self.session.disks or not before.artifacts or not self.told:
+            return set(before.artifacts)
+        if Jars(self.session, self.look).places[:1] == ["local"]:
+            return set(before.artifacts)
+        return {a for a, (_sha1, size) in before.artifacts.items() if size >= LARGEST_UPLOAD}
+
+    def find_jars(self, previous: Saved | None = None) -> None:
+        """Add the JARs on the hosts' disks to the state. A host that is out of reach is left out.
+
+        ``previous``: a saved state whose JARs need not be read again, and are not given up.
+        """
+        if self._jars or not self.told:
+            return
+        jars = self._jars = Jars(self.session, self.look)
+        jars.running, jars.is_uploaded = set(), False
+        known = {a: previous.state.artifacts[a] for a in previous.jars} if previous else {}
+        found = dict(self.state.artifacts)
+        for artifact, places in jars.checksums(jars.needed(self.state.names())).items():
+            on_disks = set(places.values()) - {""}
+            if artifact in found:
+                continue
+            if artifact in known and on_disks <= {known[artifact][0]}:
+                found[artifact] = known[artifact]
+            elif on_disks and jars.read(artifact):
+                found[artifact] = sha1_of(jars.read(artifact)), len(jars.read(artifact))
+            else:
+                self.without_jar.append(artifact)
+                continue
+            self.unreadable.pop(artifact, None)
+        self.state = replace(self.state, artifacts=found)
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
         """The state that one member shows, without artifacts. Raises EndpointTrouble."""
@@ -99,12 +133,17 @@ class Gathered:
         )
 
     def download(self, artifact: str, path: Path) -> None:
-        """Get a JAR from the first member that returns the right content.
+        """Get a JAR from a disk, or from the first member that returns the right content.
 
         If there is none, ``unreadable`` has the last error.
         """
         session = self.session
         sha1, size = self.state.artifacts[artifact]
+        data = self._jars.read(artifact) if self._jars and self._jars.folders else b""
+        if sha1_of(data) == sha1:
+            stored.write(path, data)
+            self.unreadable.pop(artifact, None)
+            return
         members = dict.fromkeys([*self.agreed.members, *self.told])
         for member in sorted(members, key=session.hanging.count):
             try:
@@ -289,6 +328,7 @@ def store(
     configuration overrides. ``previous``: a saved state with most of the artifacts. ``about``: more
     for the manifest.
     """
+    gathered.find_jars(previous)
     state, session = gathered.state, gathered.session
     for artifact, (sha1, _size) in sorted(state.artifacts.items()):
         path = saved.jar_in(folder, artifact)

@@ -76,6 +76,8 @@ def save(path: str, params: Options, session: Session) -> Data:
     before = saved.read(path) if os.path.isdir(path) else None
     now = Gathered(session, session.look(), params["source"], before)
     now.find_removed()
+    if not before:
+        now.find_jars()
     result, shown = partial(now.result, path=path), now.sentence()
     with failing_with(result):
         if not now.told:
@@ -96,7 +98,11 @@ def save(path: str, params: Options, session: Session) -> Data:
             store(folder, now, files, params["overrides"], cluster=params["cluster"])
             refuse_losses(params, now, files)  # some artifacts may be unreadable
     text, lost = "Saved in %s and read back: %s" % (path, shown), saved.read(path).left_out
-    done = result(text + (" LOST, as allowed: %s." % ", ".join(lost) if lost else ""), changed=True)
+    text += " LOST, as allowed: %s." % ", ".join(lost) if lost else ""
+    without = ", ".join(now.without_jar)
+    if without:
+        text += " It has no JAR of %s, because this task found none on the hosts." % without
+    done = result(text, changed=True)
     if params["packed"]:
         done["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
     return done
@@ -234,21 +240,13 @@ class Restore:
         return steps
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
-        """Put the JARs of the blueprints to restore where the members look for them.
-
-        A missing JAR refuses the restore, unless the members also use a remote repository.
-        """
-        missing = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
-        if self.session.disks is None or not missing:
+        """Put the JARs of the blueprints to restore where the members look for them."""
+        slices = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
+        if self.session.disks is None or not slices:
             return []
-        jars, own = Jars(self.session, self.session.last), self.saved.jars
-        for artifact in sorted(missing & set(own)):
-            jars.store(artifact, own[artifact].read_bytes())
-        lost = jars.complete(missing - set(own))
-        if not lost or set(jars.places) - {"local", "builtin"}:
-            return []
-        text = "No host has the JAR of %s. Copy it there with aether_artifact."
-        return [Finding("artifact", text % ", ".join(lost))]
+        jars, running = Jars(self.session, self.session.last), set(self.now.state.names()) - slices
+        jars.store_all({a: path for a, path in self.saved.jars.items() if a not in running})
+        return [replace(refusal, code="artifact") for refusal in jars.provide(slices)]
 
     def send(self, step: Step) -> None:
         def is_shown() -> Polled:

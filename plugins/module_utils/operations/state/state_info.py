@@ -30,6 +30,8 @@ def run(params: Options, session: Session) -> Data:
     before = saved.read(params["path"]) if params["path"] else None
     gathered = Gathered(session, session.look(), params["source"], before)
     gathered.find_removed()
+    if gathered.unreadable:  # no loss if a disk has it
+        gathered.find_jars()
     result = full_restart.place(params, session) if params["directory"] else {"saved": []}
     if before is not None:
         differs = gathered.difference

@@ -109,7 +109,7 @@ class Api:
         yield "GET", "/api/alerts", lambda r: {"active": "[]", "history": "[]"}
         yield "POST", "/api/alerts/clear", lambda r: {"status": "alerts_cleared"}
         yield "POST", "/api/backup(?:/restore)?", lambda r: {"success": False, "message": "Backup is not enabled"}
-        yield "GET", "/api/config", lambda r: dict(self.node.settings.shown)
+        yield "GET", "/api/config", lambda r: {**self.node.settings.shown, **self.node.repository.shown()}
         yield "GET", "/api/config/overrides", lambda r: {k: HIDDEN if SENSITIVE.search(k.lower()) else v for k, v in self.node.duties.overrides.items()}
         yield "POST", "/api/config", self.set_override
         yield "DELETE", "/api/config/([^/]+)", self.delete_override

@@ -72,6 +72,13 @@ class Repository:
         is_missing = switches.missing_artifact and switches.missing_artifact in name
         return name.startswith(switches.artifacts) and not is_missing
 
+    def shown(self) -> dict[str, str]:
+        """A node that finds JARs without a file says so: as if it had a remote repository."""
+        places = self.node.settings.shown.get("slice.repositories", "")
+        if "local" not in places or self.node.switches.artifacts == "none":
+            return {}
+        return {"slice.repositories": places.replace("]", ", remote:central]")}
+
     def _file(self, name: str) -> Path:
         return Path(self.node.settings.local or "/nowhere", path_of(name))
 
