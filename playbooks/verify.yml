@@ -28,6 +28,15 @@
       loop: "{{ [4, 3, 2, 1, 0] if aether__stuck else [] }}"
       loop_control: {loop_var: aether__restarts_left}
 
+    # Those of this run, and those that had to wait until the cluster was up.
+    - name: End the drains of this change
+      pragmatica.aether.aether_drain:
+        state: settled
+        members: "{{ aether__earlier.plan.members or omit }}"
+        retired: "{{ aether__earlier.plan.retired or omit }}"
+      run_once: true
+      when: aether__earlier.plan.steps | length > 0 and not ansible_check_mode
+
     - name: Look at the members and the slices
       pragmatica.aether.aether_info:
         members: "{{ aether__earlier.plan.members or omit }}"

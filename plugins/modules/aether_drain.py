@@ -29,7 +29,8 @@ options:
       - V(active) puts the node back on duty, also during a drain, and restores the numbers of
         instances that O(make_room) has lowered.
       - V(settled) only finishes or undoes interrupted drains of any node. Nodes that were drained
-        with O(hold=true) stay drained.
+        with O(hold=true) stay drained. Without a majority and a leader it does nothing, and does
+        not fail.
     type: str
     choices: [drained, active, settled]
     default: drained

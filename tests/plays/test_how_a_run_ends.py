@@ -24,6 +24,12 @@ from environments import CORES, core
 OLDEST, NEWEST = min(CORES), max(CORES)
 
 
+def heed_signals():
+    """A shell's background job ignores these, and so would all that it starts."""
+    for number in (signal.SIGINT, signal.SIGQUIT, signal.SIGHUP):
+        signal.signal(number, signal.SIG_DFL)
+
+
 class Controller:
     """This machine stands for every host, so each has a file of its own for the lock."""
 
@@ -60,8 +66,7 @@ class Controller:
             env=dict(os.environ, PYTHONUNBUFFERED="1", **settings),
             text=True,
             start_new_session=True,
-            # A shell's background job ignores Ctrl-C, and so would all that it starts.
-            preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+            preexec_fn=heed_signals,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             stderr=subprocess.STDOUT,

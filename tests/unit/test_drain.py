@@ -916,3 +916,14 @@ def test_runbook_cannot_call_a_drain_off_and_says_so(tmp_path):
         and caught.value.data["undone"] is False
     )
     assert "cart:1.0.0 is still on n3" in caught.value.message and not list(tmp_path.glob("*.json"))
+
+
+@pytest.mark.parametrize("down", [["n1", "n2", "n3"], ["n1", "n2"]])
+def test_the_note_of_a_drain_does_not_keep_a_cluster_from_starting(lab, down):
+    cluster = lab(3, cart=(2, 1))
+    drained(cluster, "n3", hold=False)
+    for node in down:
+        cluster.stop(node)
+    result = drained(cluster, None, state="settled")
+    assert "It is undone when the cluster has a majority" in result["msg"]
+    assert not result["changed"] and len(kept(cluster)) == 1

@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import parameters, run
 from simnode.testing import SimCluster
 
@@ -92,6 +93,7 @@ def test_a_version_is_not_healthy_if_no_member_is_asked(judge):
         (node, {"name": "n2", "state": "absent", "timeout": 0.1}),
         (node, {"name": "n2", "state": "connected", "earlier": ["n1"], "timeout": 0.1}),
         (node, {"name": "n2", "state": "restarted"}),
+        (node, {"name": "n2", "state": "stopped", "step": {"running": ["n1", "n2", "n3"]}}),
         (drain, {"name": "n2", "state": "drained"}),
         (drain, {"name": "n2", "state": "active", "timeout": 0.1}),
     ],
@@ -102,3 +104,10 @@ def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tm
     with SimCluster(3) as silent, pytest.raises(AetherError) as caught:
         run(operation, silent, on_host=pytest.fail, **given)
     assert caught.value.kind != "bad_input"
+
+
+def test_slices_that_nobody_shows_are_not_active():
+    with SimCluster(3) as silent:
+        assert run(info, silent)["settled"] is False
+        with Session(parameters(node, endpoints=silent.endpoint_list())) as session:
+            assert "It is unknown" in quorum_check.make_whole(session, 0.1)

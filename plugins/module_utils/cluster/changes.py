@@ -147,7 +147,9 @@ def check_step(look: Look, step: Step) -> list[Finding]:
     A new leader is elected within half a minute: try again until then.
     """
     node, lists = step.node, look.peer_lists
-    if node not in lists and step.action in ("stop", "form"):
+    # If all have fallen silent since the plan, the fault may be that of the controller.
+    is_down = node not in lists and (look.answering or node not in step.running)
+    if is_down and step.action == "stop" or node not in lists and step.action == "form":
         return []
     if not look.holds("majority"):
         is_oldest = step.action == "restart" and node == oldest_without_leader(look)

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from .look import Look
+from .look import NO_VIEW, Look
 from .model import ACTIVE
 
 FAILED, LOADED = "FAILED", "LOADED"
@@ -22,8 +22,10 @@ Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers
 def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
     """Sentences about slices without the wanted number of active instances.
 
-    ``artifacts``: the slices to check; by default all.
+    ``artifacts``: the slices to check; by default all, which is unknown without a view.
     """
+    if artifacts is None and not look.reliable:
+        return ["It is unknown whether the slices are active: %s." % NO_VIEW]
     seen_by: dict[str, list[str]] = {}
     for view in look.reliable:
         for artifact in sorted(view.targets) if artifacts is None else artifacts:

@@ -15,7 +15,7 @@
 - name: Note when the restart began
   ansible.builtin.copy:
     content: "{{ aether__left.since }}"
-    dest: "{{ aether_data_dir | default('/var/lib/aether') }}/restart-since"
+    dest: "{{ aether__restart_note }}"
     mode: "0644"
   when: aether__left.since | default('') | length > 0
 

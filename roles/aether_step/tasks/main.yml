@@ -15,4 +15,10 @@
     state: "{{ {'join': 'started', 'stop': 'stopped'}[member_step.action] | default('restarted') }}"
     step: "{{ member_step | combine({'lost': ansible_play_hosts_all | difference(ansible_play_hosts)}) }}"
   vars:
-    aether__options: [aether_sync_attempts, aether_check_path, aether_ready_timeout]
+    aether__options: [aether_sync_attempts, aether_check_path, aether_check_headers, aether_ready_timeout]
+
+- name: Remove the note that a restart goes on with this member
+  ansible.builtin.file:
+    path: "{{ aether__restart_note }}"
+    state: absent
+  when: aether__host.restart_since | default('') | length > 0

@@ -11,3 +11,5 @@ aether__hours: "{{ aether_pause | default('', true) ~ aether_window | default(''
 aether__drains: "{{ member_step.drain and aether_drain != 'never' }}"
 # It expires after aether_lock_seconds.
 aether__renews_lock: "{{ aether__earlier.lock_age > aether_lock_seconds | default(3600) | float / 2 }}"
+# On the host with which a restart goes on after aether_window has ended it.
+aether__restart_note: "{{ aether_data_dir | default('/var/lib/aether') }}/restart-since"

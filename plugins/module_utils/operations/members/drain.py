@@ -144,7 +144,10 @@ class Drain:
             if is_meant and intent["phase"] == "drained":
                 continue  # it is drained on purpose, or is starting now
             text = "The drain of %s was interrupted (since %s)." % (node, intent["since"])
-            if node != self.node:
+            if not self.node and not (self.look.leader and self.look.holds("majority")):
+                # Nothing can be written, and the play that starts the members must go on.
+                text += " It is undone when the cluster has a majority and a leader again."
+            elif node != self.node:
                 with nullcontext() if self.check_mode else self.intents.locked(node):
                     text += " " + self._undo(node, intent["restore"])
             self.interrupted.append(text)
