@@ -16,6 +16,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.cluster.model import Data
 from ..module_utils.host.reachability import reach_targets
+from ..module_utils.host.sections import Database
 from ..plugin_utils.host_facts import wanted
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.node_files import databases_of
@@ -54,12 +55,25 @@ def targets(inventory: Inventory) -> list[Data]:
     return reach_targets({host: look for host, look in looks.items() if "ports" in look})
 
 
+def limits_of(database: Database) -> Data:
+    """For each number of connections, what the sections that add up to it have in common."""
+    return {
+        "connections": database.server,
+        "user_connections": (database.server, database.username),
+        "database_connections": (database.server, database.name),
+    }
+
+
 def databases(inventory: Inventory) -> Data:
     """The databases of the node on this host, with the connections of all members."""
     own, connections = databases_of(inventory.variables_of(inventory.here.host)), Counter[Any]()
     for node in inventory.nodes if own else ():
         for one in databases_of(node):
-            connections[one.server] += one.connections
-    found = [{**asdict(one), "connections": connections[one.server]} for one in own]
+            for limit in limits_of(one).items():
+                connections[limit] += one.connections
+    found = [
+        {**asdict(one), **{name: connections[name, of] for name, of in limits_of(one).items()}}
+        for one in own
+    ]
     passwords = {one["section"]: one.pop("password") for one in found}
     return {"databases": found, "passwords": passwords}

@@ -38,6 +38,31 @@ options:
         description: How many connections all members may open to the server. V(0) is not checked.
         type: int
         default: 0
+      user_connections:
+        description: How many of them they may open as this user.
+        type: int
+        default: 0
+        version_added: 0.5.0
+      database_connections:
+        description: How many of them they may open to this database.
+        type: int
+        default: 0
+        version_added: 0.5.0
+      host:
+        description: Wins over the host in O(databases[].async_url), as on a node.
+        type: str
+        default: ""
+        version_added: 0.5.0
+      port:
+        description: Wins over the port in O(databases[].async_url).
+        type: int
+        default: 0
+        version_added: 0.5.0
+      database:
+        description: Wins over the name in O(databases[].async_url).
+        type: str
+        default: ""
+        version_added: 0.5.0
   passwords:
     description: The password for each section.
     type: dict
@@ -101,7 +126,8 @@ from ..module_utils.host.sections import Database
 
 DATABASE = {
     **required(section="str", async_url="str"),
-    **options(username="", connections=0),
+    **options(username="", connections=0, user_connections=0, database_connections=0),
+    **options(host="", port=0, database=""),
 }
 ARGUMENT_SPEC = {
     "databases": {"type": "list", "elements": "dict", "default": [], "options": DATABASE},

@@ -154,3 +154,19 @@ def test_databases():
     assert (found.section, *found.server) == ("database.stock", "db.example", 5432)
     assert (found.name, found.username, found.connections) == ("shop", "shop", 5)
     assert 'p"w' not in repr(found)
+
+
+def test_keys_beside_the_url_and_variables_win():
+    wanted = {"database": dict(SHOP, host="localhost", port="5433")}
+    (found,) = databases(wanted, {"AETHER_DATABASE_DATABASE": "forge"})
+    assert (*found.server, found.name) == ("localhost", 5433, "forge")
+    (remark,) = configure({}, wanted).remarks
+    assert "shop at localhost:5433" in remark and remark.endswith("async_url: host, port.")
+
+
+def test_an_ipv6_address_needs_the_key_host():
+    section = dict(SHOP, async_url="postgresql://[::1]:5432/shop")
+    assert "misreads the IPv6 address" in errors({"database": section})
+    assert errors({"database": dict(section, host="::1")}) == ""
+    for url in ("postgresql://::1/shop", "postgresql://[db/shop", "postgresql://db:65999/shop"):
+        assert "async_url is wrong" in errors({"database": dict(SHOP, async_url=url)})

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import time
+from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.database_check import (
@@ -20,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd imp
 )
 from test_host_facts import run
 from test_operation_action import module
-from test_postgresql import PASSWORD, database, finish, message, server
+from test_postgresql import PASSWORD, READY, database, finish, message, server
 from test_preflight import hosts
 
 URL = "postgresql://127.0.0.1:%d/shop"
@@ -68,6 +69,45 @@ def test_a_database_is_new_when_its_address_or_its_password_is(tmp_path):
     assert is_known(one, str(tmp_path)) and not is_known(database(5433), str(tmp_path))
     (tmp_path / "aether.env").write_text(environment.replace(PASSWORD, "another"))
     assert not is_known(one, str(tmp_path))
+
+
+@pytest.mark.parametrize("key", [{"host": "db"}, {"port": 5433}, {"database": "stock"}])
+def test_a_database_is_new_when_a_key_beside_its_url_is(tmp_path, key):
+    one = replace(database(5432), password="")
+    other, toml = replace(one, **key), tmp_path / "aether.toml"
+    toml.write_text('[database]\nasync_url = "%s"\nusername = "joe"\n' % one.async_url)
+    assert is_known(one, str(tmp_path)) and not is_known(other, str(tmp_path))
+    toml.write_text(toml.read_text() + "%s = %s\n" % (*key, json.dumps(*key.values())))
+    assert is_known(other, str(tmp_path)) and not is_known(one, str(tmp_path))
+
+
+def test_the_server_is_asked_that_the_nodes_use():
+    with server(allowing_97) as port:
+        (sentence,) = check([replace(database(port), port=1)], 2)[0].values()
+        assert check([replace(database(1), port=port)], 2) == ({}, [])
+    assert "at 127.0.0.1:1 as joe" in sentence and "win over async_url: port." in sentence
+
+
+@pytest.mark.parametrize(
+    ("limits", "words"),
+    [
+        (b"97 -1 -1", []),
+        (b"97 40 30", []),
+        (b"97 39 -1", ["40 connections as the user joe"]),
+        (b"59 -1 29", ["60 connections to the database server", "30 connections to shop"]),
+    ],
+)
+def test_each_limit_is_compared_with_its_own_connections(limits, words):
+    def limited(client):
+        client.send(READY)
+        client.password()  # the query
+        client.send(message(b"D", b"\0\1\0\0\0" + bytes([len(limits)]) + limits))
+
+    with server(limited) as port:
+        asked = replace(database(port, 60), user_connections=40, database_connections=30)
+        refused, short = check([asked], 2)
+    assert not refused and len(short) == len(words)
+    assert all(part in sentence for part, sentence in zip(words, short))
 
 
 def told(on_errors, stub=None, **more):
@@ -126,6 +166,7 @@ def test_the_databases_come_from_the_inventory():
     )
     assert sent["passwords"] == {"database": "one", "database.stock": "two"}
     assert [d["connections"] for d in sent["databases"]] == [54, 54]
+    assert [d["user_connections"] for d in sent["databases"]] == [40, 14]
     assert "one" not in str(sent["databases"]) and sent["on_errors"] == "report"
 
 

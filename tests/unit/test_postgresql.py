@@ -109,7 +109,7 @@ def with_scram(client):
 
 @pytest.mark.parametrize("behave", [trusting, in_the_clear, with_scram])
 def test_it_signs_in_and_learns_the_limit(behave):
-    assert signed_in(behave) == 97
+    assert signed_in(behave).server == 97
 
 
 def refusing(client):

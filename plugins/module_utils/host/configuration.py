@@ -15,6 +15,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
+from urllib.parse import urlsplit
 
 from .sections import Database
 
@@ -58,7 +59,9 @@ NO_EFFECT = re.compile(
     r"(docker|endpoints|http|kubernetes|node|notification|timeouts|ttm|worker)(\.|$)"
 )
 DATABASE = r"database(\.(?!pool_config|properties)[a-z0-9]+)?"
-POSTGRESQL = r'"postgresql://[^/\s]*[^/:\s](:([1-9]\d{0,3}|[1-5]\d{4}|6[0-5]\d{3}))?/[^/\s]+"'
+PORT = r"([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
+SERVER = r"([^/:\[\]\s]+|\[[0-9a-f]*:[0-9a-f:]+\])"
+POSTGRESQL = r'"postgresql://%s(:%s)?/[^/\s]+"' % (SERVER, PORT)
 REPOSITORY = r'\[\]|"(builtin|local|remote:(central|(\w+:)?https?://\S+))"'
 # Path, how its value looks in JSON, and the same in words. For another value the product takes its
 # default, or drops the whole file, without a word.
@@ -74,6 +77,8 @@ RULES = (
     # The plays use HTTP/1.1. With h3 alone, they would find no member.
     ("cluster.ports.management_protocol", '"(h1|both)"', "h1 or both"),
     (DATABASE + ".async_url", POSTGRESQL, "postgresql://HOST:5432/NAME"),
+    (DATABASE + r"\.port", '"?(0|%s)"?' % PORT, "a port such as 5432"),
+    (DATABASE + r"\.(host|database)", r'"\S+"|\d+', "a name, or leave it out"),
     (DATABASE + ".(jdbc|r2dbc)_url", "", "async_url: this release has no driver for other URLs"),
     (DATABASE + ".pool_config", "", "pool_config: {max_connections: 20}"),
     (DATABASE + r".pool_config.max_connections", r"[1-9]\d*", "a whole number from 1"),
@@ -126,6 +131,7 @@ def configure(
                 "aether_config: %s has no effect in this release of Aether." % without_effect[1]
             )
     errors += _missing(given, access, keys)
+    remarks += ["aether_config: " + d.overruled for d in databases(wanted, {}) if d.overruled]
     if access == "jwt" or access == "public" and keys:
         own = {**own, "app-http.security_mode": "jwt"}
     sections: dict[str, str] = defaultdict(str)
@@ -171,7 +177,7 @@ def variable(name: str) -> str:
 def databases(wanted: Tree, environment: Tree) -> list[Database]:
     """The databases of a configuration, none if it has an error.
 
-    ``environment``: variables of the node, which may have the passwords.
+    ``environment``: variables of the node, which win over the configuration.
     """
     given = dict(values(wanted))
     if any(_error(name, value) for name, value in given.items()):
@@ -180,11 +186,25 @@ def databases(wanted: Tree, environment: Tree) -> list[Database]:
     for name, url in given.items():
         section, _dot, key = name.rpartition(".")
         if key == "async_url" and re.fullmatch(DATABASE, section):
-            password, user = section + ".password", given.get(section + ".username")
-            secret = environment.get(variable(password), given.get(password) or "")
-            connections = given.get(section + ".pool_config.max_connections", 20)
-            found.append(Database(section, url, str(user or ""), str(secret), connections))
+            found.append(_database(section, url, given, environment))
     return found
+
+
+def _database(section: str, url: str, given: Tree, environment: Tree) -> Database:
+    def text(key: str) -> str:
+        name = "%s.%s" % (section, key)
+        return str(environment.get(variable(name), given.get(name) or ""))
+
+    return Database(
+        section,
+        url,
+        text("username"),
+        text("password"),
+        connections=given.get(section + ".pool_config.max_connections", 20),
+        host=text("host"),
+        port=int(text("port")) if re.fullmatch(PORT, text("port")) else 0,
+        database=text("database"),
+    )
 
 
 # --- what is wrong
@@ -210,6 +230,11 @@ def _error(name: str, value: Any) -> str:
         return (
             "has a password in its URL, and every API key could read it. Set username and password"
         )
+    if name.endswith(".async_url"):
+        try:
+            urlsplit(text)
+        except ValueError:
+            return "is wrong. Use postgresql://HOST:5432/NAME"
     return broken_rule(name, value)
 
 
@@ -237,6 +262,12 @@ def _missing(given: Tree, access: str, keys: bool) -> Iterator[str]:
             if lacks and re.fullmatch(pattern, section):
                 text = "aether_config: %s lacks %s, and the product would not use it."
                 yield text % (section, lacks)
+        has_ipv6 = "://[" in str(given.get(section + ".async_url"))
+        if has_ipv6 and re.fullmatch(DATABASE, section) and section + ".host" not in given:
+            yield (
+                "aether_config: the product misreads the IPv6 address in %s.async_url. Use a name,"
+                " or give the address in %s.host as well, without brackets." % (section, section)
+            )
     has_url = "app-http.jwks_url" in given
     if (access == "jwt") != has_url:
         yield (

@@ -20,7 +20,7 @@ import socket
 import struct
 from base64 import b64decode, b64encode
 from collections.abc import Sequence
-from typing import Any
+from typing import Any, NamedTuple
 
 from .booting import ask_at_once
 from .machine import read_text
@@ -30,9 +30,27 @@ from .systemd import read_environment
 CLEARTEXT, MD5, SASL, SASL_CONTINUE = 3, 5, 10, 11
 DONE = (0, 12)  # steps that want no answer
 LONGEST_MESSAGE = 1 << 16
-NONE_LEFT = 0  # connections, of a server that is full
-FEWER = "Lower pool_config.max_connections in aether_config, or raise max_connections of the server"
+FEWER = "Lower pool_config.max_connections in aether_config, or raise %s"
 START = "Start the database, let this host in, or correct the section %s of aether_config"
+
+# No limit but max_connections counts for a superuser. PostgreSQL 16 has added reserved_connections.
+LIMITS = b"""SELECT CASE WHEN rolsuper THEN current_setting('max_connections') ELSE concat_ws(' ',
+  current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
+    - coalesce(current_setting('reserved_connections', true)::int, 0),
+  rolconnlimit, datconnlimit) END
+FROM pg_roles, pg_database WHERE rolname = session_user AND datname = current_database()"""
+UNLIMITED = -1
+
+
+class Limits(NamedTuple):
+    """How many connections the user may open: to the server, at all, and to this database."""
+
+    server: int
+    user: int = UNLIMITED
+    database: int = UNLIMITED
+
+
+NONE_LEFT = Limits(0)
 
 
 class Refused(Exception):
@@ -45,19 +63,36 @@ def check(databases: Sequence[Database], seconds: float) -> tuple[dict[Database,
     ``seconds``: for the answers of all.
     """
     answers = ask_at_once(lambda database: sign_in(database, seconds), databases, seconds)
-    refused, short = {}, {}
+    refused, short = {}, dict[str, None]()
     for database, answer in zip(databases, answers):
         server, user = "%s:%d" % database.server, database.username or "nobody"
         cannot = "This host cannot use the database %s at %s as %s" % (database.name, server, user)
-        if not isinstance(answer, int):
+        if not isinstance(answer, Limits):
             why = answer or "no answer within %.0f s" % seconds
-            refused[database] = "%s: %s. %s." % (cannot, why, START % database.section)
+            text = "%s: %s. %s. %s" % (cannot, why, START % database.section, database.overruled)
+            refused[database] = text.rstrip()
         elif answer == NONE_LEFT:
-            refused[database] = "%s: all its connections are in use. %s." % (cannot, FEWER)
-        elif answer < database.connections:
-            text = "The members may open %d connections to the database server %s, which allows %d"
-            short["%s. %s." % (text % (database.connections, server, answer), FEWER)] = True
+            fewer = FEWER % "the limit of the server, the user or the database"
+            refused[database] = "%s: all its connections are in use. %s." % (cannot, fewer)
+        else:
+            short.update(dict.fromkeys(_exceeded(database, answer)))
     return refused, list(short)
+
+
+def _exceeded(database: Database, limits: Limits) -> list[str]:
+    """A sentence for each limit that the members may exceed."""
+    server, own = "the database server %s:%d" % database.server, "its CONNECTION LIMIT"
+    places = (
+        (database.connections, "to " + server, "max_connections of the server"),
+        (database.user_connections, "as the user %s of %s" % (database.username, server), own),
+        (database.database_connections, "to %s on %s" % (database.name, server), own),
+    )
+    text = "The members may open %d connections %s, which allows %d. %s."
+    return [
+        text % (wanted, where, limit, FEWER % setting)
+        for (wanted, where, setting), limit in zip(places, limits)
+        if UNLIMITED < limit < wanted
+    ]
 
 
 def is_known(database: Database, config_dir: str) -> bool:
@@ -66,10 +101,16 @@ def is_known(database: Database, config_dir: str) -> bool:
     environment = read_environment(read_text(config_dir + "/aether.env"))
     values = filter(None, (database.async_url, database.username))
     is_same = all(json.dumps(v, ensure_ascii=False) in configuration for v in values)
+    section = configuration.partition("[%s]\n" % database.section)[2].partition("\n[")[0]
+    for key in ("host", "port", "database"):
+        written = re.findall(r'^%s = "?(.*?)"?$' % key, section, re.M)
+        variable = "AETHER_%s_%s" % (database.section.replace(".", "_"), key)
+        had = environment.get(variable.upper(), "".join(written))
+        is_same = is_same and str(getattr(database, key) or "") == ("" if had == "0" else had)
     return is_same and database.password in ["", *environment.values()]
 
 
-def sign_in(database: Database, seconds: float) -> int | str:
+def sign_in(database: Database, seconds: float) -> Limits | str:
     """How many connections the server allows, or why it cannot be used, without the password.
 
     NONE_LEFT if all are in use. Empty if it does not answer. ``seconds``: without a byte.
@@ -83,11 +124,11 @@ def sign_in(database: Database, seconds: float) -> int | str:
         return ""
     except OSError as error:
         return error.strerror or str(error)
-    except (ValueError, KeyError, struct.error):
+    except (ValueError, KeyError, TypeError, struct.error):
         return "what answers there is no PostgreSQL server"
 
 
-def _talk(server: Any, database: Database) -> int:
+def _talk(server: Any, database: Database) -> Limits:
     words = ("user", database.username, "database", database.name, "application_name", "aether")
     _send(server, b"", struct.pack("!i", 196608) + "\0".join(words).encode() + b"\0\0")
     mine = b"n=,r=" + b64encode(os.urandom(18))
@@ -106,9 +147,9 @@ def _talk(server: Any, database: Database) -> int:
             if step not in DONE:
                 _send(server, b"p", _proof(step, body[4:], database, mine))
         elif kind == b"Z":  # signed in
-            _send(server, b"Q", b"SHOW max_connections\0")
+            _send(server, b"Q", LIMITS + b"\0")
         elif kind == b"D":
-            return int(body[6:])
+            return Limits(*map(int, body[6:].split()))
 
 
 def _send(server: Any, kind: bytes, body: bytes) -> None:

@@ -13,22 +13,45 @@ from urllib.parse import urlsplit
 
 @dataclass(frozen=True)
 class Database:
-    """One database of the configuration. ``connections``: how many each member opens at most."""
+    """One database of the configuration.
+
+    ``connections``: how many each member opens at most; for a check, how many all members open to
+    its server, as its user and to this database. ``host``, ``port`` and ``database`` win over the
+    parts of ``async_url``.
+    """
 
     section: str
     async_url: str
     username: str
     password: str = field(repr=False)
     connections: int = 20
+    user_connections: int = 0
+    database_connections: int = 0
+    host: str = ""
+    port: int = 0
+    database: str = ""
 
     @property
     def server(self) -> tuple[str, int]:
         url = urlsplit(self.async_url)
-        return url.hostname or "", url.port or 5432
+        return self.host or url.hostname or "", self.port or url.port or 5432
 
     @property
     def name(self) -> str:
-        return urlsplit(self.async_url).path.strip("/")
+        return self.database or urlsplit(self.async_url).path.strip("/")
+
+    @property
+    def overruled(self) -> str:
+        """Which keys lead the node elsewhere than ``async_url``, as a sentence. Empty if none."""
+        of_url = Database(self.section, self.async_url, "", "")
+        differs = {
+            "host": self.server[0].lower() != of_url.server[0],
+            "port": self.server[1] != of_url.server[1],
+            "database": self.name != of_url.name,
+        }
+        keys = ", ".join(key for key, is_so in differs.items() if is_so)
+        text = "The nodes use %s at %s:%d, because in %s these keys win over async_url: %s."
+        return text % (self.name, *self.server, self.section, keys) if keys else ""
 
 
 def repositories_in(toml: str) -> list[str]:
