@@ -45,6 +45,11 @@ every play:
   aether_client_key:
     type: path
     description: The private key of O(aether_client_cert), a file on the controller.
+status:
+  aether_compare_hosts:
+    type: bool
+    default: true
+    description: Whether to look at the hosts by ssh, and compare what runs there with the inventory.
 capacity:
   aether_window_seconds:
     type: float

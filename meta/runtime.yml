@@ -17,6 +17,7 @@ action_groups:
     - aether_plan_info
     - aether_quorum_check
     - aether_settings
+    - aether_slice_jars
     - aether_start_check
     - aether_state
     - aether_state_info
@@ -40,6 +41,7 @@ plugin_routing:
     aether_preflight: *operation
     aether_quorum_check: *operation
     aether_settings: *operation
+    aether_slice_jars: *operation
     aether_start_check: *operation
     aether_state: *operation
     aether_state_info: *operation

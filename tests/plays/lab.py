@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import hashlib
 import io
@@ -47,6 +48,12 @@ rm -rf %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether
 RESTORE = """
 cat > /run/aether.lock
 tar -xpf %s -C / && rm -f /var/lib/aether/.running && systemctl daemon-reload && systemctl enable --quiet aether
+"""
+# Where a release would have put the JAR. $1: its path in a repository.
+ON_DISK = """
+folder=$(sed -n 's/^ExecStart=.* -Dmaven.repo.local=\\([^ ]*\\) .*/\\1/p' /etc/systemd/system/*.service)
+[ -d "$folder" ] || exit 0
+mkdir -p "$folder/${1%/*}" && base64 -d > "$folder/$1" && chown -R --reference="$folder" "$folder/"
 """
 # Stands before a node's management port and answers in its stead, as its one argument says.
 FRONT = r"""
@@ -395,6 +402,8 @@ class Lab:
                 group, name, version = entry["artifact"].split(":")
                 path = "/repository/%s/%s/%s/%s-%s.jar" % (group.replace(".", "/"), name, version, name, version)
                 self.request("PUT", hosts[0], path, slice_jar())
+                for host in hosts:
+                    self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path.removeprefix("/repository/"), input=base64.b64encode(slice_jar()).decode())
             self.request("POST", hosts[0], "/api/blueprint", BLUEPRINT)
             self.request("POST", hosts[0], "/api/thresholds", json.dumps({"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}))
         self.wait(lambda: self.active(hosts[0]) == 5, "the slices to be active")

@@ -18,7 +18,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import Jars, complete_jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import Jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import provide
 from disks import LocalDisks, start
 from disks import run as with_disks
 from fakes import parameters, run
@@ -188,7 +189,7 @@ def test_a_new_host_gets_what_the_cluster_runs(tmp_path):
         disks.down = {"n2"}  # its node runs
         with session.Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
-            assert complete_jars(asking, asking.look()) == [] and stored(disks) == [*cluster.ids, "n4"]
+            assert provide(asking, asking.look()) == [] and stored(disks) == [*cluster.ids, "n4"]
         with pytest.raises(AetherError) as error:
             with_disks(artifact, cluster, disks, **given)
         assert error.value.kind == "jar_disk" and "n2" in error.value.message
@@ -209,5 +210,5 @@ def test_lost_parts_in_the_clusters_repository_are_no_obstacle(tmp_path, monkeyp
         monkeypatch.setattr(v1, "stored", lost)
         with session.Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
-            assert complete_jars(asking, asking.look()) == [] and stored(disks) == cluster.ids
+            assert provide(asking, asking.look()) == [] and stored(disks) == cluster.ids
             assert Jars(asking, asking.look()).checksums([NAME])[NAME]["cluster"] == "", "uploaded again"

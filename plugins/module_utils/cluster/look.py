@@ -55,7 +55,8 @@ class Look:
 
     ``retired``: removed members that stay in every peer list, and so still count for the majority
     (docs/product.md 2). ``baseline``: ids of the members that were in sync when the operation
-    began. ``without``: check that the cluster survives losing these.
+    began. ``without``: check that the cluster survives losing these. ``moved``: members that a peer
+    list has at a former address, as only the hosts show.
     """
 
     ids: tuple[str, ...]
@@ -64,6 +65,7 @@ class Look:
     retired: tuple[str, ...] = ()
     baseline: Sequence[str] = ()
     without: Sequence[str] = ()
+    moved: Sequence[str] = ()
 
     @property
     def listed(self) -> frozenset[str]:
@@ -273,11 +275,13 @@ class Look:
         """How many members the cluster can lose, whichever they are. 0 also without a majority.
 
         The worst losses are those of members in ``able``, or of members that one of them sees. So
-        not all combinations are tried.
+        not all combinations are tried. A member that has moved may be connected now, and not after
+        the next restart of another one (docs/product.md 2), so it counts as lost.
         """
         left = (2 * len(self.able) - self.had - 1) // 2
         spare = [len(s.seen) - s.needed for s in self.able if s.needed > 1]
-        return max(0, min([left, len(self.answering) - 1, *spare]))
+        moved = {s.id for s in self.able}.intersection(self.moved)
+        return max(0, min([left, len(self.answering) - 1, *spare]) - len(moved))
 
     @cached_property
     def survives_without(self) -> dict[str, bool]:

@@ -12,12 +12,13 @@ from __future__ import annotations
 import hashlib
 import os
 import re
+from base64 import b64decode
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import Data
+from ..cluster.model import Data, with_code
 from .machine import read_text
 from .service import SECRET_ARGUMENT, Unit, opened
 from .shared_file import own_lines
@@ -33,6 +34,10 @@ UNIT_FOLDERS = (
     "/run/systemd/system",
     "/usr/local/lib/systemd/system",
     "/usr/lib/systemd/system",
+)
+NOT_OURS = (
+    "the collection has not written %s. The play adopt takes over a cluster that was installed by"
+    " hand. If no node needs such a file, move it away."
 )
 FENCE = "replaced.conf"  # the collection's only drop-in
 SETTING = re.compile(r"^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$", re.M)
@@ -82,6 +87,23 @@ def foreign(own_unit: str, loaded_unit: str, toml: str) -> list[str]:
     text = read_text(own_unit)
     is_unused = text and not found and "--config=" not in text  # with the runbook's API
     return found + ([toml] if is_foreign(toml) and not is_unused else [])
+
+
+def overwritten(files: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Foreign files where these, of aether_service, have a unit or configuration of ours."""
+    ours = [file["path"] for file in files if text_of(file).startswith(MARK)]
+    return [path for path in ours if is_foreign(path)]
+
+
+def text_of(file: Mapping[str, Any]) -> str:
+    return file.get("content") or b64decode(file.get("secret_content") or "").decode("utf-8")
+
+
+def refuse_foreign(module: Any, paths: Sequence[str]) -> None:
+    """Let the module fail if there are any."""
+    if paths:
+        text = "No changes were made on this host: " + NOT_OURS % " and ".join(paths)
+        module.fail_json(msg=with_code(text, "not_ours"), foreign=paths)
 
 
 def drop_ins(service: str, folders: Sequence[str] = UNIT_FOLDERS) -> list[Data]:

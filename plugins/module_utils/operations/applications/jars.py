@@ -237,22 +237,6 @@ def sha1_of(data: bytes) -> str:
     return hashlib.sha1(data).hexdigest()
 
 
-def complete_jars(session: Session, look: Look) -> list[str]:
-    """Copy the JARs of what the cluster runs to the hosts that lack them, such as new ones.
-
-    Neither a sick host nor lost parts of the cluster's own repository keep a member from being
-    changed. Returns sentences about what is missing.
-    """
-    if session.disks is None or not session.dialect.CAN_STORE or not look.reliable:
-        return []
-    try:
-        jars = Jars(session, look)
-        jars.running, jars.is_uploaded = set(), False  # upload_again does that
-        return [finding.sentence for finding in jars.provide()]
-    except AetherError as error:
-        return ["A host may lack JARs: %s" % error.message]
-
-
 def upload_again(session: Session, node: str) -> None:
     """After the start of a node, if the members ask the cluster's own repository first.
 

@@ -21,8 +21,9 @@ from ...cluster.ordering import needed
 from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
 from ...cluster.plan import Step
 from ...cluster.waiting import SOON, Polled
-from ..applications.jars import complete_jars, upload_again
+from ..applications.jars import upload_again
 from ..applications.missing_instances import undo_autoscaling
+from ..applications.slice_jars import provide
 from ..ending import finished_first
 from ..session import Session, common_result
 from ..through import write_through
@@ -83,7 +84,7 @@ class NodeChange:
         session, step, node, state = self.session, self.step, self.name, self.state
         session.disk_lists, arrival = dict(step.disk_lists), Arrival()
         starts = state != "stopped" and not session.check_mode
-        if starts:
+        if starts or state != "stopped" and not step.count:  # else the plan has checked the JARs
             self.prepare()
         leads = self.check() and not session.check_mode
         numbers = step.numbers if step.count else wanted_numbers(session.last)
@@ -142,8 +143,14 @@ class NodeChange:
         Else each restart would cost one more of them, until none is left (docs/product.md 6).
         """
         session, look = self.session, self.session.observe()
-        for sentence in complete_jars(session, look):
-            session.say(sentence)
+        at_stake = self.step.action == "restart" and self.name in look.with_state
+        refusals = provide(session, look, [self.name] if at_stake else [])
+        if refusals and at_stake:
+            raise self.refused(refusals)
+        for refusal in refusals:
+            session.say(refusal.sentence)
+        if session.check_mode:
+            return
         if self.step.action == "restart" and look.leader and given_up(look):
             session.say(make_whole(session, SLICES_TIMEOUT))
 
@@ -176,11 +183,15 @@ class NodeChange:
         is_safe = session.wait(poll, 0.0 if session.check_mode else GATE_TIMEOUT).met
         look = session.last
         if not is_safe:
-            text = "%s and the nodes after it are not changed. %s" % (node, explain(refusals))
-            data = [refusal.as_data() for refusal in refusals]
-            raise AetherError("refused", text, refusals=data, result=common_result(session, look))
+            raise self.refused(refusals)
         self.had_leader = look.leader is not None
         return look.leader == node
+
+    def refused(self, refusals: list[Finding]) -> AetherError:
+        text = "%s and the nodes after it are not changed. %s" % (self.name, explain(refusals))
+        data = [refusal.as_data() for refusal in refusals]
+        result = common_result(self.session, self.session.last)
+        return AetherError("refused", text, refusals=data, result=result)
 
     @finished_first()
     def restart_leader(self) -> Data:

@@ -1,0 +1,70 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a plan does about the findings of comparison.py: it ends, names or refuses each."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ...cluster.findings import Finding
+from ...cluster.look import Look
+from ...cluster.model import Data, with_code
+from ...cluster.plan import Plan
+from ..session import Session
+from .comparison import PLAYS, Host, compare, merged
+
+# A node that a play starts gets its files from the inventory.
+ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
+
+
+def with_comparison(
+    session: Session, look: Look, hosts: Sequence[Host], plan: Plan
+) -> tuple[Plan, Data]:
+    """The plan with notes and refusals, and what it tells later tasks besides.
+
+    That is ``copies_jars``, and in ``moved`` the members whose former address stays in a peer list.
+    """
+    starts = {step.node: step for step in plan.steps if step.action != "stop"}
+    leaving = {step.node for step in plan.steps} - set(starts)
+    # A member that is down or out of sync runs no slices, so it has none to lose.
+    at_stake = {step.node for step in plan.steps}.intersection(look.with_state)
+    found = compare(session, look, hosts, at_stake - leaving)
+    wanted = {host["id"]: host["wanted_release"] for host in hosts}
+
+    def is_refused(finding: Finding) -> bool:
+        if finding.code == "not_ours":
+            return plan.change != "adopt"
+        # A member that is down may start at any time, also with a drop-in.
+        return finding.code == "overridden" and finding.node in starts and plan.change != "start"
+
+    def is_ended(finding: Finding) -> bool:
+        step = starts.get(finding.node or "")
+        if finding.code == "other_release" and step:
+            return step.release == wanted[step.node]
+        is_written = step is not None and finding.code in ENDED_BY_A_START
+        return is_written or finding.node in leaving or finding.code in ("not_ours", "missing_jar")
+
+    refusals = merged(filter(is_refused, found.findings))
+    left = [finding for finding in found.findings if not is_ended(finding)]
+    copies = merged(f for f in found.findings if f.code == "missing_jar" and f.node not in leaving)
+    notes = [finding.sentence + " This play copies it." for finding in copies]
+    notes += map(_note, merged(left))
+    if at_stake:
+        refusals += found.lost_jars
+    else:
+        notes += map(_note, found.lost_jars)
+    story = plan.story or (("No member changes.",) if notes and not plan.steps else ())
+    plan = replace(
+        plan, refusals=(*refusals, *plan.refusals), notes=(*plan.notes, *notes), story=story
+    )
+    is_moved = any(finding.code.startswith("former_address") for finding in left)
+    return plan, {"copies_jars": bool(copies), "moved": list(found.moved if is_moved else ())}
+
+
+def _note(finding: Finding) -> str:
+    play = PLAYS.get(finding.code, "")
+    advice = "" if play in finding.sentence else " Run %s." % play
+    return with_code(finding.sentence + advice, finding.code)

@@ -1,0 +1,211 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compares what runs on each host with the inventory, for ``status``, ``site`` and every plan.
+
+A host is a dictionary of plugin_utils/host_facts.py: ``seen`` is what aether_host_info has found,
+and ``wanted`` what the inventory makes of the node (plugin_utils/wanted_node.py).
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from ...cluster.findings import Finding
+from ...cluster.look import Look
+from ...cluster.quorum import majority
+from ...host.running import NOT_OURS
+from ..applications.slice_jars import Stock, stock_of
+from ..session import Session
+
+Host = Mapping[str, Any]
+
+# Code -> the play that ends it. The sentences of the others say what to do.
+PLAYS = {
+    "not_ours": "adopt",
+    "missing_jar": "site",
+    "former_address": "rolling_restart",
+    "former_addresses": "full_restart",
+    "not_applied": "rolling_restart",
+    "not_enabled": "rolling_restart",
+    "other_release": "upgrade",
+}
+REMOVE = "Remove that, and run systemctl daemon-reload on the host."
+
+
+@dataclass(frozen=True)
+class Comparison:
+    """``findings``: each about its ``node``, whose name the sentence lacks; see ``merged``.
+
+    ``lost_jars``: why no member may restart. ``moved``: members that a peer list has at a former
+    address.
+    """
+
+    findings: Sequence[Finding] = ()
+    lost_jars: Sequence[Finding] = ()
+    moved: Sequence[str] = ()
+
+
+def compare(
+    session: Session, look: Look, hosts: Sequence[Host], restarting: Collection[str] = ()
+) -> Comparison:
+    """``restarting``: members whose JARs must be readable."""
+    compared = [host for host in hosts if is_compared(host)]
+    strange = [finding for host in compared for finding in not_ours(host, look)]
+    ours = [host for host in compared if host["id"] not in {f.node for f in strange}]
+    moved = sorted({node for host in ours for node in former_addresses(host, hosts)})
+    found = [finding for host in ours for finding in differences(host, hosts, len(moved))]
+    stock = Stock()
+    if compared and not strange:  # a node of others has its JARs in a folder of its own
+        nodes = {*restarting, *(host["id"] for host in ours if host["seen"]["peers"])}
+        nodes |= {h["id"] for h in hosts if not h["in_play"] and h["id"] in look.reliable_ids}
+        places = (ours[0].get("wanted") or {}).get("repositories") or ()
+        stock = stock_of(session, look, nodes, restarting, places)
+    return Comparison([*strange, *of_jars(stock), *found], stock.refusals, moved)
+
+
+def is_compared(host: Host) -> bool:
+    """Only root sees all that counts."""
+    obstacles = {obstacle["code"] for obstacle in host["seen"].get("obstacles") or ()}
+    return "foreign" in host["seen"] and "not_root" not in obstacles
+
+
+def merged(findings: Iterable[Finding]) -> list[Finding]:
+    """Whole sentences, one for all nodes with the same finding."""
+    nodes: dict[Finding, list[str]] = {}
+    for finding in findings:
+        nodes.setdefault(replace(finding, node=None), []).append(finding.node or "")
+    return [
+        replace(f, sentence="%s: %s" % (", ".join(ids), f.sentence)) for f, ids in nodes.items()
+    ]
+
+
+def not_ours(host: Host, look: Look) -> Iterator[Finding]:
+    seen = host["seen"]
+    if seen["foreign"]:
+        yield Finding("not_ours", NOT_OURS % " and ".join(seen["foreign"]), node=host["id"])
+    elif not (seen["active"] or seen["peers"]) and host["id"] in look.peer_lists:
+        text = (
+            "the node answers, and the service that aether_service_name names does not run it. Name"
+            " its service there. Then the play adopt takes it over."
+        )
+        yield Finding("not_ours", text, node=host["id"])
+
+
+def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Finding]:
+    """Of a host whose files are ours. A node that is down gets new files when a play starts it."""
+    seen, node = host["seen"], host["id"]
+    overriding = list(of_drop_ins(host))
+    yield from overriding
+    yield from of_release(host, hosts)
+    if not (seen["active"] and seen["command"] and seen["peers"]):
+        return
+    for other, place in former_addresses(host, hosts).items():
+        text = "the peer list has %s at a former address, %s." % (other, place)
+        # No member can restart alone while most of them are hard to reach.
+        is_most = moved >= majority(len(hosts))
+        yield Finding("former_addresses" if is_most else "former_address", text, node=node)
+    if not seen["enabled"]:
+        yield Finding("not_enabled", "the service does not start at boot.", node=node)
+    # A restart does not help against a drop-in.
+    if not any(finding.code == "overridden" for finding in overriding):
+        yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
+
+
+def of_drop_ins(host: Host) -> Iterator[Finding]:
+    wanted, node = host.get("wanted") or {}, host["id"]
+    for drop_in in host["seen"]["drop_ins"]:
+        settings = ["ExecStart"] if "ExecStart" in drop_in["sets"] else []
+        for name in ("user", "group"):
+            if drop_in[name] not in ("", wanted.get(name, drop_in[name])):
+                settings.append(name.title())
+        if settings:
+            text = "%s sets %s, which wins over the inventory. %s" % (
+                drop_in["path"],
+                " and ".join(settings),
+                REMOVE,
+            )
+            yield Finding("overridden", text + " Options go into aether_java_options.", node=node)
+        # The inventory's file wins over Environment=, and loses against a later file.
+        known = () if "EnvironmentFile" in drop_in["sets"] else wanted.get("environment", ())
+        names = [name for name in drop_in["environment"] if name not in known]
+        if names:
+            text = "%s sets %s in the environment. %s What the node needs goes into %s."
+            text %= (drop_in["path"], ", ".join(names), REMOVE, "aether_extra_env")
+            yield Finding("other_environment", text, node=node)
+
+
+def release_of(host: Host) -> str:
+    """The release that runs, else the one that starts next. Empty without one."""
+    folder, name = os.path.split(os.path.dirname(host["seen"].get("running_jar") or ""))
+    return name if folder.endswith("/releases") else host["seen"].get("release") or ""
+
+
+def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
+    release, named = release_of(host), host["wanted_release"]
+    others = {release_of(other) for other in hosts if other["seen"].get("active")} - {"", release}
+    if release and named not in ("", release):
+        text = "the release is %s, and the inventory names %s. The play upgrade brings it."
+        yield Finding("other_release", text % (release, named), node=host["id"])
+    elif release and others and not named:
+        text = "the release is %s, and others run %s. Set aether_jar to the right one, for upgrade."
+        yield Finding("other_release", text % (release, ", ".join(sorted(others))), node=host["id"])
+
+
+def listed(host: Host) -> list[str]:
+    """The peer list of the running process."""
+    lists = [w.partition("=")[2] for w in host["seen"].get("command", ()) if w[:8] == "--peers="]
+    return [entry for entry in "".join(lists[-1:]).split(",") if entry]
+
+
+def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
+    """Id -> the address and port that a running node has for it, in its process or its unit."""
+    sockets = {other["id"]: other["socket"] for other in hosts if not other["retired"]}
+    entries = [*listed(host), *host["seen"]["peers"]] if host["seen"]["active"] else []
+    known = [entry.split(":", 1) for entry in entries if entry.count(":") == 2]
+    found = {node: place for node, place in known if sockets.get(node, place) != place}
+    # A list of the runbook's API has no ids. One unknown address is that of the missing member.
+    bare = {entry for entry in entries if entry.count(":") == 1}
+    unknown = sorted(bare - {other["socket"] for other in hosts})
+    absent = [node for node in sockets if sockets[node] not in bare and node != host["id"]]
+    return {**found, **dict(zip(absent, unknown))}
+
+
+def not_applied(host: Host) -> Iterator[str]:
+    """What the next restart by a play changes. Values of files are not told: they have secrets."""
+    seen, wanted = host["seen"], host.get("wanted") or {}
+    runs = [word for word in seen["command"][1:] if not word.startswith("--peers=")]
+    words = wanted.get("arguments", runs)
+    extra, absent = [w for w in runs if w not in words], [w for w in words if w not in runs]
+    if extra or absent:
+        text = "the process runs with %s, where the inventory has %s."
+        yield text % (" ".join(extra) or "nothing", " ".join(absent) or "nothing")
+    if sorted(listed(host)) != sorted(seen["peers"]):
+        yield "the process has another peer list than its unit."
+    if seen["release"] != release_of(host):
+        yield "the next start changes the release to %s." % seen["release"]
+    digests = wanted.get("digests") or {}
+    other = [path for path, digest in digests.items() if seen["digests"].get(path) != digest]
+    if other:
+        yield "%s is not as the inventory says." % " and ".join(other)
+    late = [path for path in seen["changed_since_start"] if path not in other]
+    if late:
+        yield "%s was written after the node started." % " and ".join(late)
+
+
+def of_jars(stock: Stock) -> Iterator[Finding]:
+    for node, names in stock.lacking.items():
+        if names:
+            text = "the host lacks the JAR of %s." % ", ".join(names)
+            yield Finding("missing_jar", text, node=node)
+    for node, names in stock.differing.items():
+        if names:
+            text = (
+                "the JAR of %s has another content than on the other hosts. Remove the wrong file"
+                " from the folder repository in aether_data_dir. Then site copies the right one."
+            )
+            yield Finding("other_jar", text % ", ".join(names), node=node)

@@ -1,0 +1,41 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What ``status`` says of the comparison of the hosts with the inventory."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ...cluster.look import Look
+from ..members.comparison import PLAYS, Comparison, Host, is_compared, merged
+from .attention import ToFix
+
+# These cause other findings, or have other plays refused. They are told without a majority, too.
+CAUSES = ("not_ours", "missing_jar", "overridden")
+
+
+def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[ToFix]:
+    """All that needs attention, in the order in which the plays help."""
+    told = [(f.code, ToFix(f.sentence, PLAYS.get(f.code, ""))) for f in merged(found.findings)]
+    first = [ToFix(finding.sentence) for finding in found.lost_jars]
+    first += [entry for code, entry in told if code in CAUSES]
+    last = [entry for code, entry in told if code not in CAUSES and look.holds("majority")]
+    return [*first, *others, *last]
+
+
+def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
+    """Lines about what was left out."""
+    members = [host for host in hosts if not host["retired"]]
+    left = [host for host in members if not is_compared(host)]
+    why = next((host["not_seen"] for host in left if host.get("not_seen")), "")
+    if not left:
+        text = "The JARs on the hosts were not compared: this task does not reach their disks."
+        return [] if has_disks else [text]
+    which = "The host of %s was" % ", ".join(host["id"] for host in left)
+    return [
+        "%s not compared with the inventory (%s)."
+        % ("The hosts were" if left == members else which, why or "that needs ssh and root"),
+        "So 'can lose' is true only if the peer lists there have the present addresses.",
+    ]

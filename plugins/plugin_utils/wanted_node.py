@@ -1,0 +1,46 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the inventory makes of a node that runs, in the form in which its host tells it."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Mapping
+from typing import Any
+
+from ..module_utils.cluster.model import Data
+from ..module_utils.host.running import digest, text_of, without_secrets
+from .node_files import NO_STEP, NodeFiles
+from .variables import Variables
+
+COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
+
+
+def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> Data:
+    """See operations/members/comparison.py. Raises as NodeFiles does.
+
+    ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
+    """
+    peers = seen["peers"] or NO_STEP["entries"]
+    step = {
+        **NO_STEP,
+        "node": node_id,
+        "entries": peers,
+        "api": "v1" if peers[0].count(":") == 2 else "runbook",
+        "group": seen["default_group"],
+        "repositories": seen["repositories"],
+    }
+    node = NodeFiles(variables, step)
+    line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
+    texts = {file["path"]: text_of(file) for file in node.files()}
+    return {
+        "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
+        "digests": {path: digest(text) for path, text in texts.items() if path in seen["digests"]},
+        "environment": sorted(node.environment),
+        "user": node["user"],
+        "group": node.group,
+        "repositories": node["repositories"],
+    }
