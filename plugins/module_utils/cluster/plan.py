@@ -21,7 +21,8 @@ class Step:
     ``action``: ``restart``; ``join``: start a node that does not run; ``stop`` and disable;
     ``form``: start without a majority (a node that runs is stopped before).
     ``peers``: the peer list that the node starts with; when it stops, the one of the others.
-    ``earlier``: for ``form``, the ids that the node must connect to.
+    ``earlier``: for ``form``, the ids that the node must connect to. ``all_stopped``: every
+    node of the cluster was stopped before, so none holds an old connection.
 
     What operations/members/hosts.py adds: ``number`` in the plan, which has ``count`` steps (0
     without a plan); ``play`` that does it; ``host`` in the inventory. ``new``: the node was no
@@ -38,6 +39,7 @@ class Step:
     peers: tuple[str, ...] = ()
     reason: str = ""
     earlier: tuple[str, ...] = ()
+    all_stopped: bool = False
     number: int = 1
     count: int = 0
     play: int = 1

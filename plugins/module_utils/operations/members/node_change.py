@@ -278,6 +278,8 @@ class NodeChange:
                 return arrival
             cause = "" if arrival.is_dropped else arrival.restart
             is_blocked = before == cause == "unconnected" and action != "form"
+            # Each further start would keep the whole cluster down for longer.
+            is_blocked |= self.step.all_stopped and before == cause != "out_of_sync"
             if self.starts > self.params["attempts"] or not arrival.restart or is_blocked:
                 text = "After %d starts: %s" % (self.starts, reason)
                 raise AetherError("out_of_sync", text, node=node, reason=arrival.restart)
