@@ -18,5 +18,17 @@
   max_fail_percentage: 0
   environment: {TMPDIR: /dev/shm}  # with pipelining, a host with a full disk is examined, too
   vars: {ansible_pipelining: true}
+  pre_tasks:
+    # The findings say what is wrong with these variables, or with the JAR.
+    - name: Download the JAR, to learn its release
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_install
+        tasks_from: verify.yml
+        rolespec_validate: false  # check_inventory.yml has done that
+      vars:
+        aether__lists_findings: true
+      when:
+        - aether_jar_url | default('') | length > 0 and aether_jar | default('') | length == 0
+        - aether_jar_sha256 | default('') is match('[0-9A-Fa-f]{64}$')
   roles:
     - role: pragmatica.aether.aether_preflight

@@ -17,7 +17,7 @@ from ..plugin_utils.belonging import wrong_old_host
 from ..plugin_utils.cluster_group import watching
 from ..plugin_utils.earlier_results import results_of
 from ..plugin_utils.former_filters import machines, node_service, preflight_hosts, retired
-from ..plugin_utils.host_facts import jar_checksum
+from ..plugin_utils.host_facts import jar_checksum, jar_refusal
 from ..plugin_utils.inventory import members, needed
 from ..plugin_utils.locking import lock_verdict
 from ..plugin_utils.newest_state import newest_state
@@ -63,6 +63,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     exporter_files,
     installed_collection,
     jar_checksum,
+    jar_refusal,
     keeper_files,
     lock_verdict,
     machines,

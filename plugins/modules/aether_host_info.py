@@ -94,6 +94,16 @@ release:
   description: Name of the current release. Empty without one.
   returned: always
   type: str
+aether_releases:
+  description:
+    - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
+      version is left out.
+    - Each has a C(name), a C(generation) (V(alpha), V(rc4) or V(none)), and C(is_later), whether it
+      is later than 1.0.0-rc4.
+  returned: always
+  type: dict
+  version_added: 0.5.0
+  sample: {current: {name: 1.0.0-alpha, generation: alpha, is_later: false}}
 releases:
   description: Names of the installed releases, newest first.
   returned: always
@@ -240,6 +250,7 @@ from typing import Any, Callable
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster.options import options
+from ..module_utils.generations.jar import installed
 from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
@@ -314,6 +325,7 @@ def main() -> None:
         group_exists=bool(known(grp.getgrnam, given["group"])),
         obstacles=obstacles_of(given),
         releases=names,
+        aether_releases=installed(given["install_dir"]),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=unit["ActiveState"] in ("active", "reloading"),
         enabled=unit["UnitFileState"] == "enabled",

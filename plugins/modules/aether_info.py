@@ -142,6 +142,14 @@ failure:
   returned: on failure
   type: dict
   sample: {kind: not_met, conditions: [settled, majority], last: [settled is false]}
+release:
+  description:
+    - The release of Aether that the members run. Empty if none of them shows it.
+    - Nodes of 1.0.0-alpha and of the April candidate give the same answers. Only their JARs tell them apart.
+  returned: always
+  type: str
+  version_added: 0.5.0
+  sample: 1.0.0-alpha or the April candidate
 table:
   description: A table of the members, line by line, with what needs attention below, and the commands that fix it.
   returned: always

@@ -89,6 +89,16 @@ disks:
   returned: always
   type: list
   elements: dict
+aether_releases:
+  description:
+    - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
+      version is left out.
+    - Each has a C(name), a C(generation) (V(alpha), V(rc4) or V(none)), and C(is_later), whether it
+      is later than 1.0.0-rc4.
+  returned: always
+  type: dict
+  version_added: 0.5.0
+  sample: {current: {name: 1.0.0-alpha, generation: alpha, is_later: false}}
 releases:
   description: Names of the installed releases, newest first.
   returned: always
@@ -162,6 +172,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.cluster.options import options
+from ..module_utils.generations.jar import installed
 from ..module_utils.host import listening, machine, service
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
@@ -205,6 +216,7 @@ def main() -> None:
             for path, has_jar in ((given["install_dir"], True), (given["data_dir"], False))
         ],
         releases=machine.releases(given["install_dir"]),
+        aether_releases=installed(given["install_dir"]),
         obstacles=obstacles_of(given),
         java_version=machine.java_version(module.run_command, given["java"]),
         apt=manager == "apt-get",

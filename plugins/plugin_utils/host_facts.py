@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import hashlib
+import os
 import re
 from collections.abc import Callable, Mapping
 from functools import cache, partial
@@ -17,6 +18,8 @@ from ansible.errors import AnsibleError
 
 from ..module_utils.api.redaction import without_credentials
 from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.generations.jar import of_jar
+from ..module_utils.generations.release import refusal
 from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
 from .plain import plain
@@ -141,6 +144,26 @@ def jar_checksum(jar: str, url: str = "", sha256: str = "") -> str:
     return str(found["sha256"])
 
 
+def jar_refusal(jar: str) -> str:
+    """Why the collection cannot operate the release of a JAR on the controller. Else empty."""
+    return refusal("The JAR of the inventory is", of_jar(os.path.expanduser(jar)))
+
+
+def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
+    """The JAR with its ``release``. ``download``: the result of the task that downloads it."""
+    jar = _jar(*(wants[name] for name in JAR))
+    if wants["jar_url"] and download.get("failed"):
+        why = without_credentials(str(download.get("response") or download.get("msg"))).rstrip(".")
+        text = (
+            "The JAR cannot be downloaded from %s: %s. Correct aether_jar_url or aether_jar_sha256."
+        )
+        return {**jar, "problem": jar["problem"] or text % (wants["jar_url"], why)}
+    release = of_jar(
+        os.path.expanduser(download.get("dest", "") if wants["jar_url"] else wants["jar"])
+    )
+    return {**jar, "release": release._asdict()} if release else jar
+
+
 def for_preflight(inventory: Inventory) -> list[Host]:
     """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
     hosts = inventory.nodes
@@ -161,7 +184,7 @@ def preflight_entry(variables: HostVariables, in_play: bool, members_to_be: int)
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
         "errors": wrong_settings(variables, members_to_be),
-        "jar": _jar(*(wants[name] for name in JAR)),
+        "jar": _jar_to_check(wants, variables.get("aether__download") or {}),
         "facts": look if "clock" in look else None,
         "probes": (variables.get("aether__probed") or {}).get("probes") or [],
         "databases": variables.get("aether__databases") or {},

@@ -85,6 +85,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "copy": copy,
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),
+        "jar": of("install_dir") + "/current/aether-node.jar",
         "lock": of("lock_path"),
         "node_run": "/run/systemd/units/invocation:%s.service" % node,
         "start_environment": "/run/%s/start.env" % node,

@@ -85,6 +85,7 @@ class Hosts:
             "versions": 5,
             "copy": "",
             "restore": True,
+            "jar": str(self.folder / (node + ".jar")),
             "lock": str(self.folder / "lock"),
             "node_run": str(self.folder / (node + ".run")),
             "start_environment": str(self.folder / node / "start.env"),

@@ -12,13 +12,11 @@ from __future__ import annotations
 import json
 import os
 import stat
-import subprocess
 import threading
 import time
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
-from types import SimpleNamespace
 from urllib.request import urlopen
 
 import pytest
@@ -98,28 +96,13 @@ def test_each_change_is_saved_on_every_host_and_comes_back_after_a_power_cut(hos
 
 
 def test_only_the_leaders_keeper_sends_the_state_to_another_site(hosts):
+    site = hosts.keepers["n1"].other_site
+    for _copy in range(2):  # that of an earlier state may be under way
+        hosts.round()
+        site.copying.join()
     sent = {path.name for path in (hosts.folder / "site").iterdir()}
     own = {path.name for path in (hosts.folder / "n1").glob("shop-*")}
     assert sent <= own and newest_path(hosts.keepers["n1"]).name in sent
-
-
-def test_a_state_is_sent_with_a_command_until_that_works(program, tmp_path):
-    from keeper.saved_state import SavedState
-
-    for name in ("site", "shop-1"):
-        (tmp_path / name).mkdir()
-    newest = SimpleNamespace(path=str(tmp_path / "shop-1"))
-    config = SimpleNamespace(copy="sh -c 'exit 3'")
-    shelf = SimpleNamespace(copy=newest, folder=str(tmp_path))
-    state = SavedState(SimpleNamespace(me="n1", config=config, shelf=shelf), None)
-    look = SimpleNamespace(leader="n1")
-    with pytest.raises(subprocess.CalledProcessError, match="exit status 3"):
-        state.send_to_other_site(look)
-    config.copy = "cp -r -t %s" % (tmp_path / "site")
-    state.send_to_other_site(look)
-    assert (tmp_path / "site" / "shop-1").is_dir()
-    config.copy = "sh -c 'exit 3'"
-    state.send_to_other_site(look)  # it has been sent
 
 
 def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):

@@ -7,10 +7,13 @@
 from __future__ import annotations
 
 import mmap
+import os
 import re
 import struct
 import zlib
+from glob import escape, glob
 
+from ..cluster.model import Data
 from .release import APRIL_CANDIDATE, Release, of_version
 
 MANIFEST = "META-INF/MANIFEST.MF"
@@ -37,6 +40,13 @@ def of_jar(path: str) -> Release | None:
     if not published and pom.get("version") == "1.0.0-rc1":
         return APRIL_CANDIDATE
     return published or of_version(pom.get("version", ""))
+
+
+def installed(install_dir: str) -> dict[str, Data]:
+    """The releases on a host that show a version, as plain data, by the name of their folder."""
+    folders = [*glob(escape(install_dir) + "/releases/*"), install_dir + "/current"]
+    found = {os.path.basename(f): of_jar(f + "/aether-node.jar") for f in folders}
+    return {name: release._asdict() for name, release in found.items() if release}
 
 
 def _entries(jar: mmap.mmap, name: str) -> dict[str, str]:

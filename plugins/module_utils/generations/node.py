@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from contextlib import suppress
+from functools import partial
 
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..cluster.names import is_node_id
-from .release import ALPHA, NONE, Release, of_version
+from .release import ALPHA, NONE, Release, of_version, refusal
 
 # Their nodes give the same answers.
 OF_APRIL = Release("1.0.0-alpha or the April candidate", ALPHA)
@@ -40,3 +42,20 @@ def of_node(client: Client, endpoint: Endpoint) -> Release | None:
                 if status.status == 200:
                     return of_version(str(status.get("buildVersion"))) or Release(name, NONE)
         return PUBLISHED
+
+
+def not_operated(client: Client, endpoints: Sequence[Endpoint]) -> dict[Endpoint, Release]:
+    """The endpoints with a release that the collection cannot operate."""
+    found = zip(endpoints, client.ask_all(partial(of_node, client), endpoints))
+    return {endpoint: release for endpoint, release in found if release and not release.is_operated}
+
+
+def refusal_of(found: dict[Endpoint, Release]) -> str:
+    """One refusal for each release, with its nodes."""
+    nodes: dict[Release, list[str]] = {}
+    for endpoint, release in found.items():
+        nodes.setdefault(release, []).append(endpoint.name or endpoint.url)
+    return " ".join(
+        refusal(", ".join(names) + (" run" if names[1:] else " runs"), release)
+        for release, names in nodes.items()
+    )

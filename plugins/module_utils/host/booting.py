@@ -17,6 +17,8 @@ controller:
 * SOON: if this file exists, the node asks for the cluster's state sooner than usual. It is for
   clusters with frequent writes.
 
+A node of 1.0.0-rc1 or later forms its cluster by other rules, so nothing is done for it.
+
 The reasons are in docs/product.md 2. Standard library only, and no other file of the collection.
 """
 
@@ -31,6 +33,8 @@ import re
 import sys
 import threading
 import time
+import zipfile
+import zlib
 from collections.abc import Mapping, Sequence
 from http.client import HTTPConnection, HTTPException
 from typing import Any, Callable, NamedTuple
@@ -53,6 +57,7 @@ PAUSE = 1.0
 NOTICED = 30.0  # seconds until a majority has noticed that a node is gone
 STOPPING = 10.0  # seconds for which a node that stops still connects, after its API has closed
 RUNNING = ".running"  # this file exists while the node runs, and remains after a crash
+JAR = os.path.join(os.path.dirname(os.path.abspath(__file__)), "current", "aether-node.jar")
 
 
 class Peer(NamedTuple):
@@ -136,7 +141,9 @@ def _earlier_nodes(
 
 
 def read(answer: object) -> Peer | None:
-    """A peer from the answer of /health/ready, None if it is not from a node."""
+    """A peer from the answer of /health/ready, None if it is not from a node of this generation."""
+    if isinstance(answer, dict) and "state" in answer and "ready" in answer:
+        return None
     try:
         parts = {part["name"]: part for part in answer["components"]}  # type: ignore[index]
         up = [name for name in ("consensus", "routes") if parts[name]["status"] == "UP"]
@@ -219,7 +226,21 @@ def is_locked(path: str) -> bool:
         return False
 
 
+def is_later_release(path: str) -> bool:
+    """Whether the JAR is 1.0.0-rc1 or later, with a version in its manifest."""
+    try:
+        with zipfile.ZipFile(path) as jar:
+            manifest = jar.read("META-INF/MANIFEST.MF")
+    except (OSError, KeyError, zipfile.BadZipFile, zlib.error):
+        return False
+    return b"org.pragmatica.aether.Main" in manifest and b"Implementation-Version:" in manifest
+
+
 def main(own: str, lock: str, soon: str, *members: str) -> None:
+    # A play has looked at the JAR already.
+    if not is_locked(lock) and is_later_release(JAR):
+        print("%s has Aether 1.0.0-rc1 or later, so its start is not delayed" % own)
+        return
     crashed, ask_first = os.path.exists(RUNNING), False
     if members:
         urls = dict(member.split("=", 1) for member in members)

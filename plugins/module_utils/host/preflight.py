@@ -12,7 +12,8 @@ Pure functions. They get one dict ("entry") for each host, from plugin_utils/hos
 * ``facts``: the result of aether_preflight_info, None if there is none.
 * ``probes``: the tests from this host, of aether_reach_info.
 * ``databases``: ``refused`` and ``short``, sentences of aether_database_info.
-* ``jar``: ``problem`` (why it cannot be used), and ``size`` in bytes.
+* ``jar``: ``problem`` (why it cannot be used), ``size`` in bytes, and ``release``: which Aether it
+  is, as plain data, if it shows that.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from ..cluster.findings import ERROR, NOTE, WARNING, Finding
 from ..cluster.model import with_code
 from ..cluster.refusals import MOST, SMALLEST
 from ..cluster.sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
+from ..generations.release import Release, refusal
 from .clocks import clock_findings
 from .config_rules import list_findings
 from .listening import LISTENER
@@ -142,6 +144,7 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
         yield Finding("configuration", sentence)
     if entry["jar"]["problem"]:
         yield Finding("jar", entry["jar"]["problem"])
+    yield from _releases(entry)
     if not entry["in_play"]:
         text = "--limit leaves this host out, so it was not checked."
         yield Finding("left_out", text, level=NOTE)
@@ -176,6 +179,21 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
     yield from _ports(facts)
     yield from _machine(facts, wants, members)
     yield from _disks(entry)
+
+
+def _releases(entry: Entry) -> Iterator[Finding]:
+    """Names the release of the inventory, and that of the host if its node uses it."""
+    facts, wants = entry["facts"] or {}, entry["wants"]
+    is_used = facts.get("active") or not (wants["jar"] or wants["jar_url"])
+    current = is_used and facts.get("aether_releases", {}).get("current")
+    for subject, data in (
+        ("The JAR of the inventory is", entry["jar"].get("release")),
+        ("The installed JAR is", current),
+    ):
+        if data:
+            why = refusal(subject, Release(**data))
+            text = why or "%s %s." % (subject, data["name"])
+            yield Finding("release", text, level=ERROR if why else NOTE)
 
 
 def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:

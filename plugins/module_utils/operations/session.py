@@ -26,9 +26,11 @@ from ..api.endpoints import parse_endpoints
 from ..cluster.entries import Entries
 from ..cluster.failures import Event, active_since_start
 from ..cluster.look import Look, separate_clusters
-from ..cluster.model import AetherError, Data, Options, View, without_passive
+from ..cluster.model import AetherError, Data, Options, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
 from ..cluster.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
+from ..generations.node import not_operated, refusal_of
+from ..generations.release import Release, refusal
 from .former_results import of_cluster
 from .history import History
 
@@ -36,6 +38,8 @@ SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0
 # Options that are not for the client.
 OWN_OPTIONS = {"endpoints", "members", "retired", "api"}
+# Troubles of a node that may have another release: it answers, but not as expected.
+UNEXPECTED = ("not_aether", "unauthorized", "error")
 
 Question = Callable[..., Any]  # its first arguments are the client and an endpoint
 
@@ -49,6 +53,8 @@ class Session:
     ``folder``: a folder on the controller that lasts as long as the play. ``disks``: the JARs on
     the hosts' disks (plugin_utils/host_disks.py); None without an inventory. ``on_host``: runs a
     module on the host of the task, ``(name, arguments) -> result``; None if there is no such host.
+    ``watches``: go on beside a node whose release the collection cannot operate, while another
+    member answers. Otherwise such a node ends the operation.
 
     ``sought``: a node that the task names, where neither ``members`` nor the endpoints name any.
     ``disk_lists``: the peer lists on the hosts' disks, for an API that shows none. ``history``:
@@ -64,6 +70,7 @@ class Session:
     folder: str | None = None
     disks: Any = None
     transport: Any = None
+    watches: bool = False
     sought: str = ""
     disk_lists: dict[str, list[str]] = field(default_factory=dict)
     history: History | None = None
@@ -102,7 +109,11 @@ class Session:
     @cached_property
     def dialect(self) -> Any:
         """The module in api/dialects for this cluster."""
-        dialect = dialects.choose(self.params.get("api") or "auto", self.client)
+        try:
+            dialect = dialects.choose(self.params.get("api") or "auto", self.client)
+        except AetherError:
+            _refuse(not_operated(self.client, self.endpoints))
+            raise
         unnamed = [e.url for e in self.endpoints if not e.name]
         if unnamed and not dialect.HAS_IDS:
             text = "The API '%s' does not show node ids. Give each endpoint as ID=http://HOST:PORT."
@@ -146,11 +157,24 @@ class Session:
         """Ask every endpoint at the same time."""
         dialect = self.dialect  # detected here once, not in every thread
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
+        views = self._with_releases(views)
         look = self.gathered(views)
         if not self.entries.unproven:
             return look
         self.entries.started = active_since_start(self.ask_witness(slice_events) or ())
         return self.gathered(views)
+
+    def _with_releases(self, views: list[View]) -> list[View]:
+        """The views, of which those of other releases say so. Raises AetherError (``release``).
+
+        Such a node has other paths. So only members with unexpected answers are asked.
+        """
+        odd = {v.endpoint for v in views if v.trouble and v.trouble.kind in UNEXPECTED}
+        found = not_operated(self.client, [e for e in self.endpoints if e.url in odd])
+        if not (self.watches and any(view.answers for view in views)):
+            _refuse(found)
+        why = {e.url: Trouble("release", refusal("It runs", r)) for e, r in found.items()}
+        return [replace(v, trouble=why[v.endpoint]) if v.endpoint in why else v for v in views]
 
     def gathered(self, views: Sequence[View]) -> Look:
         """A look with these views, one for each endpoint."""
@@ -218,6 +242,13 @@ class Session:
             return met, sentence
 
         return wait_until(poll_in_time, timeout, self.progress, stable_for, longest_pause)
+
+
+def _refuse(found: dict[Endpoint, Release]) -> None:
+    """Raise AetherError if there are nodes that the collection cannot operate."""
+    if found:
+        releases = {e.name or e.url: release.name for e, release in found.items()}
+        raise AetherError("release", refusal_of(found), releases=releases)
 
 
 def common_result(

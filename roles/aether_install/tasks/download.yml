@@ -29,4 +29,4 @@
       Correct aether_jar_url or aether_jar_sha256. No changes were made on {{ inventory_hostname }}. [jar]
   vars:
     aether__why: "{{ (aether__download.response | default(aether__download.msg, true)).rstrip('.') }}"
-  when: aether__download is failed
+  when: aether__download is failed and not aether__lists_findings | default(false)

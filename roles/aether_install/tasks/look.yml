@@ -5,7 +5,7 @@
 # Changes nothing on the host. Without a JAR in the inventory, the hosts have the release already.
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml
-  when: aether_release | default('') | length == 0 and (aether_jar ~ aether_jar_url) | length > 0
+  when: aether__brings_jar and not aether__is_verified | default(false)
 
 - name: Look at the host
   pragmatica.aether.aether_host_info:

@@ -15,3 +15,8 @@
       run_once: true
       vars: {ansible_become: false}  # also if the inventory sets it
   when: aether_jar_url | length > 0 and not ansible_check_mode
+
+- name: Refuse a release that the collection cannot operate
+  ansible.builtin.fail:
+    msg: "{{ aether__local_jar | pragmatica.aether.jar_refusal }} No changes were made. [release]"
+  when: aether__local_jar | pragmatica.aether.jar_refusal | length > 0 and not aether__lists_findings | default(false)

@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The checksum names the release, because the product does not show its version (docs/product.md 1).
+aether__brings_jar: "{{ aether_release | default('') | length == 0 and (aether_jar ~ aether_jar_url) | length > 0 }}"
+# The checksum names the release on the hosts, because two builds may have one version (docs/product.md 1).
 aether__sha256: "{{ aether_jar | pragmatica.aether.jar_checksum(aether_jar_url, aether_jar_sha256) }}"
 aether__downloaded: "{{ aether_download_dir }}/aether-node-{{ aether__wanted_release }}.jar"
 # Without realpath, Ansible would look for it beside the playbook.

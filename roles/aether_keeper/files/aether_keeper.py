@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import json
 import os
-import subprocess
 import sys
 import threading
 import time
@@ -31,6 +30,7 @@ from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.host import Host, log
 from keeper.lost_parts import LostParts
+from keeper.other_site import OtherSite
 from keeper.own_node import OwnNode
 from keeper.report import Server
 from keeper.saved_state import SavedState
@@ -54,6 +54,7 @@ class Keeper:
         self.node = OwnNode(self.host)
         self.lost_parts = LostParts(self.host)
         self.saved_state = SavedState(self.host, self.lost_parts)
+        self.other_site = OtherSite(self.host)
         self._glanced: str | None = None  # what the own node showed when all was well
         self._looked = self._read = float("-inf")
 
@@ -66,7 +67,7 @@ class Keeper:
             try:
                 self.round()
                 self.host.has_trouble = False
-            except (AetherError, EndpointTrouble, OSError, subprocess.SubprocessError) as error:
+            except (AetherError, EndpointTrouble, OSError) as error:
                 kind = getattr(getattr(error, "trouble", error), "kind", "")
                 self.host.say(str(error))
                 self.host.has_trouble = kind not in OF_CLUSTER
@@ -100,9 +101,11 @@ class Keeper:
 
     def tend(self, session: Session, look: Look, has_changed: bool) -> bool:
         """Do all that the cluster needs now. Returns whether the state is saved."""
+        self.host.check_release(look)
         if self.node.restart_if_writes_hang(session, look):
             return False
         if not look.holds("majority"):
+            self.node.behind_since = None
             self.node.regain_majority(session, look)
             return False
         self.node.due = None
@@ -116,7 +119,7 @@ class Keeper:
         self.lost_parts.upload_artifacts(look)
         self.node.restart_if_slices_are_lost(session, look)
         self.lost_parts.try_again(session, look)
-        self.saved_state.send_to_other_site(look)
+        self.other_site.send(look)
         return True
 
     def _must_read(self, look: Look) -> bool:

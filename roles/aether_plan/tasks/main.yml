@@ -3,18 +3,25 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Look at the hosts and the cluster, refuse harmful changes, and put the steps in order. No member is changed here, but the old node of a replaced one.
+- name: Verify the JAR before a host is touched
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: verify.yml
+  when: aether__brings_jar
+
 - name: Take the cluster's lock
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_lock
     tasks_from: take.yml
 
-- name: Verify the JAR and look at the hosts
+- name: Look at the hosts
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
     tasks_from: look.yml
   ignore_unreachable: true
   vars:
     aether__cpu_seconds: 0.5
+    aether__is_verified: true
 
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:

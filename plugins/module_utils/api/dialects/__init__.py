@@ -24,23 +24,24 @@ def choose(api: str, client: Client) -> Any:
     """The dialect for the option ``api``. With ``auto`` the answers to ``GET /health`` decide.
 
     v1 does not have this path, and has its own error text for that. The runbook's API answers with
-    its quorum. If no endpoint answers, the result is v1, and later reads report the errors. Raises
-    AetherError (kind ``unknown_api``) if the endpoints answer, but with no known dialect.
+    its quorum. The dialect with the most answers is taken. In a tie, or if no endpoint answers,
+    that is v1, and later reads report the errors. Raises AetherError (kind ``unknown_api``) if all
+    endpoints answer, but with no known dialect.
     """
     if api != "auto":
         return DIALECTS[api]
 
-    def ask(endpoint: Endpoint) -> Any:
-        """Empty for an unknown dialect."""
+    def ask(endpoint: Endpoint) -> str | None:
+        """Empty for an unknown dialect, None if the endpoint does not show one."""
         try:
             answer = client.read(endpoint, "/health", accept=(200, 404, 503), retries=0)
         except EndpointTrouble as error:
-            return "" if error.trouble.kind == "not_aether" else v1.NAME
+            return "" if error.trouble.kind == "not_aether" else None
         return next((name for name in DIALECTS if DIALECTS[name].recognise(answer)), "")
 
     found = client.ask_all(ask)
-    if not any(found):
+    if set(found) == {""}:
         text = "No answer is from Aether. Check that the endpoints (%s) have the management ports."
         urls = [endpoint.url for endpoint in client.endpoints]
         raise AetherError("unknown_api", text % ", ".join(urls), endpoints=urls)
-    return runbook if runbook.NAME in found else v1
+    return DIALECTS[max(DIALECTS, key=found.count)]

@@ -40,6 +40,7 @@ from .hosts import (
     wanted,
     with_hosts,
 )
+from .other_releases import other_releases
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart"]
 ARGUMENT_SPEC: Data = {
@@ -65,7 +66,8 @@ def run(params: Options, session: Session) -> Data:
     session.disk_lists = disk_lists(hosts, want.replace)
     look, plan, began = _plan(session, want, hosts, params["since"])
     plan = with_hosts(plan, look, hosts, params["trial_seconds"], want.replace)
-    refusals = [*plan.refusals, *key_refusals(params["key_role"], session)]
+    refusals = [*other_releases(hosts, plan), *plan.refusals]
+    refusals += key_refusals(params["key_role"], session)
     refusals += obstacles(hosts, plan) + running_twice(session, look, hosts)
     if want.change != "full_restart":
         refusals += interrupted(session, look, hosts, params["state_dir"])

@@ -65,6 +65,8 @@ def _access(params: Options) -> list[Finding]:
             refused = [r for r in session.look().reasons if r.code in NO_ACCESS]
             refused += key_refusals(params["key_role"], session)
     except AetherError as error:
+        if error.kind == "release":
+            return [Finding("release", error.message)]
         text = "The access to the running nodes was not checked: %s" % error.message
         return [Finding("not_judged", text, level=NOTE)]
     return [Finding(r.code, r.sentence) for r in refused]

@@ -33,6 +33,7 @@ PLAYS = {
     "unauthorized": "",
     "tls": "",
     "not_aether": "",
+    "release": "",
     "foreign": "",
     "wrong_id": "",
     "runs_twice": "",

@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import time
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from ...cluster.failures import not_started, removed_by_product
@@ -22,6 +23,7 @@ from ...cluster.query import Query
 from ...cluster.report import certificate_line, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.waiting import Polled, Waited
+from ...generations.node import of_node
 from ...saving.keepers import ask_keepers, sentence
 from ..applications.missing_instances import downgraded
 from ..members.quorum_check import holds
@@ -52,6 +54,7 @@ def run(params: Options, session: Session) -> Data:
     named = " ".join([*params["gather"], params["query"] or "", *params["wait_for"]])
     subsets = [subset for subset in SUBSETS if subset in named or "all" in params["gather"]]
     looks: list[Any] = []
+    session.watches = True
 
     def settled() -> Polled:
         moving = unsettled(session.observe())
@@ -86,6 +89,13 @@ def run(params: Options, session: Session) -> Data:
         return {**result, "answer": query.ask(document)} if query else result
 
 
+def _release(session: Session, look: Look) -> str:
+    """What the members that answer run. Empty if they do not show it."""
+    members = [session.endpoint_of(view.id) for view in look.answering]
+    found = session.client.ask_all(partial(of_node, session.client), members)
+    return "; ".join(sorted({release.name for release in found if release}))
+
+
 def _result(params: Options, session: Session, look: Look, document: Data, waited: Waited) -> Data:
     known = [*(document.get("certificate") or []), *document.get("own_certificates", [])]
     certificates = [c for c in known if c.get("seconds_left") is not None]
@@ -103,6 +113,7 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
         slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
+    release = _release(session, look)
     return common_result(
         session,
         look,
@@ -111,10 +122,12 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
         or holds(look, "complete" if document["complete"] else "majority"),
         table=[
             *status_table(look),
+            *(["Release: %s." % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
             *attention_lines(to_fix, params["command"]),
         ],
         attention=[entry._asdict() for entry in to_fix],
+        release=release,
         keepers=saved,
         slices=slices_per_node(look),
         slice_table=slice_table(look),

@@ -30,6 +30,7 @@ ARGUMENT_SPEC: Data = {
 
 
 def run(params: Options, session: Session) -> Data:
+    session.watches = True
     session.disk_lists = disk_lists(params["hosts"])
     look = session.observe()
     if len(look.answering) == len(look.ids):

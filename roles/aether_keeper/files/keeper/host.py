@@ -13,6 +13,9 @@ from typing import Any
 
 from aether.api.endpoints import parse_endpoints
 from aether.cluster.look import Look
+from aether.cluster.model import AetherError
+from aether.generations.jar import of_jar
+from aether.generations.release import refusal
 from aether.host.booting import is_locked
 from aether.operations.session import Session
 from aether.saving.keepers import ask_keepers
@@ -33,13 +36,13 @@ class Host:
 
     ``me``: the id of the own node. ``shelf``: the states that are saved here. ``ignored``: a member
     that is not asked for a while. ``has_trouble``: whether something keeps this keeper from saving
-    or copying the state.
+    the state. ``cannot_copy``: whether the last copy to another site failed.
     """
 
     def __init__(self, config: Any):
         self.config, self.me = config, config.member
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
-        self.has_trouble = False
+        self.has_trouble = self.cannot_copy = False
         self.ignored = self._said = ""
         self._session: Session | None = None
         self._opened = float("-inf")
@@ -62,7 +65,7 @@ class Host:
         """A new session, for a ``with`` statement."""
         options = self.config.options
         known = [e for e in options["endpoints"] if not e.startswith("%s=" % self.ignored)]
-        return Session({**options, "endpoints": known}, check_mode=check_mode)
+        return Session({**options, "endpoints": known}, check_mode=check_mode, watches=True)
 
     def ignore(self, member: str) -> None:
         """Go on without this member. With an empty text, all are asked again."""
@@ -73,6 +76,16 @@ class Host:
         if self._session is not None:
             self._session.client.close()
         self._session = None
+
+    def check_release(self, look: Look) -> None:
+        """Raise AetherError if the own node has a release that the collection cannot operate.
+
+        The JAR shows that also while the node is down, and the keeper might start it.
+        """
+        said = [r.sentence for r in look.reasons if (r.code, r.node) == ("release", self.me)]
+        why = refusal("%s has" % self.me, of_jar(self.config.jar)) or "".join(said)
+        if why:
+            raise AetherError("release", "%s The keeper leaves it alone." % why)
 
     def run_of_node(self) -> str:
         """A text that changes with each start of the own node: systemd's id of that start."""

@@ -30,18 +30,21 @@ NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 ALONE, STUCK, FORMED = 20.0, 150.0, 30.0
 # Seconds after its start. The slowest node on a busy machine needed less than half of that.
 NEVER_READY = 90.0
+TURN = 60.0  # seconds in which another keeper notices that its node is out of sync, and restarts it
 
 
 class OwnNode:
     """``restarts``: whether the keeper has to end now, so that its service restarts the node.
 
     ``due``: when it acts if there is no majority until then, and whether the node is left over.
+    ``behind_since``: since when it may restart a node that is out of sync.
     """
 
     def __init__(self, host: Host):
         self.host = host
         self.restarts = False
         self.due: tuple[float, bool] | None = None
+        self.behind_since: float | None = None
         self._wrote = float("-inf")  # when the cluster last accepted a write
 
     def restart(self, why: str, away: float = 0) -> None:
@@ -68,7 +71,7 @@ class OwnNode:
         return True
 
     def restart_if_out_of_sync(self, look: Look) -> bool:
-        """Only while the others have a majority.
+        """Only while the others have a majority, and one member after the other.
 
         The survivor of a lost majority may have no state. A node that lost the others while it
         started never gets ready (docs/product.md 2).
@@ -77,6 +80,12 @@ class OwnNode:
         own, uptime = look.members[me], look.uptimes.get(me, 0)
         is_fine = own.has_state if own.ready else uptime <= NEVER_READY
         if is_fine or not self.host.may_change(look):
+            self.behind_since = None
+            return False
+        now = time.monotonic()
+        self.behind_since = self.behind_since or now
+        if now - self.behind_since < turns_before(look, me) * TURN:
+            self.host.say("%s is out of sync. Another member may restart first." % me)
             return False
         self.restart("%s is out of sync." % me)
         return True
@@ -165,6 +174,19 @@ class OwnNode:
                 raise
         self._wrote = time.monotonic()
         return True
+
+
+def turns_before(look: Look, me: str) -> int:
+    """How many turns the own node waits. No other member that is not in sync gets the same number.
+
+    Nodes that start together never connect (docs/product.md 2). One that does not answer may be
+    in its restart. A node that has started after another one goes last, so that restarts which do
+    not help hold up nobody.
+    """
+    behind = sorted({me, *(node for node, member in look.members.items() if not member.in_sync)})
+    oldest = max(look.uptimes.get(node, 0) for node in behind)
+    is_younger = oldest - look.uptimes.get(me, 0) > TURN
+    return behind.index(me) + (len(behind) if is_younger else 0)
 
 
 def contradicting(look: Look, me: str) -> str:

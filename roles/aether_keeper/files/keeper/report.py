@@ -29,7 +29,7 @@ def report(host: Host) -> dict[str, Any]:
         "cluster": found.cluster,
         "member": host.me,
         "confirmed_seconds_ago": found.confirmed,
-        "trouble": host.has_trouble,
+        "trouble": host.has_trouble or host.cannot_copy,
         # What booting.py has noted about the start of the node.
         "short_interval": "=" in read_text(host.config.start_environment),
     }

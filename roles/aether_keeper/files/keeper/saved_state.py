@@ -6,25 +6,19 @@
 
 from __future__ import annotations
 
-import os
-import shlex
-import subprocess
 import time
 from functools import partial
 
 from aether.cluster.look import Look
 from aether.cluster.model import ACTIVE
-from aether.host.machine import read_text
 from aether.operations.session import Session
 from aether.operations.state.gathered import Gathered, store
-from aether.saving import keeping, stored
+from aether.saving import keeping
 from aether.saving.shelf import clock
 from aether.saving.state import digest
 
 from .host import Host, log
 from .lost_parts import LostParts
-
-LONGEST_COPY = 600.0  # seconds
 
 
 class SavedState:
@@ -87,18 +81,3 @@ class SavedState:
         keepers, copy = self.host.all_keepers(look), self.shelf.copy
         self.is_shared = copy is None or keepers.agree(copy.version.digest)
         self.shelf.confirm(keeping.healthy_uptimes(look), keepers.runs, self.is_shared)
-
-    def send_to_other_site(self, look: Look) -> None:
-        """Copy a new state to ``config.copy``, which is a folder, or a command that gets its path.
-
-        Only the leader's keeper does it, so that it is done once. Raises OSError, SubprocessError.
-        """
-        target, copy = self.host.config.copy, self.shelf.copy
-        memory = os.path.join(self.shelf.folder, "copied")  # has the name of the last state
-        if not target or copy is None or read_text(memory) == os.path.basename(copy.path):
-            return
-        if look.leader == self.host.me:
-            command = ["cp", "-r", "-t", target] if os.path.isdir(target) else shlex.split(target)
-            words = [*command, copy.path]
-            subprocess.run(words, stdin=subprocess.DEVNULL, timeout=LONGEST_COPY, check=True)
-        stored.write(memory, os.path.basename(copy.path).encode())

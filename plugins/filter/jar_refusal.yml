@@ -1,0 +1,21 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+DOCUMENTATION:
+  name: jar_refusal
+  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  version_added: 0.5.0
+  short_description: Why the collection cannot operate the release of a JAR
+  description:
+    - Reads which release of Aether a JAR on the controller is. A file that is missing, or shows no version, is not refused.
+  options:
+    _input:
+      description: Path of the JAR on the controller.
+      type: path
+      required: true
+EXAMPLES: |
+  why: "{{ aether_jar | pragmatica.aether.jar_refusal }}"
+RETURN:
+  _value:
+    description: Sentences that name the release, and what works instead. Empty if the JAR is not refused.
+    type: str
