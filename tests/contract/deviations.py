@@ -50,7 +50,7 @@ NOT_REPLAYED = {
 LEFT_OUT = {
     ("rc1", "formation, rejoin-sync, resize"): "tables of attempts, not exchanges; docs/product.md 2 says what they come to",
     ("alpha", "mixed-alpha-rc1"): "the node has no releases that refuse each other",
-    ("alpha", "1-of-3-up, 2-of-3-after-kill9, 3-ready, 4-nodes, 5-nodes, auth, blueprint-*-new-*, decommissioned, failures, repository, shutdown, tls*"): "the same as rc1's but for ids, ports and chance",
+    ("alpha", "1-of-3-up, 2-of-3-after-kill9, 3-ready, 4-nodes, 5-nodes, auth, blueprint-*-new-*, decommissioned, failures, repository, shutdown, tls*"): "the same as the April candidate's but for ids, ports and chance",
     ("v081", "*"): "a release that the dialect v1 does not speak to",
 }
 # What a timeline says and no test compares. (release, scenario): what, and why.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A JAR that cannot be downloaded, in a real play: the reason is shown, the password is not."""
+"""Downloads in real plays: the reason of a failure is shown, the password is not."""
 
 from __future__ import annotations
 
@@ -10,9 +10,14 @@ import json
 import os
 import subprocess
 import sys
-from http.server import BaseHTTPRequestHandler, HTTPServer
+from functools import partial
+from hashlib import sha256
+from http.server import BaseHTTPRequestHandler, HTTPServer, SimpleHTTPRequestHandler
 from pathlib import Path
 from threading import Thread
+
+import pytest
+from node_jars import node_jar
 
 PASSWORD = "Winter-2026-pw"
 
@@ -63,3 +68,27 @@ def test_password_in_url(tmp_path):
     assert "@%s/missing.jar: HTTP Error 404: Not Found. Correct" % address in done.stdout
     assert "TASK [" in log
     assert PASSWORD not in done.stdout + log
+
+
+@pytest.mark.parametrize("play", ["site", "preflight"])
+def test_a_downloaded_release_is_refused_without_a_host(tmp_path, play):
+    jar = Path(node_jar(tmp_path / "a.jar", manifest="1.0.0-rc3"))
+    server = HTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=tmp_path))
+    Thread(target=server.serve_forever, daemon=True).start()
+    variables = dict(
+        aether_jar_url="http://127.0.0.1:%d/a.jar" % server.server_address[1],
+        aether_jar_sha256=sha256(jar.read_bytes()).hexdigest(),
+        aether_download_dir=str(tmp_path / "downloads"),
+    )
+    hosts = {"n1": {"aether_address": "127.0.0.11", "ansible_ssh_executable": "/bin/false"}}
+    inventory = {"aether_nodes": {"hosts": hosts, "vars": variables}}
+    (tmp_path / "hosts.yml").write_text(json.dumps(inventory), encoding="utf-8")
+    program = str(Path(sys.executable).with_name("ansible-playbook"))
+    done = subprocess.run(
+        [program, "-i", str(tmp_path / "hosts.yml"), "pragmatica.aether." + play],
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+    )
+    server.shutdown()
+    assert done.returncode and "The JAR of the inventory is Aether 1.0.0-rc3" in done.stdout

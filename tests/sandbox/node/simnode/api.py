@@ -266,7 +266,7 @@ class Api:
         return {"success": True, "nodeId": peer, "state": target, "message": "Transition to %s initiated" % target}
 
     def check_budget(self, peer):
-        """rc1 refuses a drain that leaves fewer than a majority, counting only draining nodes."""
+        """The April candidate refuses a drain that leaves no majority. Only draining nodes count."""
         node = self.node
         states = {p: e["state"] for p, e in node.store.items("lifecycle/")}
         draining = sum(1 for s in states.values() if s == "DRAINING")

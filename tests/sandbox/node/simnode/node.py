@@ -239,7 +239,7 @@ class Node:
 
     @property
     def shut_off(self) -> bool:
-        """With TLS on, the nodes of alpha and rc1 never shake hands."""
+        """With TLS on, the nodes of alpha and the April candidate never shake hands."""
         return self.settings.tls and not self.switches.tls_forms
 
     def _say_shut_off(self):
