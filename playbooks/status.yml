@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Show the members, and what needs attention, with the command that fixes it. Changes nothing, and does not fail if the cluster is unhealthy.
+# With ssh and root it also compares what runs on the hosts with the inventory.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -13,8 +14,18 @@
   timeout: 0
   gather_facts: false
   tasks:
+    - name: Look at the hosts that can be reached
+      pragmatica.aether.aether_host_info:
+      become: true
+      vars:
+        aether__if_reachable: true
+        ansible_pipelining: true
+      register: aether__host
+      when: aether_compare_hosts | default(true) | bool
+
     - name: Look at the cluster
       pragmatica.aether.aether_info:
+        compare: true
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
       run_once: true

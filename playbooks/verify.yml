@@ -41,6 +41,7 @@
       pragmatica.aether.aether_info:
         members: "{{ aether__earlier.plan.members or omit }}"
         retired: "{{ aether__earlier.plan.retired or omit }}"
+        moved: "{{ aether__earlier.plan.moved | default([]) }}"
         settle_timeout: "{{ 0 if ansible_check_mode else 30 }}"  # it takes 20 s to know that an entry is old
       run_once: true
       register: aether__status

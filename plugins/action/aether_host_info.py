@@ -10,8 +10,10 @@ import time
 from collections import Counter
 from dataclasses import asdict
 from importlib import import_module
+from textwrap import shorten
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.cluster.model import Data
@@ -20,14 +22,32 @@ from ..module_utils.host.sections import Database
 from ..plugin_utils.host_facts import wanted
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.node_files import databases_of
+from ..plugin_utils.other_hosts import LOCAL
 from ..plugin_utils.task_results import module_of
+
+REASON = 140  # characters
 
 
 class ActionModule(ActionBase):
     _supports_async = True
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        """With ``aether__if_reachable``, ``not_seen`` says why a look has failed."""
         super().run(tmp, task_vars)
+        if not (task_vars or {}).get("aether__if_reachable"):
+            return self._look(task_vars)
+        try:
+            result = self._look(task_vars)
+        except AnsibleError as error:
+            result = {"failed": True, "msg": error.message}
+        if result.get("failed") and not result.get("foreign"):
+            why = shorten(str(result.get("module_stderr") or result.get("msg")), REASON)
+            return {"changed": False, "not_seen": why.rstrip(".")}
+        if self._connection.transport in LOCAL and not (result["peers"] or result["foreign"]):
+            return {"changed": False, "not_seen": "the connection is local"}
+        return result
+
+    def _look(self, task_vars: Any) -> Data:
         inventory = Inventory(task_vars or {}, self._templar.template)
         options = import_module("..modules." + module_of(self._task), __package__).ARGUMENT_SPEC
         arguments = inventory.options_of(options)

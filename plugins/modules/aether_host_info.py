@@ -38,6 +38,11 @@ options:
     type: list
     elements: path
     default: []
+  refuse_foreign:
+    description: Fail if there are RV(foreign) files.
+    type: bool
+    default: false
+    version_added: 0.5.0
 attributes:
   check_mode:
     support: full
@@ -255,7 +260,7 @@ from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
-from ..module_utils.host.running import UNIT, what_runs
+from ..module_utils.host.running import UNIT, refuse_foreign, what_runs
 from ..module_utils.host.sections import repositories_in
 from ..module_utils.host.service import properties
 
@@ -265,7 +270,7 @@ SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
 ARGUMENT_SPEC = {
     **OF_NODE,
     **options("path", paths=[], state_dir="/var/lib/aether-state"),
-    **options(cpu_seconds=0.0, wanted_release="", keep_releases=3),
+    **options(cpu_seconds=0.0, wanted_release="", keep_releases=3, refuse_foreign=False),
 }
 
 
@@ -315,6 +320,8 @@ def main() -> None:
     text, unit = read_text(UNIT % service), properties(module)
     command, secrets = "\n".join(COMMAND.findall(text)), SECRETS.search(text)
     has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
+    running = what_runs(given, unit)
+    refuse_foreign(module, running["foreign"] if given["refuse_foreign"] else [])
     module.exit_json(
         changed=False,
         java_version=machine.java_version(module.run_command, given["java"]),
@@ -333,7 +340,7 @@ def main() -> None:
         has_secrets=bool(secrets and os.path.exists(secrets[1])),
         peers=peers_of(command),
         node_id=node_id_of(command),
-        **what_runs(given, unit),
+        **running,
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/replaced.conf"),
         has_states=os.path.exists(given["state_dir"]),

@@ -24,6 +24,26 @@ options:
     description: The beginning of the commands in RV(table), before the name of the play. Plays set it to C(ansible-playbook) with their own inventory.
     type: str
     default: ansible-playbook
+  compare:
+    description:
+      - Compare what runs on the hosts with the inventory, and add the differences to RV(attention).
+      - It needs O(hosts). RV(table) names the hosts that were not compared.
+    type: bool
+    default: false
+    version_added: 0.5.0
+  hosts:
+    description: What the hosts showed of themselves, for O(compare). By default what M(pragmatica.aether.aether_host_info) returned in this play,
+      registered as C(aether__host).
+    type: list
+    elements: dict
+    default: []
+    version_added: 0.5.0
+  moved:
+    description: Members that a peer list has at a former address, as a plan has found them. The cluster cannot count on them.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.5.0
   gather:
     description:
       - The parts of RV(document). Parts that O(query) or O(wait_for) names are gathered, too.

@@ -2,6 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# A keeper restarts its node. A plan has looked already.
+- name: Refuse a node that the collection has not installed
+  pragmatica.aether.aether_host_info:
+    refuse_foreign: true
+  vars: {aether__if_reachable: true}
+  when: aether__host is not defined and aether__keeper_wanted
+
 - name: Start or stop the keeper
   pragmatica.aether.aether_service:
     service: "{{ aether_keeper_service_name }}"

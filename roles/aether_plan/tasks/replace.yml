@@ -21,8 +21,9 @@
   run_once: true
 
 - name: Look at the old host
-  pragmatica.aether.aether_host_info: &old
-    service: "{{ hostvars[aether_old_host].aether_service_name | default('aether') }}"
+  pragmatica.aether.aether_host_info:
+    service: &old "{{ hostvars[aether_old_host].aether_service_name | default('aether') }}"
+    refuse_foreign: true
   delegate_to: "{{ aether_old_host }}"
   run_once: true
   register: aether__old
@@ -57,10 +58,15 @@
     aether__leaving: "{{ hostvars | pragmatica.aether.members([aether_old_host]) }}"
   run_once: true
 
+# The plan would refuse this only when the old node is stopped.
+- name: Check that the members have the JARs of their slices
+  pragmatica.aether.aether_slice_jars:
+  run_once: true
+
 # systemd refuses to start the service as long as this file is there. Role aether_step removes it.
 - name: Stop the old node and block the service
   pragmatica.aether.aether_service:
-    <<: *old
+    service: *old
     node_id: "{{ aether_replace }}"
     state: stopped
     enabled: false

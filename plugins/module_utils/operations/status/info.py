@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import time
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -26,16 +27,19 @@ from ...cluster.waiting import Polled, Waited
 from ...generations.node import of_node
 from ...saving.keepers import ask_keepers, sentence
 from ..applications.missing_instances import downgraded
+from ..members.comparison import Comparison, compare
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
 from ..through import failing_with
 from .attention import RELEASE, ToFix, attention_lines, needs_attention, of_slices
+from .compared_hosts import not_compared, with_hosts
 from .document import SUBSETS, gather
 
 DEFAULT = ["members", "lifecycle", "slices"]
 ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
-    **options(command="ansible-playbook"),
+    **options(command="ansible-playbook", compare=False, moved=[]),
+    **options("dict", hosts=[]),
     "gather": {
         "type": "list",
         "elements": "str",
@@ -66,20 +70,22 @@ def run(params: Options, session: Session) -> Data:
         if session.entries.contradicted and not conditions:
             time.sleep(SECOND_LOOK)
             look = session.look()
+        compared = compare(session, look, params["hosts"]) if params["compare"] else Comparison()
+        look = replace(look, moved=(*params["moved"], *compared.moved))
         # A healthy cluster is not asked for nodes that the product made workers.
         is_asked = look.reliable and not look.holds("complete")
         more = {"workers"}.intersection(session.dialect.TELLS if is_asked else ())
         document, troubles = gather(session, look, [*subsets, *more])
         partly = bool(troubles) or not look.holds("majority")  # as also without a leader
         untrue = ["%s is false" % c.expression for c in conditions if not c.holds(document, partly)]
-        looks.append((look, document, troubles, untrue))
+        looks.append((look, compared, document, troubles, untrue))
         return not untrue, "; ".join(untrue)
 
     if params["settle_timeout"]:
         session.wait(settled, params["settle_timeout"], stable_for=0.4)
     waited = session.wait(poll, params["timeout"] if conditions else 0.0)
-    look, document, troubles, untrue = looks[-1]
-    result = _result(params, session, look, document, waited)
+    look, compared, document, troubles, untrue = looks[-1]
+    result = _result(params, session, look, compared, document, waited)
     result["troubles"] = troubles
     with failing_with(lambda: result):
         if untrue:
@@ -96,7 +102,14 @@ def _release(session: Session, look: Look) -> str:
     return "; ".join(sorted({release.name for release in found if release}))
 
 
-def _result(params: Options, session: Session, look: Look, document: Data, waited: Waited) -> Data:
+def _result(
+    params: Options,
+    session: Session,
+    look: Look,
+    compared: Comparison,
+    document: Data,
+    waited: Waited,
+) -> Data:
     known = [*(document.get("certificate") or []), *document.get("own_certificates", [])]
     certificates = [c for c in known if c.get("seconds_left") is not None]
     with_keepers = params["keeper_port"] and session.dialect.SHOWS_STATE
@@ -113,6 +126,8 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
         slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session).values()]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
+    to_fix = with_hosts(to_fix, compared, look)
+    left_out = not_compared(params["hosts"], bool(session.disks)) if params["compare"] else []
     release = _release(session, look)
     return common_result(
         session,
@@ -124,6 +139,7 @@ def _result(params: Options, session: Session, look: Look, document: Data, waite
             *status_table(look),
             *(["Release: %s." % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
+            *left_out,
             *attention_lines(to_fix, params["command"]),
         ],
         attention=[entry._asdict() for entry in to_fix],
