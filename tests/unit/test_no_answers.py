@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
+    hosts,
     node,
     node_change,
     quorum_check,
@@ -111,3 +113,14 @@ def test_slices_that_nobody_shows_are_not_active():
         assert run(info, silent)["settled"] is False
         with Session(parameters(node, endpoints=silent.endpoint_list())) as session:
             assert "It is unknown" in quorum_check.make_whole(session, 0.1)
+
+
+@pytest.mark.parametrize(("trouble", "codes"), [("hanging", ["migrating"]), ("not_aether", [])])
+def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, trouble, codes):
+    def silent(_client, _member):
+        raise EndpointTrouble(trouble, "It does not answer.")
+
+    monkeypatch.setattr(hosts, "schemas", silent)
+    with Session(parameters(node, endpoints=three.endpoint_list())) as session:
+        session.observe()
+        assert [finding.code for finding in hosts.migrating(session)] == codes

@@ -31,7 +31,8 @@ class Step:
     nodes. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
     that has ``release``, if this one lacks it. ``running``, ``disk_lists``: before this step, the
     members that answer, and the peer list of each one, for an API that shows none. ``numbers``:
-    wanted instances and minimum of each slice before the first step.
+    wanted instances and minimum of each slice before the first step. ``untried``: a member that an
+    earlier run has upgraded; it has the trial instead, before this step.
     """
 
     node: str
@@ -47,6 +48,7 @@ class Step:
     new: bool = False
     drain: bool = False
     trial: float = 0.0
+    untried: str = ""
     entries: tuple[str, ...] = ()
     endpoints: tuple[str, ...] = ()
     former: str = ""

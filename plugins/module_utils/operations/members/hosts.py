@@ -8,7 +8,6 @@ in the way, and what each step needs.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
 from dataclasses import fields, replace
 from functools import partial
@@ -16,7 +15,7 @@ from statistics import mode
 from typing import Any
 from urllib.parse import urlsplit
 
-from ...api.client import Endpoint
+from ...api.client import Endpoint, EndpointTrouble
 from ...api.dialects.application import schemas
 from ...cluster.findings import Finding
 from ...cluster.look import Look
@@ -25,10 +24,10 @@ from ...cluster.model import AetherError, Options
 from ...cluster.placement import wanted_numbers
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
-from ...cluster.times import seconds_of
 from ...host.belonging import strangers
 from ...saving import restart_journal, saved
 from ..session import Session
+from .going_on import with_trial
 
 Host = Mapping[str, Any]
 
@@ -90,29 +89,6 @@ def disk_lists(hosts: Sequence[Host], replaced: str = "") -> dict[str, list[str]
     return lists
 
 
-# --- a restart that goes on
-
-
-def seconds_since(text: str) -> float:
-    """Seconds from a time such as 2026-01-31T12:00:00Z until now; 0 for an empty text."""
-    try:
-        return max(0.0, time.time() - seconds_of(text)) if text else 0.0
-    except ValueError:
-        sentence = "aether_since is '%s'. Write a time in UTC such as 2026-01-31T12:00:00Z."
-        raise AetherError("bad_input", sentence % text) from None
-
-
-def restart_began(since: str, hosts: Sequence[Host], look: Look) -> str:
-    """Members that have started since then do not restart again. Empty for a new restart.
-
-    ``since``: from the user. A restart that ``aether_window`` has ended goes on, until every member
-    has started since.
-    """
-    noted = max((h["seen"].get("restart_since", "") for h in hosts), default="")
-    ages = look.uptimes.values()
-    return since or (noted if max(ages, default=0) >= seconds_since(noted) else "")
-
-
 # --- what is in the way
 
 
@@ -131,7 +107,16 @@ def migrating(session: Session) -> list[Finding]:
 
     Without a leader no migration goes on, and a restart may bring one.
     """
-    return still_migrating(session.last.leader and session.ask_witness(schemas) or {})
+    look = session.last
+    if not (look.leader and look.reliable and session.dialect.CAN_APPLY):
+        return []
+    try:
+        return still_migrating(session.ask(look.witness.id, schemas))
+    except EndpointTrouble as error:
+        if error.trouble.kind == "not_aether":  # a release without migrations
+            return []
+        text = "It is unknown whether a migration of a database runs: %s"
+        return [Finding("migrating", text % error.trouble.text)]
 
 
 def obstacles(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
@@ -206,11 +191,6 @@ def with_hosts(
     by_id, lists = {h["id"]: h for h in hosts}, disk_lists(hosts, replaced)
     known = {i for v in look.answering for i in v.core_nodes}
     running = {v.id for v in look.answering}
-    restarts = [step for step in plan.steps if step.action == "restart"]
-    active = {h["seen"].get("release") for h in hosts if h["seen"].get("active")}
-    # In an upgrade that goes on, a member runs the new release already.
-    begun = plan.change == "upgrade" and active & {h["wanted_release"] for h in hosts}
-    on_trial = restarts[:1] if len(restarts) > 1 and not begun else []
     steps, play, plays = list[Step](), 1, dict[str, int]()
     for number, step in enumerate(plan.steps, 1):
         node, stops = step.node, step.action == "stop"
@@ -231,7 +211,6 @@ def with_hosts(
                 host=host["host"],
                 new=step.action == "join" and node not in known,
                 drain=step.action in ("restart", "stop") and node in look.with_state,
-                trial=trial_seconds if step in on_trial else 0.0,
                 entries=tuple(entries),
                 endpoints=tuple(h["endpoint"] for h in listed),
                 former=host["seen"].get("release") or "",
@@ -253,7 +232,7 @@ def with_hosts(
     if steps and others and plan.change not in UPGRADES:
         text = "The members do not run the release %s of the inventory. upgrade.yml brings it."
         notes.append(text % ", ".join(sorted(others)))
-    return replace(plan, steps=tuple(steps), notes=tuple(notes))
+    return with_trial(replace(plan, steps=tuple(steps), notes=tuple(notes)), hosts, trial_seconds)
 
 
 def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) -> str:

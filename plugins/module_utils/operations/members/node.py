@@ -22,7 +22,7 @@ from .arrival import (
 )
 from .node_change import CONNECTED_TIMEOUT, SYNC_TIMEOUT, NodeChange
 from .quorum_check import refuse_strangers
-from .trial import application_of
+from .trial import after_trial, application_of
 
 STATES = ("present", "absent", "connected", "started", "restarted", "stopped")
 ARGUMENT_SPEC = {
@@ -46,7 +46,9 @@ def run(params: Options, session: Session) -> Data:
     session.sought = node
     if state not in TIMEOUTS:
         application_of(params)  # refuses them before the member is touched
-        return with_history(session, lambda: NodeChange(params, session).run())
+        return with_history(
+            session, lambda: NodeChange(after_trial(params, session), session).run()
+        )
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
     if state == "connected":
         arrival = wait_for_peers(session, node, params["earlier"], timeout)

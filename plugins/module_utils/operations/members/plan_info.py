@@ -27,15 +27,14 @@ from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..through import key_refusals, refused
 from .dead_nodes import without_dead
+from .going_on import restart_began, seconds_since
 from .hosts import (
     Host,
     disk_lists,
     interrupted,
     migrating,
     obstacles,
-    restart_began,
     running_twice,
-    seconds_since,
     silent,
     wanted,
     with_hosts,

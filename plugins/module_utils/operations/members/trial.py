@@ -91,6 +91,26 @@ def try_out(
         raise _worse(node, waited.last)
 
 
+def after_trial(params: Options, session: Session) -> Options:
+    """Try the member that an earlier run has upgraded, if the step names one.
+
+    Returns the options of aether_node for the rest of the step.
+    """
+    step = params["step"]
+    if not step.get("untried") or session.check_mode:
+        return params
+    try:
+        try_out(session, step["untried"], step["trial"], *application_of(params))
+    except AetherError as error:
+        text = (
+            " %s has the new release from an earlier run, and keeps it. No other member was"
+            " changed. To go back, run upgrade.yml -e aether_release=%s."
+        )
+        error.message += text % (step["untried"], step.get("former") or "ID")
+        raise
+    return {**params, "step": {**step, "trial": 0.0}}
+
+
 def _worse(node: str, why: str) -> AetherError:
     return AetherError("worse", "The trial has failed: %s." % why, node=node)
 

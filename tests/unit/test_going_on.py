@@ -1,0 +1,89 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What an earlier run has left counts for the same change, and for no other."""
+
+from __future__ import annotations
+
+import time
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.times import utc
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    going_on,
+    node,
+    plan_info,
+    trial,
+)
+from fakes import host, run
+from simnode.testing import SimCluster
+
+DAY = 24 * 3600
+OLD, NEW = "0123456789ab", "ba9876543210"
+
+
+@pytest.mark.parametrize(
+    ("days", "uptime", "in_play", "counts"),
+    [
+        (1, 90, True, True),
+        (30, 90, True, False),  # the restart was given up
+        (2, 1, True, False),  # another run has restarted this member
+        (1, 90, False, False),  # a run for other hosts
+        (-1, 90, True, False),  # a wrong clock
+    ],
+)
+def test_the_note_of_a_restart(days, uptime, in_play, counts):
+    noted = utc(time.time() - days * DAY)
+    hosts = [{"id": "n2", "in_play": in_play, "seen": {"restart_since": noted}}]
+    look = SimpleNamespace(uptimes={"n1": 90 * DAY, "n2": uptime * DAY})
+    assert going_on.restart_began("", hosts, look) == (noted if counts else "")
+
+
+def test_a_damaged_note_refuses_no_change():
+    hosts = [{"id": "n2", "in_play": True, "seen": {"restart_since": "2026-0"}}]
+    assert going_on.restart_began("", hosts, SimpleNamespace(uptimes={})) == ""
+
+
+@pytest.fixture(scope="module")
+def three():
+    with SimCluster(3) as made:
+        made.start_all()
+        yield made
+
+
+def upgrade(cluster, upgraded):
+    hosts = [
+        dict(host(cluster, i, release=NEW if i in upgraded else OLD), wanted_release=NEW)
+        for i in cluster.ids
+    ]
+    return run(plan_info, cluster, change="upgrade", hosts=hosts, trial_seconds=1.0)["plan"][
+        "steps"
+    ]
+
+
+@pytest.mark.parametrize(
+    ("upgraded", "trials"),
+    [
+        ([], [(1.0, ""), (0, ""), (0, "")]),
+        (["n2"], [(1.0, "n2"), (0, "")]),
+        (["n2", "n3"], [(0, "")]),
+    ],
+)
+def test_an_upgrade_has_a_trial_until_a_second_member_has_the_release(three, upgraded, trials):
+    assert [(step["trial"], step["untried"]) for step in upgrade(three, upgraded)] == trials
+
+
+def test_no_other_member_stops_if_the_upgraded_one_is_worse(monkeypatch):
+    monkeypatch.setattr(trial, "PATIENCE", 1.0)
+    with SimCluster(3) as cluster:
+        cluster.start_all()
+        step = upgrade(cluster, ["n2"])[0]
+        cluster.set("n2", heap=0.9)
+        given = {"name": step["node"], "state": "restarted", "step": step}
+        with pytest.raises(AetherError) as caught:
+            run(node, cluster, on_host=pytest.fail, **given)
+    assert "heap of n2" in caught.value.message
+    assert "upgrade.yml -e aether_release=" + OLD in caught.value.message
