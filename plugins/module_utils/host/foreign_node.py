@@ -1,0 +1,296 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads a node that was installed by hand: its process, its unit and its configuration.
+
+What it returns has secrets. plugin_utils/node_variables.py makes variables of it.
+"""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import pwd
+import re
+import shutil
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+from ..cluster.model import Data
+from ..generations.jar import of_jar
+from . import machine
+from .foreign_unit import ForeignUnit
+from .machine import read_text
+from .obstacles import is_seen
+from .process import SHELLS, Process, nodes
+from .running import UNIT, digest, drop_ins, foreign, is_foreign
+from .service import properties
+from .systemd import read_environment
+
+COPIES = "/var/backups/%s-before-adopt"
+RECORD = COPIES + "/node.json"  # what was read, for a run that finds the node stopped
+# What systemd, a login or a shell gives each process.
+AMBIENT = re.compile(
+    r"_|COLORTERM|DISPLAY|EDITOR|HOME|HOSTNAME|INVOCATION_ID|JOURNAL_STREAM|LANG|LANGUAGE|LOGNAME"
+    r"|MAIL|OLDPWD|PAGER|PATH|PS1|PWD|SHELL|SHLVL|STY|TERM|USER|WINDOW"
+    r"|(CACHE|CONFIGURATION|CREDENTIALS|LOGS|RUNTIME|STATE)_DIRECTORY"
+    r"|(BASH|DBUS|LC|LS|MEMORY_PRESSURE|MOTD|SUDO|SYSTEMD|XDG)_.*|LESS(OPEN|CLOSE)|TMUX(_PANE)?"
+    r"|HIST(CONTROL|FILE|SIZE)|SSH_(AUTH_SOCK|CLIENT|CONNECTION|TTY)"
+)
+MORE_OPTIONS = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")  # Java reads them before its arguments
+TEMPORARY = ("/dev/", "/proc/", "/sys/", "/tmp/", "/var/tmp/")
+SLACK = 1.0  # seconds by which the start of a process is uncertain
+
+
+def problem(sentence: str, name: str = "") -> Data:
+    """``name``: what overrides it in aether_adopt_accept. Empty if nothing does."""
+    return {"sentence": sentence, "name": name}
+
+
+class Found(NamedTuple):
+    """One of these. ``record``: the facts of a node whose step has begun. ``why_not``: a sentence."""
+
+    adopted: bool = False
+    node: ForeignNode | None = None
+    record: Data | None = None
+    why_not: str = ""
+
+    def as_data(self) -> Data:
+        """The result of aether_adopt_info."""
+        facts = self.node.facts() if self.node else self.record or {}
+        problems = list(self.node.problems()) if self.node else []
+        problems += [problem(self.why_not)] if self.why_not else []
+        return {"adopted": self.adopted, "node": facts, "problems": problems}
+
+
+def find_node(module: Any) -> Found:
+    """``module``: with the options OF_NODE."""
+    given = module.params
+    service, running = given["service"], nodes()
+    running = [process for process in running if process.service == service] or running
+    loaded = properties(module)["FragmentPath"]
+    files = foreign(UNIT % service, loaded, given["config_dir"] + "/aether.toml")
+    has_own_unit = bool(read_text(UNIT % service)) and not is_foreign(UNIT % service)
+    own_jar = given["install_dir"] + "/current/aether-node.jar"
+    in_service = [process for process in running if process.service == service]
+    if has_own_unit and not files and all(own_jar in process.command for process in in_service):
+        return Found(adopted=True)
+    record = _record(service)
+    is_half_done = has_own_unit and [record.get("process")] == [p.identity for p in running]
+    if record and (is_half_done or not running):
+        return Found(record=record)
+    if len(running) > 1:
+        names = ", ".join(process.service or "process %d" % process.pid for process in running)
+        text = "Several nodes run on the host (%s). Set aether_service_name to one of them." % names
+    elif not running:
+        text = (
+            "No node runs on the host, or only in a container. Start it as before. If the host is"
+            " new, leave it out of the inventory until adopt has ended, then use add_node."
+        )
+    elif "-jar" not in running[0].command[:-1]:
+        text = "The node was not started with java -jar FILE. Start it that way."
+    else:
+        return Found(node=ForeignNode(module, running[0]))
+    return Found(why_not=text)
+
+
+def _record(service: str) -> Data:
+    """What an earlier run has read. Empty if somebody has changed the node's files since."""
+    try:
+        record = dict(json.loads(read_text(RECORD % service)))
+        digests = record["digests"].items()
+    except (ValueError, TypeError, KeyError):
+        return {}
+    is_stale = any(is_foreign(path) and digest(read_text(path)) != then for path, then in digests)
+    return {} if is_stale else record
+
+
+class ForeignNode:
+    """``has_service``: whether systemd runs the process. ``service``: that, or the inventory's."""
+
+    def __init__(self, module: Any, process: Process):
+        self.module, self.given, self.process = module, module.params, process
+        command = process.command
+        place = command.index("-jar")
+        self.java, self.options = command[0], command[1:place]
+        self.jar, self.arguments = self.absolute(command[place + 1]), command[place + 2 :]
+        self.open_jar = process.open_file(self.jar) or self.jar
+        named = [word.partition("=")[2] for word in self.arguments if word.startswith("--config=")]
+        self.config = self.absolute(named[0]) if named else ""
+        self.has_service = self._is_main_process()
+        self.service = process.service if self.has_service else self.given["service"]
+        self.unit_path = self._shown(self.service, "FragmentPath")
+        paths = [self.unit_path] if is_foreign(self.unit_path) else []
+        self.unit_files = paths + [one["path"] for one in drop_ins(self.service)]
+        self.unit = ForeignUnit(self.service, {path: read_text(path) for path in self.unit_files})
+
+    def absolute(self, path: str) -> str:
+        return os.path.normpath(os.path.join(self.process.folder, path))
+
+    def _shown(self, service: str, name: str) -> str:
+        command = ["systemctl", "show", "--value", "--property", name, "--", service + ".service"]
+        return str(self.module.run_command(command)[1]).strip()
+
+    def _is_main_process(self) -> bool:
+        """What was started by cron or at a login may be in their services, too."""
+        process, parent = self.process, self.process.parent
+        main = self._shown(process.service, "MainPID") if process.service else ""
+        return main == str(process.pid) or (main == str(parent.pid) and parent.name in SHELLS)
+
+    def facts(self) -> Data:
+        user, group = self.process.owner
+        release = of_jar(self.open_jar)
+        texts = [path for path in (*self.unit_files, self.config) if path]
+        return {
+            "process": self.process.identity,
+            "service": self.service,
+            "has_service": self.has_service,
+            "user": _name(pwd.getpwuid, user),
+            "group": _name(grp.getgrgid, group),
+            "java": self.java_command(),
+            "options": self.options,
+            "more_options": self.more_options(),
+            "arguments": self.arguments,
+            "environment": self.environment(),
+            "config": self.config,
+            "toml": read_text(self.config),
+            "relative": {t: self.absolute(t) for t in self.named_files() if not os.path.isabs(t)},
+            "memory_mb": machine.memory_mb(),
+            "jar": self.jar,
+            "sha256": self.module.sha256(self.open_jar) or "",
+            "release": list(release or ()),
+            "repository": self.repository(),
+            "leaving": self.unit.leaving,
+            "digests": {path: digest(read_text(path)) for path in texts},
+        }
+
+    def java_command(self) -> str:
+        """The inventory's if that is the same program."""
+        found = shutil.which(self.java, path=self.process.environment.get("PATH"))
+        path = self.absolute(self.java) if "/" in self.java else found or self.java
+        named = shutil.which(self.given["java"], path=machine.COMMANDS) or ""
+        return (
+            str(self.given["java"]) if os.path.realpath(named) == os.path.realpath(path) else path
+        )
+
+    def environment(self) -> dict[str, str]:
+        """What somebody has set for the node."""
+        named = self.unit.variables()
+        for path in self.unit.environment_files():
+            named += read_environment(read_text(path))
+        return {
+            name: value
+            for name, value in self.process.environment.items()
+            if name in named or not AMBIENT.fullmatch(name)
+        }
+
+    def more_options(self) -> list[str]:
+        environment = self.process.environment
+        return [word for name in MORE_OPTIONS for word in environment.get(name, "").split()]
+
+    def repository(self) -> str:
+        """The folder of the repository ``local`` (docs/product.md 6)."""
+        options = [*self.more_options(), *self.options]
+        defined: Mapping[str, str] = dict(word.partition("=")[::2] for word in options)
+        home = defined.get("-Duser.home") or _home(self.process.owner[0])
+        maven = self.process.environment.get("M2_HOME")
+        settings = [home + "/.m2/settings.xml", *([maven + "/conf/settings.xml"] if maven else [])]
+        named = (local_repository(read_text(self.absolute(path)), home) for path in settings)
+        default = next(filter(None, named), home + "/.m2/repository")
+        return self.absolute(defined.get("-Dmaven.repo.local") or default)
+
+    def named_files(self) -> list[str]:
+        """Values of options, variables and the configuration that are paths of files."""
+        values = [option_value(word) for word in self.options]
+        values += self.environment().values()
+        values += re.findall(r'=\s*"([^"\n]+)"', read_text(self.config))
+        return [value for value in dict.fromkeys(values) if os.path.isfile(self.absolute(value))]
+
+    def problems(self) -> Iterator[Data]:
+        """Why the node could lose something with the collection's unit."""
+        for line in self.unit.lost():
+            text = "The collection's unit has nothing in the place of %s. " % str(line)
+            advice = "Move the line to a drop-in of its own, which stays."
+            if line.key in ("ExecStart", "Type", ""):
+                advice = "Let the unit start java itself, with Type=simple."
+            yield problem(text + advice, line.key)
+        for line in self.unit.overruling():
+            text = "A drop-in for several services has %s. Move the line to the unit of this one."
+            yield problem(text % str(line))
+        for option in self.options:
+            if option.startswith("@"):
+                yield problem(
+                    "Java has options in the file %s. Put them into the unit." % option[1:]
+                )
+        yield from self._problems_of_the_process()
+        yield from self._problems_of_files()
+
+    def _problems_of_the_process(self) -> Iterator[Data]:
+        parent = self.process.parent
+        if not self.has_service and parent.pid != 1:
+            yield problem(
+                "The node is a child of %s (process %d), which may start it again. End that"
+                " process and let the node run on, or start the node with systemd."
+                % (parent.name, parent.pid)
+            )
+        for path, read in ((self.config, self.config), (self.jar, self.open_jar)):
+            if os.path.exists(read) and os.path.getmtime(read) > self.process.started + SLACK:
+                text = (
+                    "%s was written after the node started, so it may not be what runs. Restart"
+                    " the node as before."
+                )
+                yield problem(text % path, path)
+        if self.config and not os.path.isfile(self.config):
+            text = "%s is missing, so the node's configuration is unknown. Put the file back."
+            yield problem(text % self.config, self.config)
+
+    def _problems_of_files(self) -> Iterator[Data]:
+        for path in map(self.absolute, self.named_files()):
+            if not is_seen(path, self.service):
+                text = (
+                    "The node uses %s, and the collection's unit hides that folder. Add a drop-in"
+                    " with ProtectHome=read-only or PrivateTmp=false, or move the file."
+                )
+                yield problem(text % path, path)
+        writable = (*TEMPORARY, self.given["data_dir"] + "/")
+        for path in [] if self.unit.opens_folders() else sorted(set(self.process.written_files())):
+            if not path.startswith(writable):
+                text = (
+                    "The node writes to %s, which the collection's unit forbids. Add a drop-in with"
+                    " ReadWritePaths=%s."
+                )
+                yield problem(text % (path, os.path.dirname(path)), path)
+        link = self.given["install_dir"] + "/current"
+        if os.path.exists(link) and not os.path.islink(link):
+            text = "The collection needs %s for a link. Set aether_install_dir to another folder."
+            yield problem(text % link)
+
+
+def option_value(option: str) -> str:
+    """What may be a path in an option of Java."""
+    if option.startswith("-javaagent:"):
+        return option.partition(":")[2].partition("=")[0]
+    return option.partition("=")[2]
+
+
+def local_repository(settings: str, home: str) -> str:
+    """The folder that a settings.xml of Maven names. Empty if it names none."""
+    text = re.sub(r"<!--.*?-->", "", settings, flags=re.S)
+    found: Sequence[str] = re.findall(r"<localRepository>\s*(.*?)\s*</", text, re.S)
+    path = "".join(found[:1]).replace("${user.home}", home)
+    return home + path[1:] if path.partition("/")[0] == "~" else path
+
+
+def _name(lookup: Any, number: int) -> str:
+    with suppress(KeyError):
+        return str(lookup(number)[0])
+    return str(number)
+
+
+def _home(user: int) -> str:
+    with suppress(KeyError):
+        return pwd.getpwuid(user).pw_dir
+    return "?"  # as Java has it

@@ -1,0 +1,76 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: aether_adopt_info
+short_description: Read a node that was installed by hand
+version_added: 0.5.0
+description:
+  - Finds the node's process on the host, and reads its command, environment, unit and
+    configuration. Changes nothing. Run it as root.
+  - The result has the node's secrets. Give the task C(no_log=true).
+  - M(pragmatica.aether.aether_adopt_check) compares the result with the inventory.
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.installed_node
+author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+"""
+
+EXAMPLES = r"""
+- name: Read the node that runs on the host
+  pragmatica.aether.aether_adopt_info:
+  register: running
+  no_log: true
+"""
+
+RETURN = r"""
+adopted:
+  description: Whether the node has the collection's unit and configuration already.
+  returned: always
+  type: bool
+node:
+  description:
+    - What the node runs with, such as its C(service), C(user), Java C(options), C(arguments),
+      C(environment), C(toml), the C(sha256) of its JAR, and the C(repository) of its slices.
+    - Empty if it is adopted, or cannot be read.
+  returned: always
+  type: dict
+problems:
+  description:
+    - Why the node cannot be taken over as it is.
+    - Each has a C(sentence), and the C(name) with which C(aether_adopt_accept) overrides it.
+  returned: always
+  type: list
+  elements: dict
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.host.foreign_node import Found, find_node
+from ..module_utils.host.obstacles import OF_NODE
+
+ARGUMENT_SPEC = OF_NODE
+
+
+def main() -> None:
+    module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        found = find_node(module).as_data()
+    except (OSError, LookupError) as error:  # no_log would hide the reason of a failure
+        text = "The node cannot be read (%s). It may have ended just now. Run the play again."
+        found = Found(why_not=text % error).as_data()
+    module.exit_json(changed=False, **found)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,49 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""README's play for a cluster that was installed by hand."""
+
+from __future__ import annotations
+
+import by_hand
+import pytest
+from lab import BLUEPRINT, SLICES, Lab, slice_jar
+
+THREE = ["n1", "n2", "n3"]
+LIBRARY = "org/example/money/2.0.0/money-2.0.0.jar"
+
+
+@pytest.fixture(scope="module")
+def lab(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("adopt")
+    with Lab("t-adopt", THREE, folder, time_factor=0.2, formation="ok", artifacts="none") as made:
+        names = [entry["artifact"].split(":") for entry in SLICES]
+        paths = ["org/example/{1}/{2}/{1}-{2}.jar".format(*name) for name in names]
+        for host in THREE:
+            by_hand.install(made, host, THREE, dict.fromkeys([*paths, LIBRARY], slice_jar()))
+        by_hand.start(made, THREE)
+        made.request("POST", "n1", "/api/blueprint", BLUEPRINT)
+        made.wait(lambda: made.active("n1") == 5, "the slices to be active")
+        made.variables = {"aether_jar": ""}
+        yield made
+
+
+def test_adopt(lab, play):
+    unit = by_hand.read(lab, "n2", by_hand.UNIT % "aether")
+    refused = lab.play("adopt", THREE, "-vv", ok=False)
+    assert "[would_change]" in refused.text
+    assert by_hand.PASSWORD not in refused.output
+    assert refused.changes == []
+    play.options = by_hand.paste(lab, refused.output)
+    with lab.witness() as witness:
+        play.works(THREE)
+    lab.judge(witness)
+    assert all(lab.release(host) and lab.active(host) == 5 for host in THREE)
+    environment = by_hand.environment(lab, "n2")
+    assert environment["SHOP_MODE"] == "live now"
+    assert environment["AETHER_APP_GREET_PASSWORD"] == by_hand.PASSWORD
+    assert 'text = "Good day"' in by_hand.read(lab, "n2", "/etc/aether/aether.toml")
+    lab.pool.exec("n2", "test", "-f", "/var/lib/aether/repository/" + LIBRARY)
+    copy = "/var/backups/aether-before-adopt" + by_hand.UNIT % "aether"
+    assert by_hand.read(lab, "n2", copy) == unit
