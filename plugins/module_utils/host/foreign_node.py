@@ -51,7 +51,7 @@ def problem(sentence: str, name: str = "") -> Data:
 
 
 class Found(NamedTuple):
-    """One of these. ``record``: the facts of a node whose step has begun. ``why_not``: a sentence."""
+    """Has one of these. ``record``: the facts of a node whose step has begun."""
 
     adopted: bool = False
     node: ForeignNode | None = None
