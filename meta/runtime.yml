@@ -48,6 +48,8 @@ plugin_routing:
     aether_threshold: *operation
     aether_database_info: &host
       action_plugin: pragmatica.aether.aether_host_info
+    aether_adopt: *host
+    aether_adopt_info: *host
     aether_preflight_info: *host
     aether_reach_info: *host
     aether_support_info: *host

@@ -24,8 +24,9 @@ options:
       - V(restart) - every member restarts, with --limit only those.
       - V(upgrade) - members that run another release than the inventory names restart.
       - V(full_restart) - every node stops, and those that stay form the cluster anew.
+      - V(adopt) - members that were installed by hand restart, as M(pragmatica.aether.aether_adopt_check) has found them.
     type: str
-    choices: [start, add, remove, replace, restart, upgrade, full_restart]
+    choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
     required: true
   remove:
     description: Ids of the members that leave.

@@ -140,14 +140,19 @@ class Adoption:
             return
         release = member.facts["release"] if member else None
         if release and not Release(*release).is_operated:
-            yield Finding("other_release", refusal("The node runs", Release(*release)))
+            yield Finding("release", refusal("The node runs", Release(*release)))
             return
-        for problem in [*read["problems"], *(member.problems() if member else ())]:
+        problems, names = list(read["problems"]), []
+        try:
+            problems += member.problems() if member else ()
+            names = member.differences() if member else []
+        except ValueError as error:
+            problems.append({"sentence": "No variable describes the node: %s." % error, "name": ""})
+        for problem in problems:
             text, name = problem["sentence"], problem["name"]
             if not name or name not in value_of("aether_adopt_accept", host):
                 more = " To go on all the same, add %s to aether_adopt_accept." % name
                 yield Finding("not_understood", text + (more if name else ""))
-        names = member.differences() if member else []
         if names:
             text = (
                 "The inventory differs from what runs in %s. Write the variables above into the"

@@ -42,6 +42,9 @@ def results_of(
         order = FORMER_ORDER if any(known.get("peers") for known in looks) else NEW_ORDER
         order = next((known["repositories"] for known in looks if known.get("repositories")), order)
         step = {**step, "api": plan["api"], "group": group, "lock": lock, "repositories": order}
+        if plan["change"] == "adopt":
+            runs = hostvars[host]["aether__adoption"]["members"].get(host) or {}
+            step.update(adoption=runs, repositories=runs.get("repositories", order))
     left = steps_left(hostvars) if hostvars[host].get("aether_window") else {}
     if left:  # the new nodes are no members yet
         plan = {**plan, "members": left["members"], "notes": [*plan["notes"], left["msg"]]}

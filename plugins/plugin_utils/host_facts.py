@@ -85,6 +85,9 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
             seen=seen if "active" in seen else {},
             wanted_release=(installed or jar["sha256"])[:12].lower(),
             installed=bool(installed),
+            adoption=(variables.get("aether__adoption") or {})
+            .get("members", {})
+            .get(member["host"]),
             retired=False,
             errors=errors,
         )

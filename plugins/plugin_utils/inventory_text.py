@@ -95,6 +95,12 @@ def inventory_text(group: str, hosts: Mapping[str, Data], comments: Sequence[str
     shared = [name for name in shared if name not in OF_A_HOST]
     common = {name: first[name] for name in shared if not _is_default(name, first[name])}
     each = {h: {n: v for n, v in own.items() if n not in shared} for h, own in shown.items()}
+    # A new host gets what the members have in common.
+    for name in sorted({"aether_config", "aether_extra_env"}.difference(shared)):
+        common[name] = _common([own[name] for own in shown.values()])
+    for own in each.values():
+        if "aether_config" in own:
+            own["aether_host_config"] = _rest(own.pop("aether_config"), common["aether_config"])
     lines = list(comments)
     if secrets.names:
         lines.append("Put these secrets into a vault: %s." % ", ".join(secrets.names.values()))
@@ -107,3 +113,23 @@ def inventory_text(group: str, hosts: Mapping[str, Data], comments: Sequence[str
 
 def _is_default(name: str, value: Any) -> bool:
     return not ALWAYS.fullmatch(name) and value == options()[name].get("default")
+
+
+def _common(trees: Sequence[Data]) -> Data:
+    """The values that all have."""
+    found = {}
+    for key, value in trees[0].items():
+        others = [tree.get(key) for tree in trees]
+        if all(other == value for other in others):
+            found[key] = value
+        elif all(isinstance(other, dict) for other in others):
+            found[key] = _common([tree[key] for tree in trees])
+    return {key: value for key, value in found.items() if value != {}}
+
+
+def _rest(tree: Data, common: Data) -> Data:
+    return {
+        key: _rest(value, common.get(key, {})) if isinstance(value, dict) else value
+        for key, value in tree.items()
+        if value != common.get(key)
+    }

@@ -10,7 +10,7 @@ a value that cannot be used at all.
 
 from __future__ import annotations
 
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Mapping, Sequence
 from types import MappingProxyType
 from typing import Any
@@ -21,6 +21,7 @@ from ..module_utils.cluster.model import Data
 from ..module_utils.host.config_rules import port_findings, secret_findings
 from ..module_utils.host.configuration import OF_VARIABLES, SIZES, configure, databases, values
 from ..module_utils.host.sections import Database
+from ..module_utils.host.shared_file import with_lines
 from ..module_utils.host.systemd import arguments, environment_lines, plain_value
 from .inventory import SERVICE_OPTIONS, variable_of
 from .units import NODE, UNIT, unit
@@ -82,7 +83,8 @@ class NodeFiles:
             own = [self["data_dir"], self["config_dir"], self.unit_path + ".d", self.unit_path]
             return {**found, "enabled": False, "absent": own if self["purge"] else []}
         fence = self.unit_path + ".d/replaced.conf"
-        return {**found, "enabled": True, "files": self.files(), "absent": [fence]}
+        found.update(enabled=True, files=self.files(), absent=[fence])
+        return taking_over(found, self.step["adoption"]) if self.step.get("adoption") else found
 
     def wanted_start(self) -> Data:
         """aether_node checks that the node has started with this."""
@@ -134,6 +136,25 @@ class NodeFiles:
             # A node that is back within 12 s never joins again (docs/product.md 2).
             restart_sec=str(max(self["restart_sec"], 30)),
         )
+
+
+def taking_over(service: Data, runs: Variables) -> Data:
+    """The options of aether_service for a node that was installed by hand.
+
+    Its environment is in the inventory now. So no former line stays in a shared file, and no
+    drop-in that would overrule the inventory.
+    """
+    files, absent = [], [*service["absent"], *runs["leaving"]]
+    for file in service["files"]:
+        if not file.get("shared"):
+            files.append(file)
+        elif file["secret_content"]:
+            lines = b64decode(file["secret_content"]).decode("utf-8")
+            files.append(secret_file(file["path"], with_lines("", lines)))
+        else:
+            absent.append(file["path"])
+    process = {"process": runs["process"]} if runs["process"] else {}
+    return {**service, "files": files, "absent": absent, **process}
 
 
 def node_findings(variables: Variables, members: int) -> list[str]:

@@ -84,8 +84,8 @@ def install(lab, host, hosts, jars):
     lab.pool.exec(host, "chown", "-R", "aether:aether", "/opt/aether", home)
 
 
-def start(lab, hosts, command="systemctl daemon-reload && systemctl enable --now aether"):
-    """One after the other: nodes that start together never connect."""
+def start(lab, hosts, commands=None):
+    """One after the other: nodes that start together never connect. ``commands``: by host."""
 
     def has_come(host, started):
         if 2 * len(started) <= len(hosts):
@@ -93,7 +93,8 @@ def start(lab, hosts, command="systemctl daemon-reload && systemctl enable --now
         return all(lab.at_one(one, started) for one in started)
 
     for number, host in enumerate(hosts, 1):
-        lab.pool.exec(host, "sh", "-c", command)
+        command = (commands or {}).get(host, "systemctl enable --now aether")
+        lab.pool.exec(host, "sh", "-c", "systemctl daemon-reload && " + command)
         lab.wait(partial(has_come, host, hosts[:number]), "%s to join" % host, 120)
 
 

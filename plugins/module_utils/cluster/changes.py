@@ -87,6 +87,7 @@ def _change(cluster: Situation) -> list[Step]:
     present = [i for i in staying if i not in cluster.left_out]
 
     chosen = {"restart": want.only or staying, "upgrade": want.outdated, "replace": want.misled}
+    chosen["adopt"] = want.only
     change = Change(
         cluster.peers,
         restart=tuple(i for i in chosen.get(want.change, ()) if i not in cluster.restarted),
@@ -135,6 +136,7 @@ def _reason(cluster: Situation, step: Step, leader: str, steps: Sequence[Step]) 
         return "%s restarts with %s." % (node, peers)
     reasons = {
         "replace": ": its peer list has a former address of another member",
+        "adopt": " with the collection's unit, and the same release and configuration",
         "upgrade": " with the release and the configuration of the inventory",
     }
     last = " last, because it leads" if node == leader else ""

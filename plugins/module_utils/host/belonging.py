@@ -19,9 +19,9 @@ PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
 
 
 def node_id_of(command: str) -> str:
-    """The id in the command line of a node. Empty without one."""
+    """The id in the command line of a node. Empty without one, or if a variable has it."""
     found = NODE_ID.search(command)
-    return found[1] if found else ""
+    return found[1] if found and "$" not in found[1] else ""
 
 
 def peers_of(command: str) -> list[str]:

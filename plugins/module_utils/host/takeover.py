@@ -33,7 +33,7 @@ Description=Aether node, as it ran without systemd
 User={user}
 Group={group}
 WorkingDirectory={folder}
-EnvironmentFile={environment}
+EnvironmentFile={file}
 ExecStart={command}
 
 [Install]
@@ -128,7 +128,7 @@ class Takeover:
         node, environment = self.node, self.copies + "/environment"
         self.write(environment, environment_lines(self.facts["environment"]), 0o600)
         command = arguments(["/usr/bin/env", self.facts["java"], *node.process.command[1:]])
-        more = {"folder": node.process.folder, "environment": environment}
+        more = {"folder": node.process.folder, "file": environment}
         text = AS_IT_RAN.format(**self.facts, **more, command=command.strip())
         self.write(UNIT % node.service, text, 0o600)  # the command may have secrets
 

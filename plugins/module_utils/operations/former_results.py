@@ -41,6 +41,7 @@ OPERATIONS = {
     "remove": "shrink",
     "restart": "roll",
     "upgrade": "roll",
+    "adopt": "roll",
     "full_restart": "restart",
 }
 

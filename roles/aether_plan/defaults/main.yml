@@ -4,6 +4,7 @@
 ---
 # Described in meta/argument_specs.yml.
 aether_change: start
+aether_adopt_accept: []
 aether_remove: ""
 aether_remove_dead: false
 aether_keep_lists: false

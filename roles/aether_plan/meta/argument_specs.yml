@@ -11,9 +11,15 @@ argument_specs:
     options:
       aether_change:
         type: str
-        choices: [start, add, remove, replace, restart, upgrade, full_restart]
+        choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
         default: start
         description: The change to plan.
+      aether_adopt_accept:
+        type: list
+        elements: str
+        default: []
+        version_added: 0.5.0
+        description: What C(adopt) may change or drop, by the names in its refusals, such as V(aether_heap) or V(ExecStartPre).
       aether_remove:
         type: str
         default: ""

@@ -23,6 +23,10 @@
     aether__cpu_seconds: 0.5
     aether__is_verified: true
 
+- name: Read the nodes that were installed by hand
+  ansible.builtin.include_tasks: adopt.yml
+  when: aether_change == 'adopt'
+
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:
     state: settled
@@ -98,11 +102,17 @@
 - name: Prepare the hosts on which a node starts
   when: aether__starts
   block:
+    - name: Prepare a node that was installed by hand
+      ansible.builtin.include_tasks: take_over.yml
+      when: aether_change == 'adopt' and inventory_hostname in aether__adoption.members
+
     - name: Install the release
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_install
         tasks_from: install.yml
-      when: aether__wanted_release is defined and aether_release | length == 0  # else the hosts have it
+      when:
+        - aether__wanted_release is defined and aether_release | length == 0  # else the hosts have it
+        - aether_change != 'adopt'
 
     - name: Copy the release of the members, or certificates
       ansible.builtin.include_tasks: files.yml
