@@ -549,7 +549,7 @@ def parser() -> argparse.ArgumentParser:
     sub = verb("jar", "build the simulated node's JAR and print its path")
     sub.add_argument("out", nargs="?", type=Path, help="copy it here")
     sub.add_argument("--api", choices=["v1", "runbook"], default="v1", help="which API the node has; by default %(default)s")
-    sub.add_argument("--release", default="", help="a word that goes into it, for another checksum")
+    sub.add_argument("--release", default="", help="rc4, another release after April, or any word for another checksum; with switches: rc4+time_factor=0.1,never_halts=true")
     sub = verb("javac", "compile with the hosts' JDK")
     sub.add_argument("source", type=Path, help="folder with *.java")
     sub.add_argument("output", type=Path, help="folder for the classes")

@@ -22,6 +22,13 @@ public final class Launcher {
         builder.environment().put("SIMNODE_CHILD", "1");
         String home = System.getProperty("user.home") + "/.m2/repository";
         builder.environment().put("SIMNODE_LOCAL", System.getProperty("maven.repo.local", home));
+        StringBuilder properties = new StringBuilder();
+        for (String name : System.getProperties().stringPropertyNames()) {
+            if (name.startsWith("aether.") || name.equals("maven.repo.local") || name.equals("user.home")) {
+                properties.append("-D").append(name).append('=').append(System.getProperty(name)).append('\n');
+            }
+        }
+        builder.environment().put("SIMNODE_PROPERTIES", properties.toString());
         Process child = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             // SIGTERM by its handle, for Process.destroy() would close its standard input as well.

@@ -1,0 +1,541 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The simulated rc4 node against docs/product-rc4.md, on a virtual clock."""
+
+from __future__ import annotations
+
+import base64
+import io
+import random
+import zipfile
+
+import pytest
+from cryptography.hazmat.primitives import hashes
+from cryptography.hazmat.primitives.kdf.hkdf import HKDF
+from simnode.repository import path_of
+from simrc4.settings import derived_key
+from simrc4.switches import load
+from simrc4.world import CONFIG, REPOSITORY, SECRET, World
+
+HOSTS = ("n1", "n2", "n3")
+CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
+BLUEPRINT = 'id = "%s"\n[[slices]]\nartifact = "%s"\n' % (SHOP, CART)
+MANIFEST = "route.0.method=GET\nroute.0.path=/cart/{id}\nroute.0.security=public\n"
+
+
+def jar(files):
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        for name, text in files.items():
+            archive.writestr(name, text)
+    return content.getvalue()
+
+
+def formed(size=3, **switches):
+    world = World(**switches)
+    world.form(size)
+    return world
+
+
+def post(world, path, body=b"", host="n2"):
+    return world.request(host, "POST", "/api/v1" + path, body)
+
+
+def said(response):
+    return response.status, response.body.get("detail", "")
+
+
+def own(world, host):
+    return world.get(host, "/nodes/status/" + world.running[host].id)
+
+
+def voters(world, host):
+    return own(world, host)["voterReconfiguration"].get("installedVoters")
+
+
+def phase(world, old, host="n2"):
+    response = world.request(host, "GET", "/api/v1/nodes/replacements")
+    entries = response.body if response.status == 200 else []
+    return next((entry["phase"] for entry in entries if entry["original"] == old), None)
+
+
+def replace(world, host, new, via="n2"):
+    """In place: reserve, stop, start."""
+    old = world.runs[host].node.id
+    assert post(world, "/nodes/replace/" + old, {"replacement": new}, via).status == 200
+    world.stop(host)
+    world.start_node(host, new)
+    return old
+
+
+def with_application(world, hosts=HOSTS, more=""):
+    for host in hosts:
+        content = jar({"META-INF/slice/Cart.manifest": MANIFEST})
+        world.disks[host].files["%s/%s" % (REPOSITORY, path_of(CART))] = content
+    answer = post(world, "/blueprints", BLUEPRINT + more)
+    world.advance(5)
+    return answer
+
+
+def cart(world, host):
+    return world.request(host, "GET", "/cart/7", application=True).status
+
+
+# --- 2. The process
+
+GOOD = {"AETHER_CLUSTER_NAME": "shop", "AETHER_CLUSTER_SECRET": "s"}
+PEERS = "--peers=a:n1:8090,b:n2:8090,c:n3:8090"
+COMMAND = ["java", "-jar", "aether-node.jar", "--config=" + CONFIG, "--node-id=a", PEERS]
+NO_SECRET = {"AETHER_CLUSTER_NAME": "shop"}
+JWT = '[app-http]\nenabled = true\nsecurity_mode = "jwt"\n'
+
+
+@pytest.mark.parametrize(
+    "command, environ, toml, code, line",
+    [
+        (COMMAND, {}, "", 1, "AETHER_CLUSTER_NAME is not set"),
+        (COMMAND, dict(GOOD, AETHER_CLUSTER_NAME="My_Shop"), "", 1, "is malformed"),
+        ([PEERS], GOOD, "", 1, "FATAL: No node id"),
+        (["--node-id=a", "--peers=a:n1:1,b:n2:1"], GOOD, "", 1, "at least 3"),
+        (COMMAND, NO_SECRET, "", 1, "No cluster secret configured"),
+        (COMMAND, NO_SECRET, '[tls]\ncluster_secret = "s"', 1, "No cluster secret configured"),
+        (COMMAND, NO_SECRET, 'cluster.tls = true\ntls.cluster_secret = "s"', None, "is running"),
+        (["-Daether.storage.defaultRoot=/usr/x", *COMMAND], GOOD, "", 1, "is not writable"),
+        (["--config=/missing", *COMMAND], {}, "", 65, "config file '/missing'"),
+        (COMMAND, GOOD, "[cluster", 65, "FATAL: refusing to start: config file"),
+        (COMMAND, GOOD, "cluster.nodes = 4", 65, "cluster.nodes"),
+        (COMMAND, GOOD, 'app-http.port = "80x"', 65, "wrong type"),
+        (COMMAND, GOOD, "dht.replication.target_rf = 3", 65, "target_rf"),
+        (COMMAND, GOOD, JWT, 65, "jwks_url"),
+        (COMMAND, GOOD, JWT + 'jwks_url = "http://127.0.0.1/keys"', None, "is running"),
+        (COMMAND, GOOD, "cluster.nodes = 9", None, "is running"),
+    ],
+)
+def test_start(command, environ, toml, code, line):
+    world = World()
+    world.disks["n1"].files[CONFIG] = toml
+    world.disks["n1"].read_only.append("/usr")
+    world.start("n1", command, environ)
+    world.advance(10)
+    assert world.exit_code("n1") == code and line in world.log("n1")
+
+
+def test_switches_come_from_the_jar_then_the_file_then_the_environment(tmp_path):
+    file = tmp_path / "switches.json"
+    file.write_text('{"formation": "ok", "time_factor": 0.5, "cpu": 0.3}')
+    environ = {"AETHER_SIM_SWITCHES": str(file), "AETHER_SIM_CPU": "0.9"}
+    switches = load({"time_factor": "0.1", "never_halts": "true"}, environ)
+    assert (switches.never_halts, switches.time_factor, switches.cpu) == (True, 0.5, 0.9)
+    for wrong in ({"never_halt": True}, {"never_halts": "maybe"}):
+        with pytest.raises(ValueError, match="never_halt"):
+            load(wrong, environ)
+
+
+# --- 3. Ids, forming and the majority
+
+
+@pytest.mark.parametrize("deviates", [False, True])
+def test_it_forms_only_with_all(deviates):
+    world, peers = World(forms_with_majority=deviates), {"a": "n1", "b": "n2", "c": "n3"}
+    world.start_node("n1", "a", peers)
+    world.start_node("n2", "b", peers)
+    world.advance(1000)
+    assert world.request("n1", "GET", "/health/ready").status == (200 if deviates else 503)
+    world.start_node("n3", "c", peers)
+    world.advance(10)
+    wanted = {"stage": "STABLE", "installedEpoch": 0, "installedVoters": ["a", "b", "c"]}
+    assert [own(world, host)["voterReconfiguration"] for host in HOSTS] == [wanted] * 3
+
+
+def test_a_waiting_node_never_forgets_one_that_it_has_seen():
+    world, keys = World(), {"AETHER_API_KEYS": "k:x:service:VIEWER"}
+    world.key = "k"
+    for host, node_id in (("n1", "a"), ("n2", "b")):
+        world.start_node(host, node_id, {"a": "n1", "b": "n2", "c": "n3"}, environ=keys)
+    world.advance(10)
+    world.kill("n2")
+    for host, node_id in (("n2", "b2"), ("n3", "c")):
+        world.start_node(host, node_id, {"a": "n1", "b2": "n2", "c": "n3"}, environ=keys)
+    world.advance(1000)
+    assert own(world, "n3")["voterReconfiguration"] == {"stage": "GENESIS_PENDING"}
+
+
+@pytest.mark.parametrize("deviates, code", [(False, 78), (True, None)])
+def test_an_id_that_returns_is_refused(deviates, code):
+    world = formed(accepts_returning_id=deviates)
+    world.stop("n3")
+    assert world.exit_code("n3") == 143
+    world.advance(3600)
+    world.start_node("n3", "n3-1")
+    world.advance(10)
+    assert world.exit_code("n3") == code
+    assert ("identity n3-1 was refused by the cluster" in world.log("n3")) != deviates
+    assert world.witness.complaints() == ["n3-1 was started 2 times: n3, n3."]
+
+
+def test_old_ids_are_accepted_after_all_have_stopped_and_the_state_is_gone():
+    world = formed()
+    with_application(world)
+    world.kill(*HOSTS)
+    world.form()
+    assert world.get("n1", "/blueprints") == {} and len(world.witness.reused_ids()) == 3
+
+
+@pytest.mark.parametrize(
+    "seconds, never_halts, code", [(10, False, None), (20, False, 2), (60, True, None)]
+)
+def test_a_cut_halts_all(seconds, never_halts, code):
+    world = formed(5, never_halts=never_halts)
+    world.cut(*world.running)
+    assert post(world, "/thresholds", dict(metric="m", warning=1, critical=2), "n1").status == 503
+    world.advance(seconds)
+    world.heal()
+    world.advance(10)
+    assert [world.exit_code(host) for host in world.runs] == [code] * 5
+    assert ("DRAINING (reason=QUORUM_LOSS)" in world.log("n1")) == (code == 2)
+    assert len(world.witness.spans) == 1 and world.witness.complaints()
+
+
+def test_the_majority_goes_on_without_its_leader_whose_seat_stays():
+    world = formed()
+    world.cut("n1")
+    world.advance(100)
+    status = own(world, "n3")
+    assert world.exit_code("n1") == 2 and world.witness.complaints() == []
+    assert (status["leader"], status["cluster"]["nodeCount"]) == ("n2-1", 2)
+    assert voters(world, "n3") == ["n1-1", "n2-1", "n3-1"]
+    view = world.get("n3", "/cluster/membership")
+    assert [member["state"] for member in view["members"]] == ["Dead", "Member", "Member"]
+    assert (view["strictCoreMemberCount"], view["requiredThreshold"]) == (2, 2)
+
+
+def test_the_witness_takes_an_excuse_only_for_spans_that_begin_under_it():
+    world = formed()
+    with world.witness.excusing("announced"):
+        world.kill(*HOSTS)
+    world.form(number=2)
+    assert world.witness.complaints() == []
+    world.kill("n1", "n2")
+    assert "lost" in world.witness.complaints()[0]
+    assert World().witness.complaints() == ["No majority was ever seen."]
+
+
+# --- 4 and 5. Seats and replacements
+
+
+@pytest.mark.parametrize("deviates, code", [(False, 2), (True, None)])
+def test_a_node_without_a_reservation_is_drained(deviates, code):
+    world = formed(keeps_surplus=deviates)
+    world.start_node("n4", "n4-1")
+    world.advance(60)
+    assert world.exit_code("n4") == code and len(voters(world, "n1")) == 3
+
+
+def test_a_node_without_a_reservation_gets_no_dead_seat_nor_a_new_one():
+    world = formed()
+    world.kill("n3")
+    assert post(world, "/cluster/scale", {"count": 5, "expectedVersion": 0}).status == 200
+    for host in ("n3", "n4", "n5"):
+        world.start_node(host, host + "-2")
+    world.advance(600)
+    assert voters(world, "n3") == ["n1-1", "n2-1", "n3-1"]
+
+
+def test_a_replacement_beside_the_leader_goes_through_its_phases():
+    world = formed(founder_retires=True)
+    with_application(world, [*HOSTS, "n4"])
+    entry = post(world, "/nodes/replace/n1-1", {"replacement": "n4-1"}).body
+    assert entry.items() >= dict(original="n1-1", replacement="n4-1", mode="EXTERNAL").items()
+    world.start_node("n4", "n4-1")
+    seen = []
+    world.until(lambda: seen.append(phase(world, "n1-1")) or seen[-1] == "DONE")
+    expected = "PROVISIONING JOINING SWAPPING CANARY DRAINING_OLD RETIRING_OLD DONE"
+    assert list(dict.fromkeys(filter(None, seen))) == expected.split()
+    assert world.exit_code("n1") == 2 and voters(world, "n4") == ["n2-1", "n3-1", "n4-1"]
+    assert cart(world, "n4") == 200 and world.witness.complaints() == []
+
+
+def test_all_members_are_replaced_in_place_twice():
+    world = formed(founder_retires=True)
+    for number in (2, 3):
+        for host in reversed(HOSTS):
+            old = replace(world, host, "%s-%d" % (host, number), via=host)
+            world.advance(60)
+            assert phase(world, old) == "DONE"
+    assert voters(world, "n1") == ["n1-3", "n2-3", "n3-3"] and world.witness.complaints() == []
+
+
+def test_a_founder_gives_up_its_seat_and_blocks_all_later_replacements():
+    world = formed()
+    replace(world, "n3", "n3-2")
+    world.advance(60)
+    assert phase(world, "n3-1") == "RETIRING_OLD" and "n3-2" in voters(world, "n1")
+    assert post(world, "/nodes/replacements/settle/n3-1", {"outcome": "keep-new"}).status == 409
+    for outcome in ("keep-new", "roll-back", "neither"):
+        world.advance(400)
+        assert phase(world, "n3-1") == "FAILED_KEPT_BOTH"
+        assert post(world, "/nodes/replace/n2-1", {"replacement": "n2-2"}).status == 409
+        settled = post(world, "/nodes/replacements/settle/n3-1", {"outcome": outcome})
+        assert settled.status == (400 if outcome == "neither" else 200)
+
+
+@pytest.mark.parametrize("switch", [{"address_reusable": False}, {"never_swaps": True}])
+def test_a_replacement_that_gets_no_seat_is_rolled_back(switch):
+    world = formed(**switch)
+    replace(world, "n3", "n3-2")
+    world.advance(700)
+    assert phase(world, "n3-1") == "ROLLED_BACK" and world.exit_code("n3") == 2
+    assert said(post(world, "/nodes/replace/n3-1", {"replacement": "n3-2"}))[0] == 409
+    assert post(world, "/nodes/replace/n3-1", {"replacement": "n3-3"}).status == 200
+
+
+def test_a_replacement_that_dies_in_the_canary_gives_the_seat_back():
+    world = formed()
+    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
+    world.start_node("n4", "n4-1")
+    world.until(lambda: phase(world, "n3-1") == "CANARY")
+    world.kill("n4")
+    world.advance(200)
+    assert phase(world, "n3-1") == "ROLLED_BACK" and "n3-1" in voters(world, "n3")
+
+
+@pytest.mark.parametrize("host, ends", [("n5", "DONE"), ("n4", "FAILED_KEPT_BOTH")])
+def test_of_two_dead_seats_a_replacement_takes_the_last(host, ends):
+    world = formed(5, founder_retires=True)
+    world.kill("n4", "n5")
+    world.advance(100)
+    old = replace(world, host, host + "-2")
+    world.advance(300)
+    assert phase(world, old) == ends and "n5-1" not in voters(world, "n1")
+
+
+@pytest.mark.parametrize(
+    "switches, old, new, status",
+    [
+        ({}, "n3-1", "n3-2", 200),
+        ({}, "n9-1", "n3-2", 404),
+        ({}, "n3-1", "n2-1", 409),
+        ({"remembers_dead": False}, "n3-1", "n3-2", 404),
+        ({"has_replace": False}, "n3-1", "n3-2", 404),
+        ({"build_version": "1.0.0-rc3"}, "n3-1", "n3-2", 404),
+    ],
+)
+def test_the_request_for_a_member_that_has_long_been_dead(switches, old, new, status):
+    world = formed(**switches)
+    world.kill("n3")
+    world.advance(3600)
+    assert post(world, "/nodes/replace/" + old, {"replacement": new}).status == status
+
+
+# --- 6. Draining
+
+
+@pytest.mark.parametrize("deviates, code, after", [(False, 2, 404), (True, None, 200)])
+def test_a_drain_ends_the_process(deviates, code, after):
+    world = formed(drain_never_ends=deviates)
+    assert post(world, "/nodes/drain/n3-1").body["state"] == "DRAINING"
+    assert world.request("n3", "GET", "/health/ready").status == 200
+    assert "must be READY" in said(post(world, "/nodes/drain/n3-1"))[1]
+    assert "Disruption budget" in said(post(world, "/nodes/drain/n2-1?force=true"))[1]
+    world.advance(30)
+    assert world.exit_code("n3") == code and "DRAINING (reason=COMMANDED)" in world.log("n3")
+    assert world.request("n2", "GET", "/api/v1/nodes/lifecycle/n3-1").status == after
+
+
+def test_force_lifts_the_floor_of_a_slice():
+    world = formed()
+    with_application(world, more="minAvailable = 3")
+    assert "below its minAvailable 3" in said(post(world, "/nodes/drain/n3-1"))[1]
+    assert post(world, "/nodes/drain/n3-1?force=true").status == 200
+
+
+@pytest.mark.parametrize("is_listed, read, drained", [(False, 503, 404), (True, 200, 200)])
+def test_the_leader_in_its_lifecycle_list(is_listed, read, drained):
+    world = formed(leader_in_lifecycle=is_listed)
+    assert len(world.get("n2", "/nodes/lifecycle")) == 2 + is_listed
+    assert world.request("n2", "GET", "/api/v1/nodes/lifecycle/n1-1").status == read
+    assert post(world, "/nodes/drain/n1-1").status == drained
+
+
+# --- 7 and 8. The API
+
+
+def test_the_leaders_status_has_the_fields_of_the_answer_on_record():
+    status = own(formed(), "n1")
+    fields = "uptimeSeconds cluster sliceCount metrics nodeId status runtimeState clusterPhase"
+    fields += " isLeader leader buildTimestamp buildVersion voterReconfiguration"
+    assert list(status) == fields.split()
+    assert status["cluster"]["nodes"][:2] == [
+        {"id": "n1-1", "isLeader": True, "derivedStatus": "READY"},
+        {"id": "n2-1", "isLeader": False, "kvState": "READY", "derivedStatus": "READY"},
+    ]
+
+
+def test_forwarding():
+    world = formed()
+    assert world.get("n2", "/nodes/status")["nodeId"] == "n1-1"
+    assert world.get("n2", "/nodes/status/n3-1")["nodeId"] == "n3-1"
+    assert own(formed(forwards_own_status=True), "n2")["nodeId"] == "n1-1"
+    world.cut("n2")
+    world.advance(5)
+    response = world.request("n2", "GET", "/api/v1/slices")
+    assert (response.status, response.content_type) == (503, "application/problem+json")
+    assert world.get("n2", "/blueprints") == {} and own(world, "n2")["leader"] == "none"
+    assert world.request("n2", "GET", "/health/ready").status == 200
+
+
+@pytest.mark.parametrize(
+    "switches, key, request_line, status",
+    [
+        ({}, None, "GET /health/live", 200),
+        ({}, None, "GET /api/status", 401),
+        ({}, "view", "GET /api/status", 404),
+        ({}, "wrong", "GET /api/v1/whoami", 403),
+        ({}, "view", "POST /api/v1/nodes/drain/n3-1", 403),
+        ({}, "operate", "POST /api/v1/nodes/drain/n3-1", 200),
+        ({}, "operate", "POST /api/v1/blueprints/validate", 403),
+        ({}, derived_key(SECRET), "POST /api/v1/blueprints/validate", 200),
+        ({"no_derived_key": True}, derived_key(SECRET), "GET /api/v1/whoami", 403),
+        ({"ignores_keys": True}, None, "GET /api/v1/whoami", 200),
+        ({"build_version": "1.0.0-rc2"}, "view", "GET /api/nodes/status/n2-1", 200),
+    ],
+)
+def test_keys(switches, key, request_line, status):
+    world = World(**switches)
+    world.form(environ={"AETHER_API_KEYS": "view:v:service;operate:o:service:OPERATOR"})
+    headers = {"X-API-Key": key} if key else {}
+    assert world.request("n2", *request_line.split(), headers=headers).status == status
+
+
+@pytest.mark.parametrize("is_open, status", [(False, 403), (True, 200)])
+def test_without_the_application_port_no_configured_key_counts(is_open, status):
+    world = World(open_without_app_port=is_open, ignores_bad_config=True)
+    world.start("n1", COMMAND, dict(GOOD, AETHER_API_KEYS="k:k:service:ADMIN"))
+    world.advance(5)
+    assert world.request("n1", "GET", "/api/v1/whoami", headers={"X-API-Key": "k"}).status == status
+
+
+def test_the_derived_key_is_that_of_a_library():
+    hkdf = HKDF(hashes.SHA256(), 32, b"aether-ca-seed", b"aether-bootstrap-admin-key-v1")
+    assert base64.urlsafe_b64decode(derived_key("s").removeprefix("aeth_") + "=") == hkdf.derive(
+        b"s"
+    )
+
+
+# --- 9 and 10. Applications
+
+
+def test_a_blueprint_runs_from_the_disks():
+    world = formed()
+    assert said(post(world, "/blueprints", BLUEPRINT)) == (500, "Artifact not found: " + CART)
+    answer = with_application(world).body
+    assert (answer["status"], answer["targetInstances"]) == ("applied", 3)
+    assert world.request("n3", "GET", answer["statusUrl"]).body["overallStatus"] == "DEPLOYED"
+    assert world.get("n3", "/nodes/slices/n3-1") == {"slices": [CART]} and cart(world, "n3") == 200
+    world.request("n3", "DELETE", "/api/v1/blueprints/" + SHOP)
+    assert cart(world, "n3") == 404 and world.get("n3", "/slices") == {}
+    assert with_application(formed(ignores_local_repository=True)).status == 500
+
+
+@pytest.mark.parametrize("name, runs", [("shop:2.0.0", "2.0.0"), ("other:1.0.0", "1.0.0")])
+def test_only_a_version_of_the_same_blueprint_takes_over_a_slice(name, runs):
+    world = formed(artifacts="org.example")
+    post(world, "/blueprints", BLUEPRINT)
+    second = BLUEPRINT.replace("shop:1.0.0", name).replace("cart:1", "cart:2")
+    assert post(world, "/blueprints", second).body["status"] == "applied"
+    assert [entry["version"] for entry in world.get("n2", "/slices")["slices"]] == [runs]
+
+
+def test_a_jar_that_one_host_lacks_costs_the_blueprint():
+    world = formed()
+    with_application(world, ["n1", "n2"])
+    world.advance(60)
+    status = world.get("n2", "/blueprints/status/" + SHOP)
+    assert (status["overallStatus"], status["failingSlices"]) == ("FAILED", [CART])
+    event = world.get("n2", "/events")[-1]
+    assert (event["type"], event["details"]["nodeId"]) == ("DEPLOYMENT_FAILED", "n3-1")
+    assert world.get("n2", "/events?sinceSeq=%d" % (event["at"]["packed"] >> 16)) == []
+    assert world.get("n2", "/blueprints") == {}
+
+
+@pytest.mark.parametrize("deviates, status", [(False, 400), (True, 200)])
+def test_fewer_than_three_instances(deviates, status):
+    world = formed(accepts_few_instances=deviates)
+    with_application(world)
+    assert post(world, "/scale", {"artifact": CART, "instances": 2}).status == status
+    assert post(world, "/blueprints", BLUEPRINT + "instances = 2").status == status
+    assert post(world, "/blueprints", BLUEPRINT + "minAvailable = 1").status == status
+
+
+def test_a_failed_migration_holds_the_slices_until_a_baseline():
+    world = formed(artifacts=CART, bad_migration="V002")
+    files = {
+        "META-INF/blueprint.toml": BLUEPRINT,
+        "schema/V001__a.sql": "",
+        "schema/V002__b.sql": "",
+    }
+    world.disks["n1"].files["%s/%s" % (REPOSITORY, path_of(SHOP + ":blueprint"))] = jar(files)
+    assert post(world, "/blueprints/deploy", {"artifact": SHOP}).body["status"] == "pending"
+    world.advance(10)
+    (schema,) = world.get("n2", "/schema/status")["datasources"]
+    assert (schema["status"], schema["heldSlices"]) == ("FAILED", ["org.example:cart"])
+    assert post(world, "/schema/baseline/database?version=2").status == 200
+    assert world.get("n2", "/blueprints/status/" + SHOP)["overallStatus"] == "DEPLOYED"
+    assert post(world, "/schema/retry/database").status == 409
+
+
+@pytest.mark.parametrize("deviates", [False, True])
+def test_thresholds_are_a_list_and_outlive_the_leader(deviates):
+    world, threshold = formed(forgets_thresholds=deviates), dict(metric="m", warning=1, critical=2)
+    assert post(world, "/thresholds", threshold).status == 200
+    assert post(world, "/config", {"key": "a.b", "value": "c"}).status == 200
+    world.kill("n1")
+    world.advance(10)
+    assert (threshold in world.get("n3", "/thresholds")) != deviates
+    assert world.get("n3", "/config/overrides") == {"a.b": "c"}
+
+
+def test_an_upload_cannot_be_overwritten():
+    world, path = formed(), "/repository/" + path_of(CART)
+    answers = [world.request("n2", "PUT", path, content) for content in (b"a", b"a", b"b")]
+    assert [answer.body["status"] for answer in answers] == ["uploaded", "already-present", 409]
+    assert world.request("n3", "GET", path).body == b"a"
+    assert world.request("n3", "GET", "/repository/info/org/example/cart/1.0.0").body["size"] == 1
+
+
+# --- the simulation itself
+
+
+def random_run(seed):
+    chance, world = random.Random(seed), World(seed, founder_retires=seed % 2)
+    world.form(5)
+    with_application(world, list(world.runs))
+    for number in range(2, 12):
+        host, action = chance.choice(sorted(world.runs)), chance.random()
+        listening = [name for name, node in world.running.items() if node.is_listening]
+        if len(listening) < 3:
+            world.heal()
+            world.kill(*world.running)
+            world.form(5, number)
+        elif action < 0.5:
+            new = {"replacement": "%s-%d" % (host, number)}
+            old = world.runs[host].node.id
+            if post(world, "/nodes/replace/" + old, new, listening[0]).status == 200:
+                world.stop(host)
+                world.start_node(
+                    host, new["replacement"], {n.id: h for h, n in world.running.items()}
+                )
+        elif action < 0.7:
+            world.kill(host)
+        else:
+            world.cut(chance.sample(sorted(world.runs), chance.randrange(3)))
+        world.advance(chance.choice((1, 10, 100, 1000)))
+        assert sum(node.can_write() for node in world.running.values()) <= 1
+    return world.now, world.witness.spans, {host: run.log for host, run in world.runs.items()}
+
+
+def test_random_runs_never_have_two_leaders_and_are_repeatable():
+    runs = [random_run(seed) for seed in range(20)]
+    assert runs[7] == random_run(7) and runs[7] != runs[8]

@@ -1,0 +1,199 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The management API: who may ask, and which node answers (docs/product-rc4.md 7)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import asdict
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from simnode.http import Request, Response
+
+from . import blueprints, replacements, repository, seats, tuning, views
+from .answers import Failure, body_of, problem, pruned
+from .node import Node
+from .settings import ROLES, derived_key
+from .state import Table
+
+VIEWER, OPERATOR, ADMIN = ROLES
+# Who answers: the node itself, the leader, the leader if there is one, the node in the path.
+LOCAL, LEADER, OWNER, NAMED = "local", "leader", "owner", "named"
+PROBES = {"/health/live": views.live, "/health/ready": views.ready}
+
+
+class Endpoint(NamedTuple):
+    target: str
+    handler: Callable[..., Any]
+    role: str = VIEWER
+
+
+class Forward(NamedTuple):
+    """The transport hands ``request`` to ``answer`` of that node."""
+
+    peer: str
+    request: Request
+
+
+def _whoami(node: Node, request: Request) -> Table:
+    if not _needs_key(node):
+        return {"principal": "anonymous", "authorizationRole": VIEWER, "authenticated": False}
+    name, role = _caller(node, request)
+    answer = {"principal": "api-key:" + name, "authorizationRole": role, "roles": ["service"]}
+    return dict(answer, authenticated=True)
+
+
+ENDPOINTS = {
+    "GET /whoami": Endpoint(LOCAL, _whoami),
+    "GET /health": Endpoint(LEADER, views.health),
+    "GET /nodes": Endpoint(LEADER, views.nodes),
+    "GET /nodes/status": Endpoint(LEADER, views.status),
+    "GET /nodes/status/*": Endpoint(NAMED, views.status),
+    "GET /nodes/slices": Endpoint(LEADER, views.own_slices),
+    "GET /nodes/slices/*": Endpoint(NAMED, views.own_slices),
+    "GET /nodes/routes": Endpoint(LEADER, views.routes),
+    "GET /nodes/routes/*": Endpoint(NAMED, views.routes),
+    "GET /routes": Endpoint(LEADER, views.routes),
+    "GET /nodes/lifecycle": Endpoint(LEADER, views.lifecycles),
+    "GET /nodes/lifecycle/*": Endpoint(LEADER, views.lifecycle),
+    "POST /nodes/drain/*": Endpoint(OWNER, seats.drain, OPERATOR),
+    "POST /nodes/shutdown/*": Endpoint(OWNER, seats.drain, ADMIN),
+    "POST /nodes/replace/*": Endpoint(LEADER, replacements.begin, OPERATOR),
+    "GET /nodes/replacements": Endpoint(LEADER, replacements.listed),
+    "POST /nodes/replacements/settle/*": Endpoint(LEADER, replacements.settle, OPERATOR),
+    "GET /cluster/membership": Endpoint(LOCAL, views.membership),
+    "GET /cluster/config": Endpoint(OWNER, views.cluster_config),
+    "POST /cluster/scale": Endpoint(LEADER, seats.scale, OPERATOR),
+    "GET /slices": Endpoint(LEADER, blueprints.cluster_slices),
+    "POST /scale": Endpoint(OWNER, blueprints.scale, OPERATOR),
+    "GET /blueprints": Endpoint(OWNER, blueprints.listed),
+    "GET /blueprints/*": Endpoint(OWNER, blueprints.one),
+    "GET /blueprints/status/*": Endpoint(OWNER, blueprints.status),
+    "POST /blueprints": Endpoint(OWNER, blueprints.apply, ADMIN),
+    "POST /blueprints/validate": Endpoint(OWNER, blueprints.validate, ADMIN),
+    "POST /blueprints/deploy": Endpoint(OWNER, blueprints.deploy, OPERATOR),
+    "DELETE /blueprints/*": Endpoint(OWNER, blueprints.delete, ADMIN),
+    "GET /schema/status": Endpoint(OWNER, blueprints.schemas),
+    "GET /schema/status/*": Endpoint(OWNER, blueprints.schema),
+    "POST /schema/retry/*": Endpoint(OWNER, blueprints.retry, OPERATOR),
+    "POST /schema/baseline/*": Endpoint(OWNER, blueprints.baseline, OPERATOR),
+    "GET /thresholds": Endpoint(LEADER, tuning.thresholds),
+    "POST /thresholds": Endpoint(LEADER, tuning.set_threshold, OPERATOR),
+    "DELETE /thresholds/*": Endpoint(LEADER, tuning.delete_threshold, OPERATOR),
+    "GET /config": Endpoint(LEADER, tuning.config),
+    "GET /config/overrides": Endpoint(LEADER, tuning.overrides),
+    "POST /config": Endpoint(OWNER, tuning.set_override, OPERATOR),
+    "DELETE /config/*": Endpoint(OWNER, tuning.delete_override, OPERATOR),
+    "DELETE /config/nodes/*/*": Endpoint(OWNER, tuning.delete_override, ADMIN),
+    "GET /logging/levels": Endpoint(LOCAL, tuning.levels),
+    # The product commits these two from the node that is asked; here only the leader writes.
+    "POST /logging/levels": Endpoint(OWNER, tuning.set_level, ADMIN),
+    "DELETE /logging/levels/*": Endpoint(OWNER, tuning.delete_level, ADMIN),
+    "GET /events": Endpoint(LOCAL, views.events),
+    "GET /metrics": Endpoint(LOCAL, views.metrics),
+    "GET /metrics/prometheus": Endpoint(LOCAL, views.prometheus),
+    "GET /certificates": Endpoint(LOCAL, views.certificate),
+    "GET /alerts": Endpoint(LOCAL, lambda node, request: {}),
+    "GET /alerts/active": Endpoint(LOCAL, lambda node, request: []),
+    "GET /alerts/history": Endpoint(LOCAL, lambda node, request: []),
+}
+UPLOAD = Endpoint(OWNER, repository.upload, OPERATOR)
+REPOSITORY = {"GET": Endpoint(OWNER, repository.download), "PUT": UPLOAD, "POST": UPLOAD}
+
+
+def receive(node: Node, request: Request) -> Response | Forward:
+    """A request at the management port."""
+    if request.path in PROBES:
+        return PROBES[request.path](node)
+    endpoint, names = _endpoint(node, request)
+    try:
+        if request.path == "/sim/switches":
+            return _switches(node, request)
+        _check_key(node, request, endpoint.role if endpoint else VIEWER)
+    except Failure as failure:
+        return problem(failure.status, str(failure), request.path)
+    if endpoint is UPLOAD:
+        request = repository.digested(request)
+    peer = _answering(node, endpoint, names) if endpoint else node.id
+    if peer == node.id:
+        return answer(node, request)
+    return Forward(peer, request) if peer in node.membership.heard else not_forwarded(request, peer)
+
+
+def answer(node: Node, request: Request) -> Response:
+    """On the node whose turn it is. The key has been checked."""
+    endpoint, names = _endpoint(node, request)
+    if endpoint is None:
+        return Response(404, "File not found: %s" % request.path, "text/plain; charset=UTF-8")
+    try:
+        result = endpoint.handler(node, request, *names)
+    except Failure as failure:
+        return problem(failure.status, str(failure), request.path)
+    return result if isinstance(result, Response) else Response(200, pruned(result))
+
+
+def not_forwarded(request: Request, peer: str) -> Response:
+    reason = "%s is not connected" % peer if peer else "no leader is elected"
+    return problem(503, "Management forward failed: " + reason, request.path)
+
+
+def _endpoint(node: Node, request: Request) -> tuple[Endpoint | None, list[str]]:
+    path, switches = request.path, node.switches
+    if path.startswith(repository.ROOT):
+        return REPOSITORY.get(request.method), [path[len(repository.ROOT) :]]
+    base = "/api/" if switches.is_one_of("rc1", "rc2") else "/api/v1/"
+    has_replace = switches.has_replace and not switches.is_one_of("rc1", "rc2", "rc3")
+    if not path.startswith(base) or (path.startswith(base + "nodes/replace") and not has_replace):
+        return None, []
+    parts = path[len(base) :].split("/")
+    for fixed in range(len(parts), 0, -1):
+        pattern = "/".join(parts[:fixed] + ["*"] * (len(parts) - fixed))
+        endpoint = ENDPOINTS.get("%s /%s" % (request.method, pattern))
+        if endpoint and all(parts) and "*" not in parts[:fixed]:
+            return endpoint, [unquote(part) for part in parts[fixed:]]
+    return None, []
+
+
+def _answering(node: Node, endpoint: Endpoint, names: list[str]) -> str:
+    if endpoint.handler is views.status and node.switches.forwards_own_status and node.leader:
+        return node.leader
+    if endpoint.target == NAMED:
+        return names[0]
+    return {LOCAL: node.id, LEADER: node.leader, OWNER: node.leader or node.id}[endpoint.target]
+
+
+def _needs_key(node: Node) -> bool:
+    return node.settings.needs_key and not node.switches.ignores_keys
+
+
+def _caller(node: Node, request: Request) -> tuple[str, str]:
+    key = request.headers.get("x-api-key")
+    if key is None:
+        raise Failure(401, "X-API-Key header required")
+    if key in node.settings.keys:
+        return node.settings.keys[key]
+    is_registered = node.state.voters and not node.switches.no_derived_key
+    if is_registered and key == derived_key(node.settings.secret):
+        return "bootstrap-admin", ADMIN
+    raise Failure(403, "Invalid API key")
+
+
+def _check_key(node: Node, request: Request, needed: str) -> None:
+    role = _caller(node, request)[1] if _needs_key(node) else ADMIN
+    if ROLES.index(role) < ROLES.index(needed):
+        raise Failure(403, "Access denied: role %s cannot access %s endpoint" % (role, needed))
+
+
+def _switches(node: Node, request: Request) -> Response:
+    if request.peer != "127.0.0.1":
+        raise Failure(403, "The switches of a simulated node are set from its own host.")
+    values = body_of(request) if request.method == "POST" else {}
+    if "time_factor" in values:
+        raise Failure(400, "The time_factor of a running node cannot change.")
+    try:
+        return Response(200, asdict(node.switches.update(values)))
+    except ValueError as error:
+        raise Failure(400, str(error)) from None

@@ -1,0 +1,71 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What nodes share. No value is ever changed in place, so nodes in one process need no copies."""
+
+from __future__ import annotations
+
+from typing import Any, NamedTuple
+
+Table = dict[str, Any]
+DEFAULT_THRESHOLDS = {"cpu.usage": [0.7, 0.9], "heap.usage": [0.7, 0.85]}
+
+
+class State(NamedTuple):
+    """The replicated state. Only the leader writes it, and the others copy the newest one."""
+
+    origin: str = ""  # the token of the node that formed this cluster
+    term: int = 0
+    index: int = 0
+    leader: str = ""
+    voters: list[str] = []
+    epoch: int = 0
+    settled_at: float = 0.0  # until then new voters catch up
+    founders: list[str] = []
+    ever_voted: list[str] = []
+    wanted: int = 0  # the number of voters
+    config_version: int = 1
+    reserved: list[str] = []
+    drains: list[str] = []
+    replacements: Table = {}  # old id -> record
+    blueprints: Table = {}  # id -> slices, succeeded
+    outcomes: Table = {}  # id of a blueprint that failed -> cause, slice, at
+    targets: Table = {}  # artifact -> instances, min, owner
+    instances: Table = {}  # artifact -> node -> state, since
+    routes: Table = {}  # artifact -> list of method, path, security
+    schemas: Table = {}
+    uploads: Table = {}  # path in the cluster's repository -> size, checksums, content
+    thresholds: Table = DEFAULT_THRESHOLDS
+    overrides: Table = {}
+    levels: Table = {}
+    events: list[Table] = []
+
+    @property
+    def majority(self) -> int:
+        return len(self.voters) // 2 + 1
+
+
+class Beacon(NamedTuple):
+    """What a node tells those that it reaches."""
+
+    node_id: str
+    token: str
+    realm: str
+    address: str
+    runtime: str
+    build_version: str
+    leader: str
+    tokens: Table  # id -> the token under which it knows that node
+    retired: list[str]
+    addresses: list[str]  # of its live members
+    candidates: list[str]  # all that it has seen while it waits to form
+    loaded: Table  # artifact -> routes, or error
+    load: list[float]  # processor, heap
+    origin: str
+    version: list[int]  # term and index of its state
+    state: State | None  # a transport may leave it out for a node that has it
+
+
+def without(table: Table, *keys: str) -> Table:
+    return {key: value for key, value in table.items() if key not in keys}

@@ -1,0 +1,103 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a simulated rc4 node can be told to do differently."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass, fields
+from typing import Any
+
+from simnode.switches import DEFAULT_FILE
+from simnode.switches import Switches as AprilSwitches
+
+OWN_FILE = "/etc/aether-sim-rc4.json"  # April's node refuses names that it does not know
+PREFIX = "AETHER_SIM_"
+TRUTH = {"1": True, "true": True, "yes": True, "0": False, "false": False, "no": False}
+
+
+@dataclass
+class Switches:
+    """Give all nodes of a cluster the same ones, except for faults. Times are the product's."""
+
+    time_factor: float = 1.0  # real seconds for one of the product; fixed at the start
+    min_silence: float = 2.5  # real seconds until a process misses a peer, whatever the factor
+    build_version: str = "1.0.0-rc4"  # rc1 and rc2 have their paths below /api
+
+    # The open questions of docs/product-rc4.md 11, with the likelier answers.
+    founder_retires: bool = False
+    address_reusable: bool = True
+    remembers_dead: bool = True  # False: it forgets a member a minute after its death
+    leader_in_lifecycle: bool = False
+    has_replace: bool = True
+    open_without_app_port: bool = False
+
+    # Each changes one behaviour of the product, for a rehearsal to notice.
+    accepts_returning_id: bool = False
+    forms_with_majority: bool = False
+    keeps_surplus: bool = False  # a node without a reservation is not drained
+    never_halts: bool = False
+    never_swaps: bool = False  # a replacement gets no seat
+    drain_never_ends: bool = False
+    forwards_own_status: bool = False  # the leader answers /nodes/status/{id} for all
+    accepts_few_instances: bool = False
+    ignores_keys: bool = False
+    no_derived_key: bool = False
+    ignores_bad_config: bool = False
+    ignores_local_repository: bool = False
+    forgets_thresholds: bool = False  # answers a write with 200, and stores nothing
+
+    # Faults and figures, named as those of April's node.
+    never_ready: bool = False
+    boot_delay: float = 0.0
+    hang: bool = False  # no answer over HTTP; it stays a member
+    slice_fail: str = ""  # artifacts that contain this text cannot start
+    slice_delay: float = 0.0
+    app_errors: str = ""  # artifacts that contain this text answer with 500
+    bad_migration: str = ""  # migrations with this text in their name fail
+    stuck_migration: bool = False
+    artifacts: str = ""  # artifacts that begin so need no file, and serve no route
+    certificate_days: float = 7.0
+    cpu: float = 0.12
+    heap: float = 0.25
+    requests: float = 0.0
+    request_latency: float = 0.0
+
+    def update(self, values: Mapping[str, Any]) -> Switches:
+        """Raises ValueError for an unknown name or a wrong value, and then changes nothing."""
+        for name, value in [(name, _typed(name, value)) for name, value in values.items()]:
+            setattr(self, name, value)
+        return self
+
+    def is_one_of(self, *candidates: str) -> bool:
+        return self.build_version.rpartition("-")[2] in candidates
+
+
+KINDS = {field.name: field.type for field in fields(Switches)}
+
+
+def _typed(name: str, value: Any) -> Any:
+    if name not in KINDS:
+        raise ValueError("There is no switch '%s'. The switches are %s." % (name, ", ".join(KINDS)))
+    try:
+        if KINDS[name] == "bool":
+            return TRUTH[str(value).lower()]
+        return float(value) if KINDS[name] == "float" else str(value)
+    except (KeyError, TypeError, ValueError):
+        raise ValueError("The switch %s takes a %s, not %r." % (name, KINDS[name], value)) from None
+
+
+def load(packed: Mapping[str, Any], environ: Mapping[str, str]) -> Switches:
+    """From the JAR, April's file, the own file and the environment. The later one wins."""
+    values = dict(packed)
+    for path in (environ.get(PREFIX + "SWITCHES", DEFAULT_FILE), OWN_FILE):
+        if os.path.exists(path):
+            with open(path, encoding="utf-8") as file:
+                values.update(json.load(file))
+    values.update({k[len(PREFIX) :].lower(): v for k, v in environ.items() if k.startswith(PREFIX)})
+    foreign = {"switches", *(field.name for field in fields(AprilSwitches))} - set(KINDS)
+    return Switches().update({k: v for k, v in values.items() if k not in foreign})

@@ -1,0 +1,217 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a node tells about itself and its cluster (docs/product-rc4.md 8 and 9)."""
+
+from __future__ import annotations
+
+from datetime import datetime, timezone
+from typing import TYPE_CHECKING
+
+from simnode.http import Request, Response
+
+from . import seats, slices
+from .answers import Failure, number_in_query, query
+from .state import Table
+
+if TYPE_CHECKING:
+    from .node import Node
+
+BUILT = "2026-10-01T00:00:00Z"
+HEAP = float(2**28)
+
+
+def live(node: Node) -> Response:
+    is_up = node.runtime != "STOPPED"
+    return Response(200 if is_up else 503, _probe(node, is_up))
+
+
+def ready(node: Node) -> Response:
+    is_up = _is_ready(node)
+    parts = {
+        "lifecycle": is_up,
+        "consensus": bool(node.leader),
+        "routes": is_up,
+        "quorum": node.has_majority,
+    }
+    shown = [{"name": name, "status": _word(up), "detail": name} for name, up in parts.items()]
+    return Response(200 if is_up else 503, dict(_probe(node, is_up), components=shown))
+
+
+def _is_ready(node: Node) -> bool:
+    return node.runtime in ("ACTIVE", "DRAINING")
+
+
+def _word(is_up: bool) -> str:
+    return "UP" if is_up else "DOWN"
+
+
+def _probe(node: Node, is_up: bool) -> Table:
+    answer = {"status": _word(is_up), "nodeId": node.id}
+    return dict(answer, state=node.runtime, ready=_is_ready(node))
+
+
+def status(node: Node, request: Request, peer: str = "") -> Table:
+    state, switches, leader = node.state, node.switches, node.leader or "none"
+    lifecycle, present = seats.reported(node), node.membership.having("Member", "Departing")
+    nodes = [
+        {
+            "id": other,
+            "isLeader": other == leader,
+            "kvState": lifecycle.get(other),
+            "derivedStatus": lifecycle.get(other, "READY") if other in present else "UNKNOWN",
+        }
+        for other in node.membership.having("Observed", "Member", "Suspect", "Departing")
+    ]
+    stage = "STABLE" if node.now >= state.settled_at else "CATCHING_UP"
+    return {
+        "uptimeSeconds": int((node.now - node.started) * switches.time_factor),
+        "cluster": {
+            "nodeCount": len(nodes),
+            "leaderId": leader,
+            "quorate": bool(node.leader),
+            "nodes": nodes,
+        },
+        "sliceCount": len(_loaded(node)),
+        "metrics": {
+            "requestsPerSecond": switches.requests,
+            "successRate": 100.0,
+            "avgLatencyMs": switches.request_latency,
+        },
+        "nodeId": node.id,
+        "status": "running",
+        "runtimeState": node.runtime,
+        "lifecycleState": lifecycle.get(node.id),
+        "clusterPhase": "NORMAL" if node.leader else "RECOVERING" if state.voters else "COLD_BOOT",
+        "isLeader": leader == node.id,
+        "leader": leader,
+        "buildTimestamp": BUILT,
+        "buildVersion": switches.build_version,
+        "voterReconfiguration": {
+            "stage": stage if state.voters else "GENESIS_PENDING",
+            "installedEpoch": state.epoch if state.voters else None,
+            "installedVoters": state.voters,
+        },
+    }
+
+
+def membership(node: Node, request: Request) -> Table:
+    view, voters = node.membership, node.state.voters
+    states = {peer: view.state_of(peer) for peer in sorted([node.id, *view.members])}
+    counted = [state for peer, state in states.items() if peer in voters or not voters]
+    members = [
+        dict(nodeId=peer, state=state, incarnation=0, role="core", strictCore=state == "Member")
+        for peer, state in states.items()
+    ]
+    return {
+        "nodeId": node.id,
+        "strictCoreMemberCount": counted.count("Member"),
+        "countedCoreMemberCount": counted.count("Member") + counted.count("Suspect"),
+        "requiredThreshold": node.state.majority if voters else 0,
+        "belowThreshold": bool(voters) and not node.has_majority,
+        "armed": node.is_armed,
+        "members": members,
+    }
+
+
+def lifecycles(node: Node, request: Request) -> list[Table]:
+    wanted = query(request, "state").upper()
+    found = [lifecycle(node, request, peer) for peer in seats.reported(node)]
+    return [entry for entry in found if wanted in ("", entry["state"])]
+
+
+def lifecycle(node: Node, request: Request, peer: str) -> Table:
+    state, beacon = seats.reported(node).get(peer), node.membership.heard.get(peer)
+    if state is None and node.membership.state_of(peer) in ("", "Dead"):
+        raise Failure(404, "Node lifecycle not found")
+    if state is None:
+        raise Failure(503, "readiness of %s is unknown" % peer)
+    version = (beacon or node.switches).build_version
+    return {"nodeId": peer, "state": state, "updatedAt": 0, "version": version}
+
+
+def nodes(node: Node, request: Request) -> Table:
+    found = sorted([node.id, *node.membership.heard])
+    return {"nodes": [{"nodeId": p, "role": "CORE", "isLeader": p == node.leader} for p in found]}
+
+
+def health(node: Node, request: Request) -> Table:
+    peers = len(node.membership.heard)
+    return {
+        "status": "healthy" if _is_ready(node) and node.has_majority else "unhealthy",
+        "ready": _is_ready(node),
+        "quorum": node.has_majority,
+        "nodeCount": peers + 1,
+        "connectedPeers": peers,
+        "metricsNodeCount": peers + 1,
+        "sliceCount": len(_loaded(node)),
+        "buildTimestamp": BUILT,
+    }
+
+
+def cluster_config(node: Node, request: Request) -> Table:
+    state = node.state
+    if not state.voters:
+        raise Failure(404, "No cluster configuration stored")
+    return {
+        "clusterName": node.settings.cluster_name,
+        "coreCount": state.wanted,
+        "coreMin": len(state.founders),
+        "coreMax": seats.MOST_VOTERS,
+        "deploymentType": "bootstrap-seed",
+        "configVersion": state.config_version,
+    }
+
+
+def _loaded(node: Node) -> list[str]:
+    return [artifact for artifact, loaded in node.loaded.items() if "routes" in loaded]
+
+
+def own_slices(node: Node, request: Request, peer: str = "") -> Table:
+    return {"slices": _loaded(node)}
+
+
+def routes(node: Node, request: Request, peer: str = "") -> Table:
+    shown = [
+        {
+            "method": route.method,
+            "path": route.path.partition("{")[0].rstrip("/") + "/",
+            "nodes": hosts,
+            "security": route.security.upper(),
+        }
+        for route, hosts in slices.routes(node)
+    ]
+    return {"routes": shown}
+
+
+def metrics(node: Node, request: Request) -> Table:
+    loads = {peer: beacon.load for peer, beacon in node.membership.heard.items()}
+    loads[node.id] = [node.switches.cpu, node.switches.heap]
+    shown = {
+        peer: {"cpu.usage": cpu, "heap.used": heap * HEAP, "heap.max": HEAP, "heap.usage": heap}
+        for peer, (cpu, heap) in loads.items()
+    }
+    return {"load": shown}
+
+
+def prometheus(node: Node, request: Request) -> Response:
+    return Response(200, "# TYPE jvm_info gauge\njvm_info 1\n", "text/plain; charset=UTF-8")
+
+
+def certificate(node: Node, request: Request) -> Table:
+    own = node.certificate
+    if own is None:
+        return {"tlsEnabled": False, "secondsUntilExpiry": 0, "renewalStatus": "NOT_CONFIGURED"}
+    return {
+        "tlsEnabled": True,
+        "expiresAt": own.expires_at.strftime("%Y-%m-%dT%H:%M:%SZ"),
+        "secondsUntilExpiry": int((own.expires_at - datetime.now(timezone.utc)).total_seconds()),
+        "lastRenewalAt": own.renewed_at.strftime("%Y-%m-%dT%H:%M:%SZ"),
+        "renewalStatus": "HEALTHY",
+    }
+
+
+def events(node: Node, request: Request) -> list[Table]:
+    since = number_in_query(request, "sinceSeq", 0)
+    return [event for event in node.state.events if event["at"]["packed"] >> 16 > since]
