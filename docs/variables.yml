@@ -116,6 +116,14 @@ full_restart:
   aether_restart_hook:
     type: path
     description: A file of tasks on the controller that are run on each host while all nodes are stopped.
+  aether_scratch_node:
+    type: bool
+    default: true
+    description: Whether a scratch node must start on each host with the new release and configuration, before a full restart stops a node.
+  aether_go_back:
+    type: bool
+    default: true
+    description: Whether the former release and configuration come back, with the state, when a full restart fails.
   aether_tls_before:
     type: bool
     description: Whether the nodes speak TLS now, where a full restart changes it; by default O(aether_tls).

@@ -4,6 +4,7 @@
 ---
 # Stop every node at once and start the cluster anew, for changes that cannot be made one member at a time: TLS on or off, releases that do not
 # mix, a majority that is lost for good. The state is saved first and restored at the end; every slice is down in between.
+# A scratch node shows first that the new release starts. If the cluster does not form, the former release and configuration come back.
 # Members that leave: -e aether_remove=ID, for a dead host also -e aether_remove_dead=true. Ids that only the peer lists name: -e aether_confirm_dead=ID.
 # TLS: set aether_tls, and -e aether_tls_before=false (what the nodes speak now). Tasks to run on each host while all nodes are stopped:
 # -e aether_restart_hook=FILE. Interrupted, run the same command again, on any controller: it continues from the saved state.
@@ -34,6 +35,14 @@
     aether__former_endpoints: "{{ aether__nodes | map(attribute='endpoint') | map('regex_replace', '=https?:', aether__scheme) }}"
     aether__scheme: "={{ 'https' if aether_tls_before | bool else 'http' }}:"
     aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
+    aether__service: "{{ aether_service_name | default('aether') }}"
+    aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
+    aether__lost: "{{ ansible_play_hosts_all | reject('in', ansible_play_hosts) }}"
+    aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
+    # From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
+    aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"
+    aether__failures: "{{ aether__of_hosts | map(attribute='aether__failure', default={}) | select }}"
+    aether__failed: "{{ aether__failures | map(attribute='msg', default='A task failed.') | first | default('') }}"
   pre_tasks:
     - name: Check that aether_restart_hook is a file
       ansible.builtin.assert:
@@ -66,6 +75,30 @@
       ansible.builtin.meta: end_play
       when: aether__plan.plan.steps | length == 0
 
+    - name: Start a scratch node with the new release and configuration
+      pragmatica.aether.aether_scratch:
+        step: "{{ aether__step }}"
+      register: aether__tried
+      ignore_errors: "{{ not aether__plan.plan.save }}"
+      when: aether__step | length > 0 and aether_scratch_node | default(true) | bool
+
+    # The interrupted restart has stopped the nodes already. A refusal would leave them so.
+    - name: Note the failure of the scratch node
+      ansible.builtin.set_fact:
+        aether__failure: "{{ aether__tried }}"
+      when: aether__tried is failed
+
+    - name: Keep the present release and configuration for the way back
+      pragmatica.aether.aether_service:
+        service: "{{ aether__service }}"
+        snapshot: "{{ aether__snapshot | combine(aether__note) }}"
+        report: false
+      vars:
+        aether__note: "{{ hostvars | pragmatica.aether.note_for_way_back(inventory_hostname, aether__now) }}"
+        aether__now: "{{ aether__former_endpoints if aether_tls_before is defined else aether__own }}"
+        aether__own: "{{ aether__nodes | map(attribute='endpoint') }}"
+      when: aether__plan.plan.save
+
     - name: Check that the cluster can still be stopped
       pragmatica.aether.aether_plan_info:
         endpoints: "{{ aether__endpoints }}"
@@ -88,8 +121,8 @@
     # A node that still runs would bring the old state into the new cluster. Ansible itself continues without an unreachable host.
     - name: Stop when an earlier host was lost
       ansible.builtin.assert:
-        that: ansible_play_hosts_all | difference(ansible_play_hosts) | length == 0
-        fail_msg: "{{ ansible_play_hosts_all | reject('in', ansible_play_hosts) | join(', ') }} failed or is unreachable. No node was stopped. [lost_host]"
+        that: aether__lost | length == 0
+        fail_msg: "{{ aether__lost | join(', ') }} failed or is unreachable. No node was stopped. [lost_host]"
         quiet: true
       run_once: true
 
@@ -105,23 +138,61 @@
       register: aether__noted
       when: aether__plan.plan.save and not ansible_check_mode
 
-    - name: Stop the node
-      pragmatica.aether.aether_service:
-        service: "{{ aether_service_name | default('aether') }}"
-        state: stopped
-        # A member that leaves must not come back.
-        enabled: "{{ omit if inventory_hostname in aether__plan.plan.steps | map(attribute='host') else false }}"
-        files:
-          - path: "{{ aether__copy }}/name"
-            content: "{{ aether__seen.path | basename }}"
-            mode: "0600"
+    - name: Stop the nodes
+      when: not aether__failed
+      block:
+        - name: Stop the node
+          pragmatica.aether.aether_service:
+            service: "{{ aether__service }}"
+            state: stopped
+            # A member that leaves must not come back.
+            enabled: "{{ omit if aether__step else false }}"
+            files:
+              - path: "{{ aether__copy }}/name"
+                content: "{{ aether__seen.path | basename }}"
+                mode: "0600"
+      rescue: &note_the_failure
+        - name: Note the failure
+          ansible.builtin.set_fact:
+            aether__failure: "{{ ansible_failed_result | default({}) }}"
 
-    - name: Run the tasks of aether_restart_hook
-      ansible.builtin.include_tasks: "{{ aether__hook }}"
-      when: aether__has_hook
+    - name: Do what needs all nodes stopped
+      when: not aether__failed
+      block:
+        - name: Check that no host was lost while the nodes stopped
+          ansible.builtin.assert:
+            that: aether__lost | length == 0
+            fail_msg: "{{ aether__lost | join(', ') }} is unreachable, and its node may still run. [lost_host]"
+            quiet: true
+          run_once: true
+
+        - name: Run the tasks of aether_restart_hook
+          ansible.builtin.include_tasks: "{{ aether__hook }}"
+          when: aether__has_hook
+      rescue: *note_the_failure
 
 - name: Start the nodes, one at a time
-  ansible.builtin.import_playbook: change_one_by_one.yml
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(1) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  serial: 1
+  max_fail_percentage: 0
+  vars: *names
+  tasks:
+    - name: End this play after a failure
+      ansible.builtin.meta: end_play
+      when: aether__failed | length > 0
+
+    - name: Start the node
+      block:
+        - name: Carry out the host's step
+          ansible.builtin.import_role:
+            name: pragmatica.aether.aether_step
+            rolespec_validate: false  # check_inventory.yml has done that
+      rescue: *note_the_failure
 
 - name: Restore the state
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all') }}"
@@ -130,40 +201,31 @@
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
+  vars: *names
   tasks:
-    - name: End this play in check mode, or if nothing had to change
-      ansible.builtin.meta: end_play
-      when: ansible_check_mode or aether__plan.plan.done
+    - name: Bring the state into the new cluster
+      when: not (aether__failed or ansible_check_mode or aether__plan.plan.done)
+      block:
+        - name: Restore the state in the new cluster
+          ansible.builtin.import_tasks: tasks/restore_after_restart.yml
+          vars:
+            aether__ask: {members: "{{ aether__plan.plan.members }}"}
+            aether__require: complete
+            aether__since: "{{ aether__noted.journal[0].at | default(0) }}"
 
-    - name: Check that every member is healthy and in sync
-      pragmatica.aether.aether_quorum_check:
-        members: "{{ aether__plan.plan.members }}"
-        require: complete
-        timeout: 60
-      run_once: true
+        - name: Show the outcome
+          ansible.builtin.debug:
+            msg: "{{ aether__restored.msg }}"
+          run_once: true
+      rescue: *note_the_failure
 
-    # In a recovery, the remaining members may not have the whole state.
-    - name: Restore what the hosts have saved
-      ansible.builtin.include_role:
-        name: pragmatica.aether.aether_keeper
-        tasks_from: restore.yml
-      when: aether__on_hosts | default({}) | length > 0
-
-    - name: Restore the state and wait until every slice is active
-      pragmatica.aether.aether_state:
-        members: "{{ aether__plan.plan.members }}"
-        path: "{{ aether__seen.path }}"
-        keep_newer: "{{ aether__on_hosts | default({}) | length > 0 }}"
-        since: "{{ aether__noted.journal[0].at | default(0) }}"
+    - name: Go back to the former release and configuration
+      ansible.builtin.include_tasks: tasks/way_back.yml
       vars:
-        aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout]
-      run_once: true
-      register: aether__restored
-
-    - name: Show the outcome
-      ansible.builtin.debug:
-        msg: "{{ aether__restored.msg }}"
-      run_once: true
+        aether__back: "{{ hostvars | pragmatica.aether.way_back(ansible_play_hosts) }}"
+        # Somebody has written to the new cluster. The way back would lose that.
+        aether__is_in_use: "{{ 'newer_state' in aether__failures | map(attribute='failure.kind', default='') }}"
+      when: aether__failed | length > 0
 
 - name: Keep the cluster's state on the hosts
   ansible.builtin.import_playbook: keeper.yml

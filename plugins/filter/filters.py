@@ -25,6 +25,7 @@ from ..plugin_utils.node_files import node_secrets
 from ..plugin_utils.program_files import exporter_files, keeper_files
 from ..plugin_utils.steps_left import pauses, planned, steps_left
 from ..plugin_utils.variables import HostVariables, options, refusing, wrong_variables
+from ..plugin_utils.way_back import note_for_way_back, way_back
 
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:
@@ -71,6 +72,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     newest_state,
     node_secrets,
     node_service,
+    note_for_way_back,
     pauses,
     plain_value,
     planned,
@@ -81,6 +83,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     unchecked,
     uses_facts,
     watching,
+    way_back,
     without_credentials,
     wrong_old_host,
 )

@@ -108,9 +108,32 @@ options:
     default: ""
   former:
     description: Instead of writing O(files), restore the files and the release that the last call
-      of this module replaced.
+      of this module replaced. With O(snapshot), restore those of the snapshot.
     type: bool
     default: false
+  snapshot:
+    description:
+      - Keep files as they are now on the disk, for root only. With O(former=true), put them back.
+    type: dict
+    version_added: 0.5.0
+    suboptions:
+      file:
+        description: The file that keeps them.
+        type: path
+        required: true
+      id:
+        description: Names the snapshot. One with another id is not put back, and the module fails.
+        type: str
+        required: true
+      paths:
+        description: The files and links to keep. One that does not exist is removed later.
+        type: list
+        elements: path
+        default: []
+      note:
+        description: Data to keep with them. It is returned when they are put back.
+        type: dict
+        default: {}
   soon:
     description:
       - Whether the node asks the others for the cluster's state sooner than usual. This is for
@@ -193,6 +216,11 @@ changed_files:
   returned: always
   type: list
   elements: str
+note:
+  description: The O(snapshot.note) of the snapshot that was put back.
+  returned: with O(former=true) and O(snapshot)
+  type: dict
+  version_added: 0.5.0
 start:
   description:
     - C(running), whether the process runs; C(exit_code) if it has ended (128 plus the number of a
@@ -232,7 +260,7 @@ from ..module_utils.cluster.options import options, required
 from ..module_utils.host.belonging import node_id_of
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.service import last_start, properties
-from ..module_utils.host.written_files import WrittenFiles
+from ..module_utils.host.written_files import FILE, WrittenFiles
 
 SOON = "/run/%s.soon"  # for booting.py, which runs before the node
 COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
@@ -241,17 +269,17 @@ LOCK = {
     **options("path", path="/run/aether.lock"),
     **options(seconds=3600.0, not_after=0.0),
 }
-FILE = {
-    **required(path="path"),
-    "content": {},
-    "secret_content": {"no_log": True},
+FILES = {
+    **FILE,
     "archive": {"no_log": True},  # too long for a log
-    **options(owner="root", group="root", mode="0644", shared=False, directory=False),
+    **options(directory=False),
 }
+SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
     **options(enabled=bool),
-    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
+    "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
+    "snapshot": {"type": "dict", "options": SNAPSHOT},
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
@@ -306,10 +334,14 @@ def main() -> None:
         check_node(module, service, given["node_id"])
     if given["lock"]:
         change_lock(module, "kept", **given["lock"])
-    files = WrittenFiles(module)
-    if given["former"]:
+    files, snapshot, noted = WrittenFiles(module), given["snapshot"], {}
+    if given["former"] and snapshot:
+        noted = {"note": files.put_back_snapshot(snapshot)}
+    elif given["former"]:
         files.put_back()
     else:
+        if snapshot:
+            files.take_snapshot(snapshot)
         files.write_all()
     if state and is_real:
         soon = Path(SOON % service)
@@ -325,7 +357,7 @@ def main() -> None:
         if is_real:
             systemctl(module, "daemon-reload")
     changed = acted or bool(files.changed)
-    result = {"changed": changed, "changed_files": files.changed, "diff": files.diffs}
+    result = {"changed": changed, "changed_files": files.changed, "diff": files.diffs, **noted}
     if given["report"] and state != "stopped" and (is_real or not changed):
         result["start"] = last_start(module, given["timeout"], given["settle"])
     module.exit_json(**result)

@@ -163,7 +163,9 @@ def test_another_controller_finishes(full, keepers):
 def test_a_node_that_does_not_come_back_is_removed(full_five):
     lab = full_five
     lab.switch("n5", boot_delay=100000)
-    lab.play("full_restart", FIVE, ok=False, given=given(lab, aether_sync_attempts=1, aether_ready_timeout=5))
+    daring = given(lab, aether_scratch_node=False, aether_go_back=False)
+    result = lab.play("full_restart", FIVE, ok=False, given=dict(daring, aether_sync_attempts=1, aether_ready_timeout=5))
+    assert "[not_restarted]" in result.text, result.tail()
     lab.play("full_restart", FIVE, given=given(lab, aether_remove="n4,n5"))
     back(lab)
 

@@ -49,7 +49,7 @@ def messages_of_tasks(node):
 
 
 def task_messages():
-    paths = [*ROOT.glob("playbooks/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]
+    paths = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]
     return [text for path in paths for text in messages_of_tasks(yaml.safe_load(path.read_text(encoding="utf-8")))]
 
 

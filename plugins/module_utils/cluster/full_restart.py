@@ -10,6 +10,8 @@ node that is connected or in a peer list must be in the inventory or declared de
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from .lost_majority import start_in_turn
 from .plan import Plan
 from .refusals import FOREIGN, LOCKED, refuse, wrong_names, wrong_nodes, wrong_size
@@ -30,6 +32,7 @@ def plan_full_restart(cluster: Situation) -> Plan:
     healthy, lists = cluster.look.healthy, dict.fromkeys(cluster.staying, {*cluster.peers})
     has_formed = cluster.lists == lists and set(healthy) >= set(cluster.staying)
     steps = start_in_turn(cluster.staying, cluster.peers, (), "%s starts.")
+    steps = [replace(step, all_stopped=True) for step in steps]
     if has_formed and (want.phase == "formed" or want.remove and not unfinished):
         steps = []
     save = bool(steps) and not unfinished
@@ -62,6 +65,7 @@ def plan_full_restart(cluster: Situation) -> Plan:
         saved,
         "Every node stops, and with them every slice.",
         "Then %s start, one at a time, and the state is restored." % ", ".join(cluster.staying),
+        "If that fails, the former release and configuration come back where they can.",
         "If this run ends early, run the same command again, on any controller.",
     )
     if not steps:

@@ -13,11 +13,13 @@ import os
 import shutil
 import stat
 import zipfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from ..api.redaction import without_credentials
+from ..cluster.model import with_code
+from ..cluster.options import options, required
 from .machine import read_text
 from .obstacles import is_seen
 from .shared_file import with_lines
@@ -25,7 +27,20 @@ from .shared_file import with_lines
 # What the last call has replaced, {path: see _former}. In memory, because it may have secrets.
 FORMER = "/run/%s.former.json"
 
+SNAPSHOT_FORMAT = 1
+# The options of a file, for modules.
+FILE = {
+    **required(path="path"),
+    "content": {},
+    "secret_content": {"no_log": True},
+    **options(owner="root", group="root", mode="0644", shared=False),
+}
+
 File = dict[str, Any]
+
+
+def content_of(file: Mapping[str, Any]) -> str:
+    return file["content"] or base64.b64decode(file["secret_content"] or "").decode("utf-8")
 
 
 def pack(files: dict[str, str]) -> str:
@@ -57,7 +72,7 @@ def _former(path: str) -> File | None:
         return None
     found = os.stat(path)
     content = Path(path).read_bytes().decode("utf-8", "surrogateescape")  # any bytes stay
-    return {"content": content, "mode": found.st_mode & 0o7777, "owner": found[4:6]}
+    return {"content": content, "mode": found.st_mode & 0o7777, "owner": [*found[4:6]]}
 
 
 def _write(path: str, text: str) -> None:
@@ -97,6 +112,32 @@ class WrittenFiles:
         for path, former in json.loads(read_text(self.former) or "{}").items():
             self.replace(path, former)
         self.keep({})
+
+    def take_snapshot(self, snapshot: Mapping[str, Any]) -> None:
+        """Keep the files as they are on the disk, where they outlast a reboot and further calls."""
+        path, files = snapshot["file"], {name: _former(name) for name in snapshot["paths"]}
+        kept = {"format": SNAPSHOT_FORMAT, "id": snapshot["id"], "note": snapshot["note"]}
+        self.changed.append(path)
+        if self.is_real:
+            os.makedirs(os.path.dirname(path), 0o700, exist_ok=True)
+            _write(path + ".new", json.dumps({**kept, "files": files}))
+            with open(path + ".new", "rb") as file:
+                os.fsync(file.fileno())
+            os.rename(path + ".new", path)
+
+    def put_back_snapshot(self, snapshot: Mapping[str, Any]) -> Any:
+        """Returns its note. Ends the module if the file is missing, damaged, or of another id."""
+        try:
+            kept = dict(json.loads(read_text(snapshot["file"])))
+        except (TypeError, ValueError):
+            kept = {}
+        if (kept.get("format"), kept.get("id")) != (SNAPSHOT_FORMAT, snapshot["id"]):
+            text = "%(file)s does not have the former files of %(id)s." % snapshot
+            self.module.fail_json(msg=with_code(text, "no_way_back"))
+        for path, former in kept["files"].items():
+            self.replace(path, former)
+        self.keep({})
+        return kept["note"]
 
     def remove_all(self) -> None:
         """Files can come back, directories cannot."""
@@ -151,8 +192,7 @@ class WrittenFiles:
 
     def write(self, file: File) -> None:
         path, secret = file["path"], file["secret_content"]
-        content = file["content"] or base64.b64decode(secret or "").decode("utf-8")
-        old = read_text(path)
+        content, old = content_of(file), read_text(path)
         if file["shared"]:
             content = with_lines(old, content)
             if not content:

@@ -1,0 +1,57 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""With a step of a plan: makes the scratch node from the inventory, and judges its start."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.cluster.model import Data, explain, with_code
+from ..plugin_utils.inventory import Inventory
+from ..plugin_utils.other_hosts import use_pipelining
+from ..plugin_utils.plain import plain
+from ..plugin_utils.reasons import reason
+from ..plugin_utils.scratch_node import ScratchNode, last_words
+from ..plugin_utils.variables import refusing
+
+FAILED = (
+    "Refused, this run has stopped no node. A scratch node was started with the new release and"
+    " configuration, beside the cluster, and failed."
+)
+UNTRIED = (
+    "Refused, this run has stopped no node. No scratch node can be started on %s. To do without"
+    " it, add -e aether_scratch_node=false. %s"
+)
+
+
+class ActionModule(ActionBase):
+    _supports_check_mode = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        arguments = plain(self._task.args)
+        step = arguments.pop("step", None)
+        if not step:
+            return self._start(arguments, task_vars)
+        variables = Inventory(task_vars, self._templar.template).here
+        node = refusing(ScratchNode)(variables, step)
+        result = self._start({**refusing(node.options)(), **arguments}, task_vars)
+        if "nodes" not in result:
+            text = UNTRIED % (variables.host, " ".join(reason(result)))
+            return {**result, "failed": True, "msg": text}
+        outcome = result["nodes"][0]
+        findings = node.findings(outcome)
+        if not findings:
+            return {**result, "msg": "A scratch node of %s has started." % node.name}
+        text = " ".join(filter(None, (FAILED, explain(findings), last_words(outcome))))
+        return {"changed": False, "failed": True, "msg": with_code(text, "would_not_start")}
+
+    def _start(self, arguments: Data, task_vars: Any) -> Data:
+        use_pipelining(self)  # the files have secrets
+        result: Data = self._execute_module(None, arguments, task_vars=task_vars)
+        result.pop("invocation", None)
+        return result

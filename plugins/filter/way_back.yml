@@ -1,0 +1,31 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+DOCUMENTATION:
+  name: way_back
+  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  version_added: 0.5.0
+  short_description: Plan how the former cluster comes back after a full restart has failed
+  description:
+    - Reads what the hosts have noted before the first stop, from C(aether__former) of each.
+    - Hosts with C(aether__back_failure) have failed on the way back, and get no step.
+  positional: hosts
+  options:
+    _input:
+      description: The variable C(hostvars).
+      type: dict
+      required: true
+    hosts:
+      description: The hosts that can be reached.
+      type: list
+      elements: str
+      required: true
+EXAMPLES: |
+  back: "{{ hostvars | pragmatica.aether.way_back(ansible_play_hosts) }}"
+RETURN:
+  _value:
+    description:
+      - C(obstacle), why the former cluster cannot come back, else empty. C(steps) by host, in their order, each with the former cluster C(port).
+      - C(since), the time of the first stop; C(down), a sentence with the seconds since then.
+      - Without an obstacle also C(connection), the options that reach the former members, and C(msg).
+    type: dict

@@ -1,0 +1,196 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs scratch nodes on a host: they reach nothing but each other, and leave nothing behind.
+
+One transient unit holds a network with nothing but loopback, and a folder in memory. It ends when
+this process does, also by SIGKILL. Then systemd stops the nodes and removes the folder.
+
+Nothing here knows a release of Aether: a node is files, a command, and a port that answers.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import os
+import re
+import shlex
+import shutil
+import time
+from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any, TypeVar
+
+from ..cluster.model import AetherError, Data
+from .machine import read_text
+from .service import HEAD, LOOK_EVERY, reacts, secrets
+from .shared_file import with_lines
+from .systemd import read_environment
+from .written_files import content_of
+
+Node = Mapping[str, Any]
+T = TypeVar("T")
+
+CLONE_NEWNET = 0x40000000
+# systemd forgets a transient unit that has ended, and its exit code.
+SCRIPT = '%s\necho "Ended with exit code $?"\n'
+ENDED = re.compile(r"Ended with exit code (\d+)\n\Z")
+CONFINED = (
+    "ProtectSystem=strict",
+    "PrivateTmp=true",
+    "KillSignal=SIGKILL",
+    "OOMScoreAdjust=1000",  # if memory is short, the kernel ends this node and not the member
+)
+
+
+class Scratch:
+    """Use it in a ``with``. ``name``: of the unit and its folder. ``seconds``: it ends after them.
+
+    Raises AetherError (``no_scratch``) if systemd cannot run a unit that way.
+    """
+
+    def __init__(self, module: Any, name: str, seconds: float):
+        self.module, self.name, self.seconds = module, name, seconds
+        self.unit, self.folder, self.network = name + ".service", Path("/run", name), ""
+
+    def __enter__(self) -> Scratch:
+        self.remove()  # that of an interrupted run may still be there
+        own = ["PrivateNetwork=true", "RuntimeDirectory=" + self.name]
+        waiting = ["tail", "--pid=%d" % os.getpid(), "--sleep-interval=0.2", "-f", "/dev/null"]
+        self._run(self.unit, [*own, "RuntimeMaxSec=%d" % self.seconds], waiting)
+        self.network = "/proc/%s/ns/net" % self._shown(self.unit, "MainPID")
+        # Where systemd cannot make a network, it runs the unit in that of the host.
+        if not os.path.exists(self.network) or os.path.samefile(self.network, "/proc/self/ns/net"):
+            self.remove()
+            raise AetherError("no_scratch", "systemd cannot give a unit a network of its own here.")
+        return self
+
+    def __exit__(self, *unused: object) -> None:
+        self.remove()
+
+    def remove(self) -> None:
+        self.module.run_command(["systemctl", "stop", self.unit])
+
+    def start(self, node: Node) -> None:
+        """``node``: see the option ``nodes`` of aether_scratch."""
+        home = self.folder / node["name"]
+        copies = {file["path"]: self._copy(file, home) for file in node["files"]}
+        script = home / "start.sh"
+        command = shlex.join(with_copies(node["command"], copies))
+        _create(script, SCRIPT % command, "0400", node["user"], node["group"])
+        properties = [
+            *with_copies(node["properties"], copies),
+            *CONFINED,
+            *("BindPaths=%s:%s" % (_empty_like(f, home), f) for f in self._folders(node)),
+            "User=" + node["user"],
+            "Group=" + node["group"],
+            "NetworkNamespacePath=" + self.network,
+            "BindsTo=" + self.unit,
+            "After=" + self.unit,
+            "StandardOutput=append:%s/output" % home,
+        ]
+        self._run(self._unit_of(node), properties, ["/bin/sh", str(script)])
+
+    def outcome(self, node: Node, deadline: float, settle: float) -> Data:
+        """How the node is ``settle`` seconds after its first answer, or when it has ended.
+
+        ``deadline``: by time.monotonic. A node that has not answered until then, has not.
+        """
+        answered = False
+        while self._runs(node) and not answered and time.monotonic() < deadline:
+            answered = bool(self.inside(lambda: reacts(node["port"])))
+            time.sleep(settle if answered else LOOK_EVERY)
+        running = self._runs(node)
+        output = (self.folder / node["name"] / "output").read_bytes().decode("utf-8", "replace")
+        ended = ENDED.search(output)
+        output = ENDED.sub("", output)
+        lines = output[:HEAD].splitlines()
+        if len(output) > HEAD:  # a part of a line may have a part of a secret, which is not hidden
+            lines = lines[:-1] + output[HEAD:][-HEAD:].splitlines()[1:]
+        return {
+            "name": node["name"],
+            "running": running and not ended,
+            "answered": answered,
+            "exit_code": int(ended[1]) if ended else None,
+            "lines": lines,
+        }
+
+    def inside(self, ask: Callable[[], T]) -> T:
+        """What ``ask`` returns in the network of the nodes."""
+
+        def entered() -> T:
+            with open(self.network, "rb") as network:
+                if ctypes.CDLL(None, use_errno=True).setns(network.fileno(), CLONE_NEWNET):
+                    text = "The network of the scratch nodes cannot be entered: %s."
+                    raise AetherError("no_scratch", text % os.strerror(ctypes.get_errno()))
+            return ask()
+
+        with ThreadPoolExecutor(1) as thread:  # only that thread changes its network
+            return thread.submit(entered).result()
+
+    def _copy(self, file: Mapping[str, Any], home: Path) -> str:
+        """Write the file as aether_service would, but below ``home``. Returns where."""
+        content, copy = content_of(file), home / "files" / file["path"].lstrip("/")
+        if file["shared"]:
+            content = with_lines(read_text(file["path"]), content)
+        self.module.no_log_values.update(secrets(content, read_environment(content)))
+        _create(copy, content, file["mode"], file["owner"], file["group"])
+        return str(copy)
+
+    def _folders(self, node: Node) -> list[str]:
+        """Those that the node names, and those in which the host's own node may write."""
+        writable = self._shown(self.module.params["service"], "ReadWritePaths").split()
+        named = {*node["folders"], *(path.lstrip("-+") for path in writable)}
+        return sorted(filter(os.path.isdir, named))
+
+    def _unit_of(self, node: Node) -> str:
+        return "%s-%s.service" % (self.name, node["name"])
+
+    def _runs(self, node: Node) -> bool:
+        return self._shown(self._unit_of(node), "ActiveState") == "active"
+
+    def _shown(self, unit: str, name: str) -> str:
+        command = ["systemctl", "show", unit, "--value", "--property", name]
+        return str(self.module.run_command(command)[1]).strip()
+
+    def _run(self, unit: str, properties: Sequence[str], command: Sequence[str]) -> None:
+        words = ["systemd-run", "--quiet", "--collect", "--service-type=exec", "--unit=" + unit]
+        words += ["--property=" + line for line in properties]
+        code, out, err = self.module.run_command([*words, *command], expand_user_and_vars=False)
+        if code != 0:
+            text = "systemd cannot start %s: %s" % (unit, (err or out).strip())
+            raise AetherError("no_scratch", text)
+
+
+def with_copies(words: Sequence[str], copies: Mapping[str, str]) -> list[str]:
+    """The words, in which the copy of a file stands for it: alone, or after ``=`` or ``=-``."""
+
+    def copied(word: str) -> str:
+        found = re.fullmatch(r"([^=]*=-?)?(/.*)", word)
+        return (found[1] or "") + copies.get(found[2], found[2]) if found else word
+
+    return [copied(word) for word in words]
+
+
+def _create(path: Path, text: str, mode: str, owner: str, group: str) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.touch(0o600)
+    path.write_text(text, encoding="utf-8")
+    try:
+        shutil.chown(path, owner, group)
+    except LookupError as error:
+        raise AetherError("no_scratch", "The node cannot have its files: %s." % error) from error
+    path.chmod(int(mode, 8))
+
+
+def _empty_like(folder: str, home: Path) -> Path:
+    """A folder with the same owner and the same folders directly in it, without any file."""
+    empty = home / "folders" / folder.lstrip("/")
+    for name in (".", *(entry.name for entry in os.scandir(folder) if entry.is_dir())):
+        found = os.stat(os.path.join(folder, name))
+        (empty / name).mkdir(parents=True, exist_ok=True)
+        os.chown(empty / name, found.st_uid, found.st_gid)
+        os.chmod(empty / name, found.st_mode)
+    return empty
