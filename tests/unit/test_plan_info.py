@@ -97,7 +97,7 @@ def test_only_a_release_that_the_hosts_have_can_be_named(three):
 def test_a_restart_keeps_the_release_and_a_new_node_gets_it_from_a_member(three):
     """The members were upgraded with -e aether_jar, and the inventory still names the older JAR."""
     older, newer = "0" * 12, "1" * 12
-    hosts = [dict(host(three, i, release=newer, releases=[older, newer]), wanted_release=older) for i in THREE]
+    hosts = [dict(host(three, i, release=newer, releases=[older, newer], foreign=[], drop_ins=[], command=[]), wanted_release=older) for i in THREE]
     plan = planned(three, "restart", hosts=hosts)
     assert {s["release"] for s in plan["steps"]} == {newer} and older in plan["notes"][-1]
     hosts += [dict(host(three, i, **ABSENT, release="", releases=[]), wanted_release=older) for i in ("n4", "n5")]

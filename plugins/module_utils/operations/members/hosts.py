@@ -27,6 +27,8 @@ from ...cluster.refusals import found
 from ...host.belonging import strangers
 from ...saving import restart_journal, saved
 from ..session import Session
+from .comparison import listed as running_peers
+from .comparison import release_of
 from .going_on import with_trial
 
 Host = Mapping[str, Any]
@@ -63,13 +65,16 @@ def wanted(params: Options) -> Want:
 
 
 def is_outdated(host: Host) -> bool:
-    return host["wanted_release"] not in ("", host["seen"].get("release"))
+    """Whether the node runs another release than the inventory names, or starts with one next."""
+    releases = {release_of(host), host["seen"].get("release") or ""}
+    return bool(host["wanted_release"]) and releases != {host["wanted_release"]}
 
 
 def former_entries(host: Host, hosts: Sequence[Host]) -> list[str]:
-    """Entries of the peer list on its disk that have a former address of a member."""
+    """Entries of the peer lists of its unit and its process with a former address of a member."""
     peers = {h["id"]: h["peer"] for h in hosts}
-    entries = [e for e in host["seen"].get("peers") or () if e.count(":") == 2]
+    both = [*(host["seen"].get("peers") or ()), *running_peers(host)]
+    entries = [e for e in both if e.count(":") == 2]
     return [e for e in entries if peers.get(e.partition(":")[0], e) != e]
 
 
@@ -225,13 +230,9 @@ def with_hosts(
         running = running - {node} if stops else running | {node}
         if lists:
             lists[node] = list(step.peers)
-    others = {h["wanted_release"] for h in hosts if h["seen"].get("release") and is_outdated(h)}
     text = "The release changes from %s to %s."
     changes = {(s.former, s.release) for s in steps if s.former and s.release not in ("", s.former)}
     notes = [*plan.notes, *(text % change for change in sorted(changes))]
-    if steps and others and plan.change not in UPGRADES:
-        text = "The members do not run the release %s of the inventory. upgrade.yml brings it."
-        notes.append(text % ", ".join(sorted(others)))
     return with_trial(replace(plan, steps=tuple(steps), notes=tuple(notes)), hosts, trial_seconds)
 
 

@@ -26,6 +26,7 @@ from ..former_results import of_plan
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..through import key_refusals, refused
+from .compared_plan import with_comparison
 from .dead_nodes import without_dead
 from .going_on import restart_began, seconds_since
 from .hosts import (
@@ -65,6 +66,7 @@ def run(params: Options, session: Session) -> Data:
     session.disk_lists = disk_lists(hosts, want.replace)
     look, plan, began = _plan(session, want, hosts, params["since"])
     plan = with_hosts(plan, look, hosts, params["trial_seconds"], want.replace)
+    plan, compared = with_comparison(session, look, hosts, plan)
     refusals = [*other_releases(hosts, plan), *plan.refusals]
     refusals += key_refusals(params["key_role"], session)
     refusals += obstacles(hosts, plan) + running_twice(session, look, hosts)
@@ -77,7 +79,7 @@ def run(params: Options, session: Session) -> Data:
                 refusals += too_busy(look, plan, want, loads)
     if refusals:
         plan = replace(plan, refusals=tuple(refusals), steps=())
-    data = _as_data(want, plan, look, began or utc())
+    data = {**_as_data(want, plan, look, began or utc()), **compared}
     data["everyone"] = [h["host"] for h in hosts if h["seen"]]
     text = refused(refusals).message if refusals else " ".join(data["summary"])
     result = common_result(session, look, plan=data, slices=slices_per_node(look), msg=text, **more)
