@@ -16,6 +16,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from ...api.client import Endpoint, EndpointTrouble
+from ...api.deadlines import leave
 from ...api.dialects.application import schemas
 from ...cluster.findings import Finding
 from ...cluster.look import Look
@@ -26,7 +27,7 @@ from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...host.belonging import strangers
 from ...saving import restart_journal, saved
-from ..session import Session
+from ..session import SHORTEST_LOOK, Session
 from .comparison import listed as running_peers
 from .comparison import release_of
 from .going_on import with_trial
@@ -115,6 +116,7 @@ def migrating(session: Session) -> list[Finding]:
     look = session.last
     if not (look.leader and look.reliable and session.dialect.CAN_APPLY):
         return []
+    leave(SHORTEST_LOOK)  # the look may have used up the time of a wait
     try:
         return still_migrating(session.ask(look.witness.id, schemas))
     except EndpointTrouble as error:
