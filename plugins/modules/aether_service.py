@@ -134,6 +134,13 @@ options:
         description: Data to keep with them. It is returned when they are put back.
         type: dict
         default: {}
+  process:
+    description:
+      - A node that runs without systemd, as M(pragmatica.aether.aether_adopt_info) returns it.
+      - If it still runs, it is ended after the files are written, and before the service is changed.
+    type: str
+    default: ""
+    version_added: 0.5.0
   soon:
     description:
       - Whether the node asks the others for the cluster's state sooner than usual. This is for
@@ -259,6 +266,7 @@ from ..module_utils.cluster.model import with_code
 from ..module_utils.cluster.options import options, required
 from ..module_utils.host.belonging import node_id_of
 from ..module_utils.host.locking import change_lock
+from ..module_utils.host.process import end
 from ..module_utils.host.service import last_start, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
 
@@ -283,6 +291,7 @@ ARGUMENT_SPEC = {
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
+    **options(process=""),
     **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
 }
 
@@ -343,6 +352,8 @@ def main() -> None:
         if snapshot:
             files.take_snapshot(snapshot)
         files.write_all()
+    if state and is_real and given["process"]:
+        end(given["process"])
     if state and is_real:
         soon = Path(SOON % service)
         soon.unlink(missing_ok=True)

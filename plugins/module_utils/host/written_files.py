@@ -7,9 +7,11 @@
 from __future__ import annotations
 
 import base64
+import grp
 import io
 import json
 import os
+import pwd
 import shutil
 import stat
 import zipfile
@@ -80,6 +82,13 @@ def _write(path: str, text: str) -> None:
     Path(path).unlink(missing_ok=True)
     with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
         file.write(text.encode("utf-8", "surrogateescape"))
+
+
+def _has_owners(file: File) -> bool:
+    try:
+        return bool(pwd.getpwnam(file["owner"]) and grp.getgrnam(file["group"]))
+    except KeyError:
+        return False
 
 
 class WrittenFiles:
@@ -214,6 +223,9 @@ class WrittenFiles:
         path, folder = file["path"], os.path.dirname(file["path"])
         if not os.path.exists(path):
             return  # in check mode
+        if not self.is_real and not _has_owners(file):  # the play creates them
+            self.changed += [path] if path not in self.changed else []
+            return
         wanted = self.module.load_file_common_arguments(file)
         if self.module.set_fs_attributes_if_different(wanted, False) and path not in self.changed:
             self.changed.append(path)
