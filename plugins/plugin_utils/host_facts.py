@@ -24,6 +24,7 @@ from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
 from .plain import plain
 from .variables import HostVariables, of_nodes, refusing, value_of, wrong_variables
+from .wanted_node import wanted_node
 
 Host = Data
 # What the preflight compares with the hosts, without the beginning "aether_".
@@ -54,6 +55,8 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
     hosts_for = HOSTS_FOR.get(operation)
     if hosts_for and given.get("hosts") is None:
         return {**given, "hosts": plain(hosts_for(inventory))}
+    if operation == "info" and given.get("compare") and given.get("hosts") is None:
+        return {**given, "hosts": plain(for_status(inventory))}
     step = given.get("step") or {}
     if operation == "node" and "repositories" in step and given.get("service") is None:
         node = NodeFiles(inventory.here, step)
@@ -70,7 +73,7 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
     ``wanted_release``: the first digits of the checksum of the JAR in the inventory, empty without
     one. ``installed``: the hosts must have this release already (aether_release). Removed nodes
     that stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
-    sentences about wrong variables.
+    sentences about wrong variables, and ``wanted`` (wanted_node.py).
     """
     retired, found = inventory.retired_members(), members_of(inventory.nodes)
     for member in found:
@@ -91,11 +94,36 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
             retired=False,
             errors=errors,
         )
+        if check and not errors and "digests" in seen:
+            member["wanted"] = wanted_node(variables, member["id"], seen)
     for member in retired:
         member.update(
             in_play=False, seen={}, wanted_release="", installed=False, retired=True, errors=[]
         )
     return found + retired
+
+
+def for_status(inventory: Inventory) -> list[Host]:
+    """As for a plan. ``not_seen``: why a host is not compared.
+
+    Those who only watch a cluster may lack its JAR, or the password of a vault.
+    """
+    found = members_of(inventory.nodes)
+    for member in found:
+        variables = inventory.variables_of(member["host"])
+        seen = variables.get("aether__host") or {}
+        member.update(seen={}, not_seen=seen.get("not_seen", ""), in_play=True, retired=False)
+        if "digests" not in seen:
+            continue
+        try:
+            jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
+            release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
+            node = wanted_node(variables, member["id"], seen)
+            member.update(seen=seen, wanted=node, wanted_release=release)
+        except (AnsibleError, ValueError):
+            member["not_seen"] = "a variable of the node cannot be used; preflight names it"
+    unseen = {"seen": {}, "in_play": False, "retired": True}
+    return found + [{**member, **unseen} for member in inventory.retired_members()]
 
 
 def wrong_settings(variables: HostVariables, members_to_be: int) -> list[str]:

@@ -98,6 +98,11 @@
     tasks_from: begin.yml
   when: not aether__plan.plan.done
 
+- name: Copy the JARs of slices to the hosts that lack them
+  pragmatica.aether.aether_slice_jars:
+  run_once: true
+  when: aether__plan.plan.copies_jars and aether_tls_before is not defined  # else the saved state brings them
+
 # Slow tasks that do not affect a running node are done here, on all hosts at the same time.
 - name: Prepare the hosts on which a node starts
   when: aether__starts

@@ -1,0 +1,88 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Hosts on which something else runs than the inventory says."""
+
+from __future__ import annotations
+
+import pytest
+from lab import sandbox
+
+THREE = ["n1", "n2", "n3"]
+OVERRIDE = """
+cd /etc/systemd/system && mkdir -p aether.service.d && cd aether.service.d
+{ printf '[Service]\\nExecStart=\\n'; grep ^ExecStart= ../aether.service; } > edit.conf
+systemctl daemon-reload
+"""
+
+
+def is_fine(lab, **variables):
+    text = lab.play("status", THREE, **variables).text
+    return "can lose 1" in text and "Needs attention" not in text and "not compared" not in text
+
+
+@pytest.mark.fault("known beforehand", "others have written the unit and aether.toml", then=None)
+def test_installed_by_hand(lab):
+    files = ["/etc/systemd/system/aether.service", "/etc/aether/aether.toml"]
+    for host in THREE:
+        lab.pool.exec(host, "sed", "-i", "1d", *files)
+    before = {host: lab.started(host) for host in THREE}
+    given = {"blueprint": "shop.toml", "aether_keeper": True}
+    for play in ("rolling_restart", "site", "keeper", "deploy"):
+        result = lab.play(play, THREE, ok=False, given=given)
+        assert "[not_ours]" in result.text and result.changed == 0, result.tail()
+    assert "pragmatica.aether.adopt" in lab.play("status", THREE).text
+    assert {host: lab.started(host) for host in THREE} == before
+
+
+@pytest.mark.fault("known beforehand", "a drop-in has a command line of its own", then=2)
+def test_a_drop_in_with_a_command(lab):
+    lab.pool.exec("n2", "sh", "-c", OVERRIDE)
+    restart = ("rolling_restart", THREE, "--limit", "n2")
+    assert "[overridden]" in lab.play(*restart, ok=False, aether_heap="160m").text
+    assert "edit.conf sets ExecStart" in lab.play("status", THREE).text
+    lab.pool.exec("n2", "rm", "/etc/systemd/system/aether.service.d/edit.conf")
+    lab.play(*restart, aether_heap="160m")
+    assert "n2: the process runs with -Xmx160m" in lab.play("status", THREE).text
+
+
+@pytest.mark.fault("known beforehand", "a member has a new address", play=1, then=2)
+def test_a_new_address(lab, monkeypatch):
+    former = lab.ips["n3"]
+    new = former.rpartition(".")[0] + ".203"
+    script = "ip addr del $1/24 dev eth0; ip addr add $2/24 dev eth0"
+    own = lab.of_hosts(n3={"ansible_host": new})
+    lab.pool.exec("n3", "sh", "-c", script, "sh", former, new)
+    monkeypatch.setitem(lab.ips, "n3", new)
+    try:
+        lab.wait(lambda: lab.seen("n3") == set(THREE), "n3 to see the others")
+        status = lab.play("status", THREE, *own).text
+        assert "can lose 0" in status and "has n3 at a former address, " + former in status, status
+        site = lab.play("site", THREE, *own).text
+        assert "[former_address]" in site and "can lose 1" not in site, site
+        with lab.witness() as witness:
+            lab.play("rolling_restart", THREE, *own)
+        lab.judge(witness)
+        status = lab.play("status", THREE, *own).text
+        assert "can lose 1" in status and "Needs attention" not in status, status
+    finally:
+        lab.pool.kill("n3")  # it boots with the address of the pool
+
+
+@pytest.mark.fault("known beforehand", "a host has an older release, and lacks the JARs", play=1)
+def test_a_host_from_a_snapshot(lab):
+    newer = {"aether_jar": str(sandbox.jar(release="two"))}
+    lab.play("upgrade", THREE, "--limit", "n1,n2", aether_trial_seconds=0, **newer)
+    lab.pool.exec("n3", "sh", "-c", "rm -r /var/lib/aether/repository/*")
+    assert "the host lacks the JAR of" in lab.play("site", THREE, **newer).text
+    status = lab.play("status", THREE, **newer).text
+    assert "n3: the release is" in status and "lacks the JAR" not in status, status
+    lab.play("upgrade", THREE, **newer)
+    assert is_fine(lab, **newer)
+
+
+def test_status_without_ssh(lab):
+    status = lab.play("status", THREE, given={"ansible_port": 1})
+    assert "3 of 3 healthy" in status.text and "The hosts were not compared" in status.text
+    assert "UNREACHABLE" not in status.text
