@@ -91,6 +91,7 @@ class Member:
             "peers": ["%s:%s:%s" % (node, *place) for node, place in self.node.peers.items()],
             "release": facts["sha256"][:12],
             "repositories": self.node.repositories,
+            "jars": facts["jars"],
             "leaving": facts["leaving"],
             "process": "" if facts["has_service"] else facts["process"],
             "notes": list(self.notes()),

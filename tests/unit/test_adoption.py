@@ -10,6 +10,7 @@ import re
 
 import pytest
 import yaml
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.adoption import Adoption
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import HostVariables
@@ -45,6 +46,7 @@ def node(name="n1", more="", **facts):
         "jar": "/opt/node.jar",
         "sha256": "ab" * 32,
         "release": ["the April candidate", "alpha", False],
+        "jars": [],
         "leaving": [],
         **facts,
     }
@@ -197,3 +199,10 @@ def test_the_step_leaves_no_former_line_and_no_overruling_drop_in():
     assert not any(file.get("shared") for file in service["files"])
     assert {*runs["leaving"], "/etc/aether/secrets.env"} < set(service["absent"])
     assert service["process"] == "7:1"
+
+
+def test_a_slice_whose_jar_no_host_has_is_refused():
+    nodes = {"n1": node(), "n2": node("n2", jars=["org/shop/cart/1.0/cart-1.0.jar"])}
+    members = list(adoption(nodes).members().values())
+    lost = adopting.lost_jars(["org.shop:cart:1.0", "org.shop:pay:1.0"], members)
+    assert [finding.sentence.split()[0] for finding in lost] == ["org.shop:pay:1.0"]

@@ -163,6 +163,7 @@ class ForeignNode:
             "sha256": self.module.sha256(self.open_jar) or "",
             "release": list(release or ()),
             "repository": self.repository(),
+            "jars": self.jars(),
             "leaving": self.unit.leaving,
             "digests": {path: digest(read_text(path)) for path in texts},
         }
@@ -201,6 +202,11 @@ class ForeignNode:
         named = (local_repository(read_text(self.absolute(path)), home) for path in settings)
         default = next(filter(None, named), home + "/.m2/repository")
         return self.absolute(defined.get("-Dmaven.repo.local") or default)
+
+    def jars(self) -> list[str]:
+        """Paths in its repository, and in the one that it gets."""
+        folders = (self.repository(), self.given["data_dir"] + "/repository")
+        return sorted({os.path.relpath(jar, one) for one in folders for jar in jars_in(one)})
 
     def named_files(self) -> list[str]:
         """Values of options, variables and the configuration that are paths of files."""
@@ -267,6 +273,14 @@ class ForeignNode:
         if os.path.exists(link) and not os.path.islink(link):
             text = "The collection needs %s for a link. Set aether_install_dir to another folder."
             yield problem(text % link)
+
+
+def jars_in(folder: str) -> Iterator[str]:
+    """Those that the present user can read."""
+    for above, _folders, names in os.walk(folder, followlinks=True):
+        for jar in (os.path.join(above, name) for name in names if name.endswith(".jar")):
+            if os.path.isfile(jar) and os.access(jar, os.R_OK, effective_ids=True):
+                yield jar
 
 
 def option_value(option: str) -> str:

@@ -18,7 +18,7 @@ from itertools import count
 from pathlib import Path
 from typing import BinaryIO
 
-from .foreign_node import COPIES, RECORD, ForeignNode
+from .foreign_node import COPIES, RECORD, ForeignNode, jars_in
 from .machine import free_mb
 from .running import ENVIRONMENT_FILES, UNIT
 from .systemd import arguments, environment_lines
@@ -108,7 +108,9 @@ class Takeover:
         former, folder = Path(self.facts["repository"]), Path(self.given["data_dir"], "repository")
         reader = self.node.process.owner
         with _as(*reader):
-            jars = {jar: folder / jar.relative_to(former) for jar in _jars(former)}
+            jars = {
+                jar: folder / jar.relative_to(former) for jar in map(Path, jars_in(str(former)))
+            }
         late = {jar: new for jar, new in jars.items() if not _is_same(jar, new)}
         _need_room(str(folder), sum(map(os.path.getsize, late)), "the JARs in %s" % former)
         self.changed += [str(folder)] if late else []
@@ -137,14 +139,6 @@ class Takeover:
             self.changed.append(path)
             if self.is_real:
                 _store(BytesIO(text.encode("utf-8")), path, mode)
-
-
-def _jars(folder: Path) -> Iterator[Path]:
-    """Those that the user can read."""
-    for above, _folders, names in os.walk(folder, followlinks=True):
-        for jar in (Path(above, name) for name in names if name.endswith(".jar")):
-            if jar.is_file() and os.access(jar, os.R_OK, effective_ids=True):
-                yield jar
 
 
 def _is_same(one: Path, other: Path) -> bool:

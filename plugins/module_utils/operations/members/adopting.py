@@ -14,7 +14,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
+from ...cluster.findings import Finding
+from ...cluster.look import Look
 from ...cluster.plan import Plan
+from ...host.jar_folder import path_of
 
 Host = Mapping[str, Any]
 
@@ -41,6 +44,22 @@ def to_adopt(hosts: Sequence[Host]) -> list[str]:
     return [host["id"] for host in hosts if host.get("adoption")]
 
 
-def with_notes(plan: Plan, hosts: Sequence[Host]) -> Plan:
-    notes = [note for host in hosts for note in (host.get("adoption") or {}).get("notes", ())]
-    return replace(plan, notes=tuple(dict.fromkeys([*plan.notes, *notes])))
+def for_adoption(plan: Plan, look: Look, hosts: Sequence[Host]) -> Plan:
+    """With what people should know, and refused if a member would lose a slice."""
+    nodes = [host["adoption"] for host in hosts if host.get("adoption")]
+    notes = dict.fromkeys([*plan.notes, *(note for node in nodes for note in node["notes"])])
+    running = [artifact for artifact in look.layout.targets if look.layout.active(artifact)]
+    return replace(plan, notes=tuple(notes), refusals=(*plan.refusals, *lost_jars(running, nodes)))
+
+
+def lost_jars(running: Sequence[str], nodes: Sequence[Mapping[str, Any]]) -> list[Finding]:
+    """Slices that run from a JAR that is gone. With further repositories, each step asks them."""
+    if not nodes or any(node["repositories"] != ["local"] for node in nodes):
+        return []
+    there = {path for node in nodes for path in node["jars"]}
+    text = (
+        "%s runs, and no host has its JAR any more, so a member that restarts would lose it. Put"
+        " the JAR back as %s into the Maven repository of one node."
+    )
+    lost = [artifact for artifact in sorted(running) if path_of(artifact) not in there]
+    return [Finding("no_artifact", text % (artifact, path_of(artifact))) for artifact in lost]
