@@ -26,6 +26,7 @@ from ..former_results import of_plan
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..through import key_refusals, refused
+from .adopting import as_they_run, for_adoption, to_adopt
 from .compared_plan import with_comparison
 from .dead_nodes import without_dead
 from .going_on import restart_began, seconds_since
@@ -42,7 +43,7 @@ from .hosts import (
 )
 from .other_releases import other_releases
 
-CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart"]
+CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
 ARGUMENT_SPEC: Data = {
     "change": {"required": True, "choices": CHANGES},
     **options("dict", hosts=[]),
@@ -63,9 +64,12 @@ PATIENCE = 30.0
 def run(params: Options, session: Session) -> Data:
     """Look and plan. Raises AetherError (``refused``) with all refusals at once."""
     hosts, want, more = params["hosts"], wanted(params), dict[str, Any]()
+    if want.change == "adopt":
+        hosts, want = as_they_run(hosts), replace(want, only=to_adopt(hosts))
     session.disk_lists = disk_lists(hosts, want.replace)
     look, plan, began = _plan(session, want, hosts, params["since"])
     plan = with_hosts(plan, look, hosts, params["trial_seconds"], want.replace)
+    plan = for_adoption(plan, look, hosts) if want.change == "adopt" else plan
     plan, compared = with_comparison(session, look, hosts, plan)
     refusals = [*other_releases(hosts, plan), *plan.refusals]
     refusals += key_refusals(params["key_role"], session)
