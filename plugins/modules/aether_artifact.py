@@ -14,7 +14,7 @@ description:
   - Uploads it to the cluster's own repository, too, if a member looks there first, as in a cluster of an earlier release. Such an upload must have less
     than 10 MB.
   - >-
-    With O(endpoints), C(delegate_to), C(async) or C(aether_via) the task does not reach the hosts. Then it only uploads the JAR, and the members find it if
+    With C(async), without ssh, or with O(endpoints) that are not in the inventory, the task only uploads the JAR. The members find it if
     their setting C(slice.repositories) begins with C(builtin).
   - Does not work with O(api=runbook), which has no repository.
 options:
@@ -125,6 +125,11 @@ failure:
   returned: on failure
   type: dict
   sample: {kind: refused, sha1: da39a3ee5e6b4b0d3255bfef95601890afd80709}
+not_on_disks:
+  description: Why the JAR is not on the hosts' disks, although the members look there first. Else empty. It is a warning, too.
+  returned: when the members were asked
+  type: str
+  version_added: 0.5.0
 artifact:
   description: C(artifact), its C(sha1) in the repository, or in check mode the new one, its C(size) in bytes, and whether it is C(deployed).
   returned: when the members were asked

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import ChainMap
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
@@ -18,13 +18,22 @@ from ..module_utils.host.booting import ask_at_once
 from ..module_utils.host.jar_folder import JarFolder
 from .inventory import Inventory, members_of
 from .other_hosts import connect_as_root, run_script
-from .variables import value_of
+from .variables import Variables, value_of
 
 SLOWEST = 2**20  # bytes in a second
 PATIENCE = 30.0  # seconds for a script without data
 UNREACHABLE = 255
 # Some connections leave this line in the output, such as a local one of ansible-core 2.18.
 BECOME = re.compile(rb"\A\s*BECOME-SUCCESS-\w+\r?\n")
+OWN_FOLDER = "-Dmaven.repo.local="
+
+
+def jar_folder_of(variables: Variables) -> str:
+    """Where the node of a host looks for JARs. An option of the user wins, as it stands last."""
+    given = [o for o in value_of("aether_java_options", variables) if o.startswith(OWN_FOLDER)]
+    if given:
+        return str(given[-1].removeprefix(OWN_FOLDER).rstrip("/"))
+    return str(value_of("aether_data_dir", variables)) + "/repository"
 
 
 class HostDisks:
@@ -50,7 +59,7 @@ class HostDisks:
     def folders(self) -> dict[str, JarFolder]:
         return {
             node: JarFolder(
-                value_of("aether_data_dir", variables) + "/repository",
+                jar_folder_of(variables),
                 value_of("aether_user", variables),
                 value_of("aether_keeper_dir", variables),
             )
@@ -95,3 +104,23 @@ class HostDisks:
             # The connection of a play for localhost is not that of the members' hosts.
             variables = ChainMap({"ansible_connection": "ssh"}, variables)
         return connect_as_root(self._action, host, variables)
+
+
+def disks_behind(action: Any, inventory: Inventory, endpoints: Sequence[str]) -> HostDisks | None:
+    """For a task with the option ``endpoints``.
+
+    None unless they are members in the inventory, and the controller reaches one of their hosts.
+    """
+
+    def socket_of(endpoint: str) -> str:
+        return str(endpoint).partition("://")[2].strip().rstrip("/")
+
+    try:
+        known = {socket_of(member["endpoint"]) for member in members_of(inventory.nodes)}
+    except AnsibleError:
+        return None
+    if not endpoints or not known.issuperset(map(socket_of, endpoints)):
+        return None
+    disks = HostDisks(action, inventory)
+    answers = disks.run(dict.fromkeys(disks.folders, "true"))
+    return disks if any(code == 0 for code, _output in answers.values()) else None

@@ -20,17 +20,19 @@ from typing import Any
 from ansible import constants as C
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
-from ..module_utils.cluster.model import Data, with_code
-from ..module_utils.run_operation import needs_cluster, run_operation
+from ..module_utils.cluster.model import AetherError, Data, with_code
+from ..module_utils.run_operation import failure, needs_cluster, run_operation
+from .carried_jars import CarriedJars
 from .core_version import too_old
 from .former_names import tolerated, with_present_options
-from .host_disks import HostDisks
+from .host_disks import HostDisks, disks_behind
 from .host_facts import HOSTS_FOR, options_for
 from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
@@ -64,13 +66,12 @@ class OperationAction(ActionBase):
             task_vars = {**task_vars, **self._go_via(str(via), inventory)}
         if via or self._task.async_val or runs_on_host(self):
             use_pipelining(self)
-            wrap = bool(self._task.async_val)
-            outcome = self._execute_module(
-                module_args=arguments, task_vars=task_vars, wrap_async=wrap
-            )
+            outcome = self._run_on_host(name, arguments, task_vars)
         else:
             outcome = self._run_here(operation, arguments, inventory, task_vars)
         result.update(outcome)
+        if result.get("not_on_disks"):
+            result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
         if tolerated(module, self._task.args, result.get("failure") or {}):
             del result["failed"], result["failure"]
         return result
@@ -96,6 +97,8 @@ class OperationAction(ActionBase):
                 found[option] = value
         is_known = "endpoints" in found or not needs_cluster(operation)
         self._disks = None if is_known else HostDisks(self, inventory)
+        if "endpoints" in found and moves_jars(name, found):
+            self._disks = disks_behind(self, inventory, as_list(found["endpoints"]))
         known = {} if is_known else self._members(inventory, found.get("members"))
         known.update(inventory.access())
         if not is_known or name in HOSTS_FOR:
@@ -117,6 +120,34 @@ class OperationAction(ActionBase):
         asked = ids if wanted is None else as_list(wanted)
         endpoints = [member["endpoint"] for member in found if member["id"] in asked]
         return {"endpoints": endpoints, "members": ids}
+
+    def _run_on_host(self, name: str, arguments: Data, task_vars: Any) -> Data:
+        """Run the module there. The JARs that it names get to the disks of all hosts."""
+
+        def run() -> Data:
+            wrap = bool(self._task.async_val)
+            done = self._execute_module(module_args=arguments, task_vars=task_vars, wrap_async=wrap)
+            return dict(done)
+
+        def slurp(path: str) -> Data:
+            return dict(
+                self._execute_module("ansible.builtin.slurp", {"src": path}, task_vars=task_vars)
+            )
+
+        if self._disks is None or not moves_jars(name, arguments):
+            return run()
+        jars = CarriedJars(self._disks, slurp, self._task.check_mode)
+        try:
+            if name == "state" and arguments.get("state", "restored") == "restored":
+                jars.of_state(str(arguments.get("path")))
+            outcome = run()
+            if name == "artifact" and outcome.get("artifact") and not outcome.get("failed"):
+                about, overwrite = outcome["artifact"], boolean(arguments.get("overwrite", False))
+                if jars.of_file(about["artifact"], arguments["src"], about["sha1"], overwrite):
+                    outcome["not_on_disks"] = ""
+        except AetherError as error:
+            outcome = {**failure(error), "failed": True}
+        return {**outcome, "changed": True} if jars.changed else outcome
 
     def _run_here(
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
@@ -176,6 +207,13 @@ class OperationAction(ActionBase):
             text = "aether_via names %s. Name a host of the inventory that is in no other cluster."
             raise AnsibleActionFail(with_code(text % host, "bad_inventory"))
         return delegate(self, host, inventory.variables_of(host))
+
+
+def moves_jars(name: str, arguments: Data) -> bool:
+    """Whether a task has to read or write JARs on the hosts' disks."""
+    if name == "state":
+        return arguments.get("state", "restored") in ("saved", "restored")
+    return name in ("artifact", "deploy")
 
 
 def scrubbed(value: Any, secrets: Iterable[Any]) -> Any:

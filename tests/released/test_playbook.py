@@ -14,6 +14,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from contextlib import contextmanager
 from pathlib import Path
 
 import yaml
@@ -25,6 +26,8 @@ ROOT = HERE.parents[1]
 # Keys that are data: ids of nodes, names of artifacts and files.
 DATA = re.compile(r"^n\d$|[.:/]")
 KEY = "key-of-the-operator-4711"
+# Where the nodes look for JARs in a cluster that release 0.3.2 has formed, and in a later one.
+FORMER_ORDER, NEW_ORDER = '"builtin", "local"', '"local", "builtin"'
 ON_EACH_HOST = {"pragmatica.aether.aether_host_info", "pragmatica.aether.aether_preflight_info"}
 SYSTEMCTL = """#!/bin/sh
 printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 \\
@@ -44,23 +47,37 @@ def inventory(cluster, folder):
         "ansible_host": "127.0.0.1",
     }
     hosts = {
-        node: dict(host, aether_cluster_port=port, aether_management_port=management)
+        node: dict(
+            host,
+            aether_cluster_port=port,
+            aether_management_port=management,
+            aether_data_dir=str(folder / "data" / node),
+        )
         for node, (port, management) in cluster.ports.items()
     }
     variables = {
         "aether_jar": str(folder / "my-slice-1.0.0.jar"),
         "aether_lock_path": str(folder / "lock"),
-        "aether_data_dir": str(folder / "data"),
         "aether_user": "root",  # this machine has no user for nodes
     }
     return {"aether_nodes": {"hosts": hosts, "vars": variables}}
 
 
+@contextmanager
+def cluster_in(folder, order):
+    """Its nodes start no slice without its JAR, and each has a disk of its own."""
+    with SimCluster(3, api_keys={KEY: "ADMIN"}, artifacts="none") as cluster:
+        cluster.key = KEY
+        cluster.start_all(toml=lambda node: with_application(node).replace('"builtin"', order))
+        for name, node in cluster.nodes.items():
+            (folder / "data" / name).mkdir(parents=True)
+            node.settings.local = str(folder / "data" / name / "repository")
+        yield cluster
+
+
 def run(folder, collections=ROOT / ".dev" / "collections"):
     """{task: its result} of the playbook, with the collection in ``collections``."""
-    with SimCluster(3, api_keys={KEY: "ADMIN"}) as cluster:
-        cluster.key = KEY
-        cluster.start_all(toml=with_application)
+    with cluster_in(folder, FORMER_ORDER) as cluster:
         for name in ("cart", "invoices", "reports"):
             path = "/repository/org/example/%s/1.0.0/%s-1.0.0.jar" % (name, name)
             cluster.request("PUT", "n1", path, b"a slice")
@@ -70,14 +87,13 @@ def run(folder, collections=ROOT / ".dev" / "collections"):
 def results(cluster, folder, wanted, collections):
     make_files(folder)
     shutil.copytree(folder, folder / ".m2" / "repository")
-    (folder / "data").mkdir()
     (folder / "bin").mkdir()
     for name, text in (("systemctl", SYSTEMCTL % os.getpid()), ("journalctl", "#!/bin/sh\n")):
         (folder / "bin" / name).write_text(text)
         (folder / "bin" / name).chmod(0o755)
     names = {}
     for number, task in enumerate(wanted):
-        if "ansible.builtin.include_role" not in task:
+        if not {"ansible.builtin.include_role", "ansible.builtin.import_role"} & set(task):
             names[task["name"]] = task.setdefault("register", "result%d" % number)
             task["run_once"] = not ON_EACH_HOST & set(task)
     content = "{{ {%s} | to_json }}" % ", ".join("%r: %s" % item for item in names.items())

@@ -39,14 +39,13 @@ def run(params: Options, session: Session) -> Data:
     before = (others or sorted(known))[0] or None
     refusals = jars.refusals(name, len(data))
     # A later task that reaches the hosts copies it from the cluster's repository.
-    warnings = [finding.sentence for finding in refusals if finding.code == "jar_disk"]
+    late = " ".join(finding.sentence for finding in refusals if finding.code == "jar_disk")
 
     def result(text: str, after: str | None) -> Data:
         is_deployed = name in look.witness.targets
         about = {"artifact": name, "sha1": after, "size": len(data), "deployed": is_deployed}
         diff = {"before": {name: before}, "after": {name: after}}
-        done = common_result(session, look, msg=text, artifact=about, diff=diff)
-        return {**done, "warnings": warnings} if warnings else done
+        return common_result(session, look, msg=text, artifact=about, diff=diff, not_on_disks=late)
 
     if known == {sha1}:
         return result("%s is in the repository already, with the same content." % name, sha1)
