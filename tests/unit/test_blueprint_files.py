@@ -47,7 +47,16 @@ def kept_as(note):
 def test_the_file_in_the_override_is_the_one_that_was_applied():
     text = text_of(KEPT) + "# mine\n"
     assert kept_as(as_note(text)) == text
-    assert kept_as(as_note(text.replace("instances = 2", "instances = 3"))) == ""
+    assert kept_as(as_note(text.replace("cart:1.0.0", "cart:0.9.0"))) == ""
+
+
+def test_the_file_gets_the_numbers_that_the_cluster_has_by_now():
+    text, more = text_of(KEPT), "\n[security]\nword = 1\n"
+    scaled = text.replace("instances = 2", "instances = 3")
+    assert kept_as(as_note(scaled)) == text
+    assert kept_as(as_note(scaled + more)) == "", "no repair changes such a file"
+    lowered = kept_as(as_note(text.replace("minAvailable = 1", "minAvailable = 2") + more))
+    assert "minAvailable = 1" in lowered and lowered.endswith(more)
 
 
 def test_the_file_stays_known_when_the_autoscaler_has_raised_its_minimum():

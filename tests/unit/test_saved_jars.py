@@ -16,11 +16,18 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder 
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
     blueprint,
+    deploy,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.missing_instances import (  # noqa: E501
+    apply_again,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from disks import LocalDisks, run, start
+from fakes import parameters
 from simnode.testing import SimCluster
+from slice_jars import slice_jar
 
 NAME = "com.example:greeter:1.0.0"
 WANTED = {"id": "com.example:app:1.0.0", "slices": [{"artifact": NAME, "instances": 3}]}
@@ -98,4 +105,28 @@ def test_an_upload_that_the_members_will_not_find_has_a_warning(tmp_path, jar):
         start(cluster, LocalDisks(tmp_path, cluster.ids))
         for _run in ("first", "again"):
             done = run(artifact, cluster, None, artifact=NAME, src=str(jar))
-            assert "aether_repositories: [builtin, local]" in done["warnings"][0]
+            assert "aether_repositories: [builtin, local]" in done["not_on_disks"]
+
+
+def test_what_deploy_has_released_comes_back_without_the_files(tmp_path):
+    """Each version has a new id, a repair has set other numbers, and the autoscaler went back."""
+    text = 'id = "com.example:app:{0}"\n[[slices]]\nartifact = "com.example:greeter:{0}"\n'
+    new, file = "com.example:greeter:1.1.0", tmp_path / "app.toml"
+    with SimCluster(3) as cluster:
+        disks = LocalDisks(tmp_path / "old", cluster.ids)
+        start(cluster, disks)
+        for version in ("1.0.0", "1.1.0"):
+            slice_jar(tmp_path / ("greeter-%s.jar" % version), "com.example:greeter:" + version)
+            file.write_text(text.format(version) + "instances = 2\n")
+            run(deploy, cluster, disks, src=str(file), min_healthy_time=0.1, stand_in=False)
+        with Session(parameters(state, path="", endpoints=cluster.endpoint_list())) as session:
+            leader = session.look().leader
+            assert apply_again(session, {new: [3, 2]}, {new: "A repair."})
+        given = {"state": "saved", "blueprint_files": [str(file)]}
+        assert run(state, cluster, disks, path=str(tmp_path / "given"), **given)["changed"]
+        cluster.autoscale(leader, NAME, 3)
+        done = run(state, cluster, disks, state="saved", path=str(tmp_path / "saved"))
+    with SimCluster(3) as cluster:
+        disks = LocalDisks(tmp_path / "fresh", cluster.ids)
+        start(cluster, disks)
+        assert run(state, cluster, disks, path=done["path"])["state"]["counts"] == {new: 3}

@@ -9,8 +9,12 @@ from __future__ import annotations
 import hashlib
 import json
 import math
+import re
+from contextlib import suppress
 
 from ..cluster.blueprints import Blueprint, Slice, from_toml, made_of
+from ..cluster.names import base
+from ..cluster.succession import with_id
 from .state import Kept, Part, State, is_same
 
 
@@ -44,9 +48,53 @@ def fits(file: Blueprint, blueprint: Kept) -> bool:
 
 
 def whole_file(state: State, blueprint: Kept) -> str:
-    """The file that was applied. Empty if it is unknown, or of an earlier version."""
+    """The file that was applied. Empty if it is unknown, or of an earlier version.
+
+    It gets the numbers that the cluster has by now: a repair applies a blueprint again with the
+    wanted instances, and the autoscaler may lower a minimum (docs/product.md 6).
+    """
     found = from_note(state.overrides.get(note_of(blueprint.id)))
-    return found.text if found and fits(found, blueprint) else ""
+    if found is None or {s.artifact for s in found.slices} != blueprint.own:
+        return ""
+    if fits(found, blueprint):
+        return found.text
+    if not found.more:
+        return text_of(blueprint)
+    lowered = from_toml(_with_minimums(found, blueprint))[0]
+    return lowered.text if lowered and fits(lowered, blueprint) else ""
+
+
+def _with_minimums(file: Blueprint, blueprint: Kept) -> str:
+    """The text of the file, with the minimums that the cluster shows."""
+    tables = re.split(r"(?m)^(?=[ \t]*\[)", file.text)
+    for part in blueprint.slices:
+        for number, table in enumerate(tables):
+            is_its = table.lstrip().startswith("[[slices]]") and part.artifact in table
+            if is_its and part.own_minimum:
+                head, _, rest = re.sub(r"(?m)^[ \t]*minAvailable\b.*\n?", "", table).partition("\n")
+                tables[number] = "%s\nminAvailable = %d\n%s" % (head, part.own_minimum, rest)
+    return "".join(tables)
+
+
+def as_released(file: Blueprint, state: State) -> Blueprint:
+    """A file of the user as the cluster has it: deploy gives it the id of the version before."""
+    if any(kept.id == file.id for kept in state.blueprints):
+        return _as_kept(file, state)
+    slices = {s.artifact for s in file.slices}
+    for kept in state.blueprints:
+        if base(kept.id) == base(file.id) and kept.own == slices:
+            with suppress(ValueError):  # then the file is refused as it is
+                return _as_kept(with_id(file, kept.id), state)
+    return file
+
+
+def _as_kept(file: Blueprint, state: State) -> Blueprint:
+    """If the cluster keeps just this file, it has the numbers of now."""
+    kept = next(b for b in state.blueprints if b.id == file.id)
+    noted = from_note(state.overrides.get(note_of(file.id)))
+    if noted is None or noted.text != file.text:
+        return file
+    return from_toml(whole_file(state, kept))[0] or file
 
 
 def text_of(blueprint: Kept) -> str:

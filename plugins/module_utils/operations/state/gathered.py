@@ -25,6 +25,7 @@ from ...cluster.failures import removed_by_product
 from ...cluster.findings import Finding
 from ...cluster.look import Look
 from ...cluster.model import AetherError, Data
+from ...cluster.names import base
 from ...cluster.report import columns
 from ...cluster.times import utc
 from ...saving import saved, stored
@@ -34,6 +35,7 @@ from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, summary
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
+from ..applications.missing_instances import downgraded
 from ..session import Session, common_result
 from ..through import ask_each, ask_members
 
@@ -71,6 +73,7 @@ class Gathered:
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
         self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
+        self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
         questions = {name: partial(session.dialect.stored, artifact=name) for name in names}
@@ -82,6 +85,18 @@ class Gathered:
             left_out = {*before.left_out, *self._not_uploaded(before.state)}
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, left_out)
+
+    def _as_released(self, state: State) -> State:
+        """With the released version of a slice, where the autoscaler has started a former one."""
+        strangers = set(state.counts or ()) - set(state.names())
+        if not strangers or not dormant(state) or not self.look.reliable:
+            return state
+        replaced = downgraded(self.session)
+        names = {base(artifact) for artifact in replaced}
+        counts = {a: n for a, n in (state.counts or {}).items() if base(a) not in names}
+        parts = (part for blueprint in state.blueprints for part in blueprint.slices)
+        counts.update({p.artifact: p.instances for p in parts if p.artifact in replaced})
+        return replace(state, counts=counts)
 
     def _not_uploaded(self, before: State) -> set[str]:
         """The saved JARs that the cluster's repository need not have: the disks have them."""

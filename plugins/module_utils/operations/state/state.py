@@ -29,7 +29,7 @@ from ...cluster.text_files import read_text
 from ...cluster.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
-from ...saving.blueprint_files import fits
+from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import summary
 from ..applications.jars import Jars
@@ -76,6 +76,7 @@ def save(path: str, params: Options, session: Session) -> Data:
     before = saved.read(path) if os.path.isdir(path) else None
     now = Gathered(session, session.look(), params["source"], before)
     now.find_removed()
+    files = [as_released(file, now.state) for file in files]
     if not before:
         now.find_jars()
     result, shown = partial(now.result, path=path), now.sentence()
