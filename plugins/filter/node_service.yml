@@ -25,7 +25,8 @@ DOCUMENTATION:
       type: dict
       required: true
 EXAMPLES: |
-  node: "{{ aether__settings | pragmatica.aether.node_service(earlier.step, earlier.lock) }}"
+  earlier: "{{ hostvars | pragmatica.aether.results_of(inventory_hostname) }}"
+  node: "{{ hostvars[inventory_hostname] | pragmatica.aether.node_service(earlier.step, earlier.lock) }}"
 RETURN:
   _value:
     description:

@@ -40,8 +40,9 @@ def preflight_hosts(hostvars: Vars, hosts: Sequence[str], play_hosts: Sequence[s
 
 def node_service(variables: Variables, step: Mapping[str, Any], lock: Mapping[str, Any]) -> Data:
     """See node_service.yml. aether_node makes this itself."""
-    release = (variables.get("aether_release") or step["wanted_release"]).lower()[:12]
-    node = NodeFiles(variables, {**step, "node": variables["aether_node_id"], "lock": lock})
+    named = variables.get("aether_release") or step.get("wanted_release") or step.get("release")
+    release, name = (named or "").lower()[:12], variables.get("aether_node_id") or step["node"]
+    node = NodeFiles(variables, {**step, "node": name, "lock": lock})
     service, wanted = node.service(), {**node.wanted_start(), "release": release}
     if service["enabled"]:
         service["release"] = release

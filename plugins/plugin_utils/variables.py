@@ -48,6 +48,14 @@ NOT_GATHERED = "uses facts of the host, which were not gathered"
 SECRET = re.compile(r"secret|key|pass|token|_env|overrides|config|header|options|url|copy|cert")
 # Lists of names that the roles split at the commas.
 NAMES = ("aether_confirm_dead", "aether_remove")
+# An empty text means "none" for these, and the default for all others.
+MAY_BE_NONE = (
+    "aether_keeper_packages",
+    "aether_monitoring_packages",
+    "aether_monitoring_prometheus_service",
+    "aether_monitoring_promtool",
+    "aether_tls_cryptography_package",
+)
 # Nothing uses these variables if the one on the left is false.
 SWITCHES = {
     "aether_keeper": re.compile(r"aether_(keeper_\w+|state_copy)"),
@@ -128,7 +136,8 @@ def correct_answers(given: Data, names: Collection[str], hostvars: Any) -> None:
     for name in set(given) & set(names):
         value = given.pop(name)  # else each host has this value
         of_hosts = (hostvars.raw_get(host).get(name) for host in hostvars)
-        if value not in EMPTY or any(own not in EMPTY for own in of_hosts):
+        is_set = value not in EMPTY or (value == "" and name in MAY_BE_NONE)
+        if is_set or any(own not in EMPTY for own in of_hosts):
             given[name] = _understood(name, value)
 
 
@@ -141,6 +150,8 @@ def corrected(given: Variables) -> Data:
 def _understood(name: str, value: Any) -> Any:
     """A list may be a text, and the other way round. An empty value stands for the default."""
     option = options()[name]
+    if value == "" and name in MAY_BE_NONE:
+        return [] if option["type"] == "list" else ""
     if value in EMPTY:
         return option.get("default", "")
     other = str if option["type"] == "list" else list

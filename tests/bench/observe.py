@@ -72,7 +72,7 @@ asyncio.run(main())
 # One observation; says what it took. The library's first import is no part of it, as it is none inside Ansible's own process.
 OBSERVE = """
 import json, resource, sys, time
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import quorum_check
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from fakes import parameters
 given = parameters(quorum_check, endpoints=json.loads(sys.argv[1]))

@@ -72,6 +72,111 @@ tasks_from:  # of roles, as their pages name them
 role:
   [aether_install, aether_keeper, aether_lock, aether_monitoring, aether_plan, aether_preflight,
    aether_roll, aether_service, aether_step, aether_tls]
+defaults_of_role:  # which a play can read after the role
+  aether_install:
+    [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
+     aether_jar_sha256, aether_jar_url, aether_java, aether_java_install, aether_java_package,
+     aether_java_version, aether_keep_releases, aether_service_name, aether_user, aether_user_group]
+  aether_keeper:
+    [aether_keeper, aether_keeper_api_key, aether_keeper_dir, aether_keeper_listen,
+     aether_keeper_packages, aether_keeper_port, aether_keeper_python, aether_keeper_service_name,
+     aether_keeper_versions, aether_restore, aether_state_copy]
+  aether_lock:
+    [aether_break_lock, aether_doing, aether_lock, aether_lock_path, aether_lock_planning_seconds,
+     aether_lock_seconds]
+  aether_monitoring:
+    [aether_monitoring_alertmanagers, aether_monitoring_api, aether_monitoring_api_key,
+     aether_monitoring_ca_path, aether_monitoring_certificate_days, aether_monitoring_client_cert,
+     aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
+     aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
+     aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
+     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
+     aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
+     aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
+     aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
+     aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+     aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
+     aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
+     aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
+     aether_monitoring_venv, aether_monitoring_window]
+  aether_plan:
+    [aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
+     aether_change, aether_keep_lists, aether_recover, aether_release, aether_remove,
+     aether_remove_dead, aether_replace, aether_since, aether_yes]
+  aether_preflight:
+    [aether_allow_even, aether_api, aether_app_http_port, aether_cluster_port,
+     aether_cluster_protocol, aether_config_dir, aether_data_dir, aether_disk_mb,
+     aether_environment, aether_gc, aether_heap, aether_install_dir, aether_jar, aether_jar_sha256,
+     aether_jar_url, aether_java, aether_java_install, aether_java_package, aether_java_version,
+     aether_leaving, aether_management_port, aether_node_id, aether_preflight_accept,
+     aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
+     aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
+  aether_step:
+    [aether_app_access, aether_app_http_port, aether_cluster_port, aether_config, aether_config_dir,
+     aether_data_dir, aether_drain, aether_drain_allow, aether_environment, aether_extra_env,
+     aether_gc, aether_heap, aether_host_config, aether_install_dir, aether_java,
+     aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
+     aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
+     aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
+     aether_user_group]
+  aether_tls:
+    [aether_api_keys, aether_cluster_secret, aether_config_dir, aether_node_id, aether_tls,
+     aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase,
+     aether_tls_cert, aether_tls_cryptography_package, aether_tls_days, aether_tls_key,
+     aether_tls_own_ca, aether_tls_renew_days, aether_user, aether_user_group]
+parameters_of_role:
+  aether_install:
+    [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
+     aether_jar_sha256, aether_jar_url, aether_java, aether_java_install, aether_java_package,
+     aether_java_version, aether_keep_releases, aether_service_name, aether_user, aether_user_group]
+  aether_keeper:
+    [aether_keeper, aether_keeper_api_key, aether_keeper_dir, aether_keeper_listen,
+     aether_keeper_packages, aether_keeper_port, aether_keeper_python, aether_keeper_service_name,
+     aether_keeper_versions, aether_restore, aether_state_copy]
+  aether_lock:
+    [aether_break_lock, aether_doing, aether_lock, aether_lock_path, aether_lock_planning_seconds,
+     aether_lock_seconds]
+  aether_monitoring:
+    [aether_monitoring_alertmanagers, aether_monitoring_api, aether_monitoring_api_key,
+     aether_monitoring_ca_path, aether_monitoring_certificate_days, aether_monitoring_client_cert,
+     aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
+     aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
+     aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
+     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
+     aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
+     aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
+     aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
+     aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+     aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
+     aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
+     aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
+     aether_monitoring_venv, aether_monitoring_window]
+  aether_plan:
+    [aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
+     aether_change, aether_keep_lists, aether_pause, aether_recover, aether_release, aether_remove,
+     aether_remove_dead, aether_replace, aether_report_dir, aether_since, aether_trial_seconds,
+     aether_window, aether_yes]
+  aether_preflight:
+    [aether_allow_even, aether_api, aether_app_http_port, aether_cluster_port,
+     aether_cluster_protocol, aether_config_dir, aether_data_dir, aether_disk_mb,
+     aether_environment, aether_gc, aether_heap, aether_install_dir, aether_jar, aether_jar_sha256,
+     aether_jar_url, aether_java, aether_java_install, aether_java_package, aether_java_version,
+     aether_leaving, aether_management_port, aether_node_id, aether_preflight_accept,
+     aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
+     aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
+  aether_step:
+    [aether_app_access, aether_app_http_port, aether_cluster_port, aether_config, aether_config_dir,
+     aether_data_dir, aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment,
+     aether_extra_env, aether_gc, aether_heap, aether_host_config, aether_install_dir, aether_java,
+     aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
+     aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
+     aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
+     aether_user_group]
+  aether_tls:
+    [aether_api_keys, aether_cluster_secret, aether_config_dir, aether_node_id, aether_tls,
+     aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase,
+     aether_tls_cert, aether_tls_cryptography_package, aether_tls_days, aether_tls_key,
+     aether_tls_own_ca, aether_tls_renew_days, aether_user, aether_user_group]
 module:
   [aether_application, aether_artifact, aether_blueprint, aether_capacity_info,
    aether_config_check, aether_database_info, aether_deploy, aether_drain, aether_host_info, aether_info,
@@ -236,7 +341,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_application:
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, members, read_timeout, retired, retry, timeout, use_proxy, validate_certs, version]
+       endpoints, members, read_timeout, retired, retry, timeout, use_proxy, validate_certs, version,
+       voters]
     api: [auto, runbook, v1]
   aether_artifact:
     any:
@@ -326,7 +432,8 @@ options:  # of modules; in brackets the values that an option may have
        former, hosts, keep_lists, leaving, machines, members, phase, purge, read_timeout, recover,
        remove, remove_dead, removing, replace, replacing, restarted, retired, roll_lists, since,
        stale, state_dir, stopped, to_fence, trial_seconds, use_proxy, validate_certs, voters,
-       window]
+       window,
+       allow_large]
     api: [auto, runbook, v1]
     change: [add, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -352,7 +459,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
        endpoints, members, read_timeout, retired, stable_for, timeout, use_proxy, validate_certs,
-       voters, without]
+       voters, without,
+       settle_timeout]
     api: [auto, runbook, v1]
     require: [complete, majority]
   aether_reach_info:
@@ -390,7 +498,8 @@ options:  # of modules; in brackets the values that an option may have
       [allow_starting, api_key, blueprint_files, ca_path, client_cert, client_key, cluster,
        cluster_secret, connect_timeout, copy, endpoints, keep_newer, members, overrides, overwrite,
        packed, path, read_timeout, retired, source, stable_for, timeout, use_proxy, validate_certs,
-       voters]
+       voters,
+       since]
     allow: [artifact, blueprint, counts, dormant, nothing, orphan, override]
     api: [auto, runbook, v1]
     phase: [formed, restored, saved, stopped, stopping]
@@ -399,7 +508,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
        directory, endpoints, hosts, members, path, read_timeout, refuse_newer, retired, source,
-       use_proxy, validate_certs, voters]
+       use_proxy, validate_certs, voters,
+       temporary]
     api: [auto, runbook, v1]
   aether_support_bundle:
     any:

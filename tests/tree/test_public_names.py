@@ -195,3 +195,16 @@ def test_no_result_is_gone():
         for module, results in RELEASED["results"].items()
     }
     assert {module: results for module, results in gone.items() if results} == {}
+
+
+def test_a_play_can_read_each_default_that_a_role_had():
+    for role, names in RELEASED["defaults_of_role"].items():
+        text = (ROOT / "roles" / role / "defaults" / "main.yml").read_text(encoding="utf-8")
+        assert set(names) - set(yaml.safe_load(text)) == set(), role
+
+
+def test_a_role_takes_each_parameter_that_it_took():
+    for role, names in RELEASED["parameters_of_role"].items():
+        text = (ROOT / "roles" / role / "meta" / "argument_specs.yml").read_text(encoding="utf-8")
+        specs = yaml.safe_load(text)["argument_specs"]
+        assert set(names) - set(specs["main"].get("options", {})) == set(), role

@@ -142,6 +142,7 @@ def test_a_file_that_a_play_could_not_write_after_its_work(tmp_path, monkeypatch
 def test_a_blueprint_that_is_missing_is_refused_before_the_lock_is_taken(tmp_path):
     missing = checked(play={"blueprint": "shop.toml"})["msg"]
     assert "The controller has no file shop.toml. Correct blueprint." in missing
+    assert "failed" not in checked(play={"blueprint": "shop.toml", "aether_via": "n1"})
     (tmp_path / "shop.toml").touch()
     assert "failed" not in checked(play={"blueprint": "shop.toml", "playbook_dir": str(tmp_path)})
     assert "failed" not in checked(play={"blueprint": "org.example:shop:1.0.0"})

@@ -69,6 +69,7 @@ def report_from(data: Any) -> Report | None:
         data.get("confirmed_seconds_ago"),
         bool(data.get("trouble")),
         bool(data.get("short_interval")),
+        is_old="versions" not in data,
     )
 
 

@@ -67,6 +67,7 @@ class Report:
     ``damaged``: checksums of states that it cannot read any more.
     ``confirmed``: seconds since members in sync showed its newest state.
     ``short_interval``: did the node start with a shorter sync interval than usual (booting.py)?
+    ``is_old``: it is one of the first keepers, which may leave the restore to another one.
     """
 
     versions: tuple[Version, ...] = ()
@@ -77,6 +78,7 @@ class Report:
     confirmed: float | None = None
     trouble: bool = False
     short_interval: bool = False
+    is_old: bool = False
 
     @property
     def version(self) -> Version | None:
@@ -151,13 +153,17 @@ class Keepers:
         return max(possible, key=lambda v: (v.number, mark(v) in agreed, v.at), default=None)
 
     def restorers(self, version: Version) -> list[str]:
-        """The members whose keepers can restore the state of this version, the leader first."""
+        """The members whose keepers can restore the state of this version, the leader first.
+
+        Old keepers come last.
+        """
         found = [
             member
             for member, report in self.believed.items()
             if version.digest in {v.digest for v in report.versions} - report.damaged
         ]
-        return sorted(found, key=lambda member: (member != self.leader, self.members.index(member)))
+        found.sort(key=lambda member: (member != self.leader, self.members.index(member)))
+        return sorted(found, key=lambda member: self.told[member].is_old)
 
     def agree(self, digest: str) -> bool:
         """Whether a majority of hosts has the state with this checksum as the newest one."""

@@ -17,3 +17,4 @@ aether_install_dir: /opt/aether
 aether_config_dir: /etc/aether
 aether_data_dir: /var/lib/aether
 aether_service_name: aether
+aether_keep_releases: 3

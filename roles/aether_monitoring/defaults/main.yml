@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The others are in meta/argument_specs.yml, where plugins read them.
+# Described in meta/argument_specs.yml.
 aether_monitoring_prometheus: managed
 aether_monitoring_prometheus_package: prometheus
 aether_monitoring_prometheus_service: prometheus
@@ -19,3 +19,27 @@ aether_monitoring_python: /usr/bin/python3
 aether_monitoring_venv: ""
 aether_monitoring_pip_arguments: ""
 aether_monitoring_packages: "{{ ['python3-venv'] if aether_monitoring_venv | length > 0 else aether__exporter_packages }}"
+aether_monitoring_alertmanagers: []
+aether_monitoring_scrape_path: /etc/prometheus/aether_scrape.yml
+aether_monitoring_timeout: 4
+aether_monitoring_listen: 127.0.0.1
+aether_monitoring_config_dir: /etc/aether-monitoring
+aether_monitoring_api: "{{ hostvars[aether__first_node].aether_api | default('auto') }}"
+aether_monitoring_api_key: "{{ hostvars[aether__first_node].aether_api_key | default(aether__key_of_plays) }}"
+aether_monitoring_cluster_secret: "{{ hostvars[aether__first_node].aether_cluster_secret | default('') }}"
+aether_monitoring_ca_path: "{{ hostvars[aether__first_node].aether_ca_path | default('') }}"
+aether_monitoring_client_cert: "{{ hostvars[aether__first_node].aether_client_cert | default('') }}"
+aether_monitoring_keeper_port: "{{ aether__keeper_port if aether__has_keeper | bool else 0 }}"
+aether_monitoring_client_key: "{{ hostvars[aether__first_node].aether_client_key | default('') }}"
+aether_monitoring_cpu_warning: 0.7
+aether_monitoring_cpu_critical: 0.9
+aether_monitoring_cpu_low: 0.3
+aether_monitoring_heap_warning: 0.8
+aether_monitoring_latency_rise: 0.5
+aether_monitoring_latency_floor: 0.05
+aether_monitoring_window: 1800
+aether_monitoring_leaderless: 30
+aether_monitoring_drain: 600
+aether_monitoring_certificate_days: 3
+aether_monitoring_for: {}
+aether_monitoring_runbook_url: https://github.com/pragmaticalabs/ansible-aether/blob/main/docs/site/watch-it.md

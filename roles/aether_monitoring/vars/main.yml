@@ -12,3 +12,8 @@ aether__rules: "{{ aether__given | pragmatica.aether.alert_rules }}"
 aether__exporter_files: "{{ aether__given | pragmatica.aether.exporter_files(hostvars, groups, aether__nodes) }}"
 # In check mode, changes on a new host cannot be predicted.
 aether__is_unknown: "{{ ansible_check_mode and aether__prometheus_config.content is not defined }}"
+# For the defaults that come from the cluster.
+aether__first_node: "{{ groups[aether__nodes] | default([inventory_hostname], true) | first }}"
+aether__key_of_plays: "{{ lookup('ansible.builtin.env', 'AETHER_API_KEY') }}"
+aether__has_keeper: "{{ hostvars[aether__first_node].aether_keeper | default(true) }}"
+aether__keeper_port: "{{ hostvars[aether__first_node].aether_keeper_port | default(9186) }}"

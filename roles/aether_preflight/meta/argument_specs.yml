@@ -121,6 +121,21 @@ argument_specs:
         type: str
         default: aether
         description: Name of the systemd service.
+      aether_node_id:
+        type: raw
+        description: The id of the node, by default the inventory name.
+      aether_environment:
+        type: raw
+        default: local
+        description: The environment named in C(aether.toml).
+      aether_gc:
+        type: raw
+        default: zgc
+        description: Garbage collector.
+      aether_jar_url:
+        type: str
+        default: ""
+        description: Where the controller downloads the JAR, instead of O(aether_jar).
       aether_leaving:
         type: list
         elements: str
