@@ -141,6 +141,12 @@ options:
     type: str
     default: ""
     version_added: 0.5.0
+  replace_foreign:
+    description: Write a unit or configuration of the collection over a file that others have
+      written. Without this, the module fails before it changes anything.
+    type: bool
+    default: false
+    version_added: 0.5.0
   soon:
     description:
       - Whether the node asks the others for the cluster's state sooner than usual. This is for
@@ -267,6 +273,7 @@ from ..module_utils.cluster.options import options, required
 from ..module_utils.host.belonging import node_id_of
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.process import end
+from ..module_utils.host.running import overwritten, refuse_foreign
 from ..module_utils.host.service import last_start, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
 
@@ -285,7 +292,7 @@ FILES = {
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
-    **options(enabled=bool),
+    **options(enabled=bool, replace_foreign=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},
     "lock": {"type": "dict", "options": LOCK},
@@ -341,6 +348,8 @@ def main() -> None:
     os.umask(0o022)  # new folders have no other mode
     if given["node_id"]:
         check_node(module, service, given["node_id"])
+    if not (given["replace_foreign"] or given["former"]):
+        refuse_foreign(module, overwritten(given["files"]))
     if given["lock"]:
         change_lock(module, "kept", **given["lock"])
     files, snapshot, noted = WrittenFiles(module), given["snapshot"], {}

@@ -154,7 +154,7 @@ def taking_over(service: Data, runs: Variables) -> Data:
         else:
             absent.append(file["path"])
     process = {"process": runs["process"]} if runs["process"] else {}
-    return {**service, "files": files, "absent": absent, **process}
+    return {**service, "files": files, "absent": absent, "replace_foreign": True, **process}
 
 
 def node_findings(variables: Variables, members: int) -> list[str]:

@@ -92,6 +92,17 @@ def names(answer):
     return [os.path.basename(path) for path in answer["changed_files"]]
 
 
+def test_a_unit_of_others_is_overwritten_only_on_request(machine):
+    (machine.folder / "unit").write_text("by hand\n", encoding="utf-8")
+    ours = "# Managed by the collection pragmatica.aether.\n"
+    files = [machine.file("toml", ours), machine.file("unit", ours)]
+    answer, asked = machine.run(files=files, state="restarted", fails=True)
+    assert answer["msg"].endswith("[not_ours]") and asked == []
+    assert machine.read("unit") == "by hand\n" and not (machine.folder / "toml").exists()
+    machine.run(files=files, replace_foreign=True)
+    assert machine.read("unit") == ours
+
+
 def test_only_what_differs_is_written(machine):
     unit, toml = machine.file("unit", "a unit\n"), machine.file("toml", "a file\n", mode="0640")
     answer, asked = machine.run(files=[unit, toml], release="old", state="restarted", enabled=True)
