@@ -23,6 +23,8 @@ from .variables import Variables, value_of
 SLOWEST = 2**20  # bytes in a second
 PATIENCE = 30.0  # seconds for a script without data
 UNREACHABLE = 255
+# With su, root keeps the PATH of the user, which lacks runuser.
+WITH_SBIN = "PATH=$PATH:/usr/sbin:/sbin; "
 # Some connections leave this line in the output, such as a local one of ansible-core 2.18.
 BECOME = re.compile(rb"\A\s*BECOME-SUCCESS-\w+\r?\n")
 OWN_FOLDER = "-Dmaven.repo.local="
@@ -82,7 +84,7 @@ class HostDisks:
                 return self._silent[node]
             try:
                 code, output, errors = run_script(
-                    self._connections[node], scripts[node], in_data=data or b"\n"
+                    self._connections[node], WITH_SBIN + scripts[node], in_data=data or b"\n"
                 )
             except (AnsibleError, OSError) as error:
                 text = "the host cannot be reached (%s)" % " ".join(str(error).split())

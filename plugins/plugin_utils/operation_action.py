@@ -96,7 +96,9 @@ class OperationAction(ActionBase):
             if value is not None and (value != "" or is_text):  # else a variable that is not set
                 found[option] = value
         is_known = "endpoints" in found or not needs_cluster(operation)
-        self._disks = None if is_known else HostDisks(self, inventory)
+        # A plan has the hosts of the inventory, also with the endpoints of a former TLS setting.
+        has_hosts = name == "plan_info" and "hosts" not in found and bool(inventory.hosts)
+        self._disks = HostDisks(self, inventory) if has_hosts or not is_known else None
         if "endpoints" in found and moves_jars(name, found):
             self._disks = disks_behind(self, inventory, as_list(found["endpoints"]))
         known = {} if is_known else self._members(inventory, found.get("members"))

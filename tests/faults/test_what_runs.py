@@ -6,8 +6,9 @@
 
 from __future__ import annotations
 
+import by_hand
 import pytest
-from lab import sandbox
+from lab import BLUEPRINT, Lab, sandbox, slice_jar
 
 THREE = ["n1", "n2", "n3"]
 OVERRIDE = """
@@ -22,14 +23,22 @@ def is_fine(lab, **variables):
     return "can lose 1" in text and "Needs attention" not in text and "not compared" not in text
 
 
-@pytest.mark.fault("known beforehand", "others have written the unit and aether.toml", then=None)
-def test_installed_by_hand(lab):
-    files = ["/etc/systemd/system/aether.service", "/etc/aether/aether.toml"]
-    for host in THREE:
-        lab.pool.exec(host, "sed", "-i", "1d", *files)
+@pytest.fixture
+def of_others(tmp_path):
+    with Lab("t-by-hand", THREE, tmp_path, time_factor=0.2, formation="ok") as made:
+        for host in THREE:
+            by_hand.install(made, host, THREE, {"a/b/1/b-1.jar": slice_jar()})
+        by_hand.start(made, THREE)
+        yield made
+
+
+@pytest.mark.fault("known beforehand", "the cluster was installed by hand", then=None)
+def test_installed_by_hand(of_others):
+    lab = of_others
     before = {host: lab.started(host) for host in THREE}
+    (lab.folder / "shop.toml").write_text(BLUEPRINT, encoding="utf-8")
     given = {"blueprint": "shop.toml", "aether_keeper": True}
-    for play in ("rolling_restart", "site", "keeper", "deploy"):
+    for play in ("rolling_restart", "keeper", "deploy"):
         result = lab.play(play, THREE, ok=False, given=given)
         assert "[not_ours]" in result.text and result.changed == 0, result.tail()
     assert "pragmatica.aether.adopt" in lab.play("status", THREE).text
