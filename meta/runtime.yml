@@ -79,3 +79,17 @@ plugin_routing:
         removal_version: 0.2.0
         warning_text: Use the role pragmatica.aether.aether_preflight. It asks every host.
     preflight_unanswered: *preflight
+    node_configuration:
+      tombstone:
+        removal_version: 0.3.0
+        warning_text: Use the filter pragmatica.aether.node_service. It makes all files of a node.
+    program_files: &program
+      tombstone:
+        removal_version: 0.3.0
+        warning_text: Use the filters pragmatica.aether.keeper_files and exporter_files. They make all files, with the unit.
+    state_folder_lines: *program
+    service_name: &checked
+      tombstone:
+        removal_version: 0.3.0
+        warning_text: Import the playbook pragmatica.aether.check_inventory. It checks each variable, and gives it its type.
+    typed: *checked

@@ -190,8 +190,9 @@ filter:
    pauses, plain_value, planned, preflight_hosts, results_of, retired, steps_left, unchecked,
    uses_facts, watching, without_credentials, wrong_old_host]
 refused_filter:
-  [disk_lists, elsewhere, former, halted, looked_at, marked, preflight_targets,
-   preflight_unanswered, restarted, stale, unreachable]
+  [disk_lists, elsewhere, former, halted, looked_at, marked, node_configuration, preflight_targets,
+   preflight_unanswered, program_files, restarted, service_name, stale, state_folder_lines, typed,
+   unreachable]
 callback: [progress, support_bundle]
 metric:  # with its labels
   {aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],
