@@ -40,7 +40,7 @@ class ActionModule(ActionBase):
             result = self._look(task_vars)
         except AnsibleError as error:
             result = {"failed": True, "msg": error.message}
-        if result.get("failed") and not result.get("foreign"):
+        if result.get("failed") and not (result.get("foreign") or result.get("failure")):
             why = shorten(str(result.get("module_stderr") or result.get("msg")), REASON)
             return {"changed": False, "not_seen": why.rstrip(".")}
         if self._connection.transport in LOCAL and not (result["peers"] or result["foreign"]):

@@ -39,7 +39,8 @@ options:
     elements: path
     default: []
   refuse_foreign:
-    description: Fail if there are RV(foreign) files.
+    description: Fail if there are RV(foreign) files, or if the node runs a release that the
+      collection cannot operate.
     type: bool
     default: false
     version_added: 0.5.0
@@ -254,8 +255,10 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.cluster.model import with_code
 from ..module_utils.cluster.options import options
-from ..module_utils.generations.jar import installed
+from ..module_utils.generations.jar import installed, of_jar
+from ..module_utils.generations.release import refusal
 from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
@@ -322,6 +325,10 @@ def main() -> None:
     has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
     running = what_runs(given, unit)
     refuse_foreign(module, running["foreign"] if given["refuse_foreign"] else [])
+    is_active = unit["ActiveState"] in ("active", "reloading")
+    why = refusal("The node runs", of_jar(link + "/aether-node.jar"))
+    if why and is_active and given["refuse_foreign"]:
+        module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
     module.exit_json(
         changed=False,
         java_version=machine.java_version(module.run_command, given["java"]),
@@ -334,7 +341,7 @@ def main() -> None:
         releases=names,
         aether_releases=installed(given["install_dir"]),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
-        active=unit["ActiveState"] in ("active", "reloading"),
+        active=is_active,
         enabled=unit["UnitFileState"] == "enabled",
         reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(secrets and os.path.exists(secrets[1])),

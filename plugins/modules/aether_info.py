@@ -165,7 +165,7 @@ failure:
 release:
   description:
     - The release of Aether that the members run. Empty if none of them shows it.
-    - Nodes of 1.0.0-alpha and of the April candidate give the same answers. Only their JARs tell them apart.
+    - Nodes of 1.0.0-alpha and of the April candidate give the same answers. With O(hosts), their JARs tell them apart.
   returned: always
   type: str
   version_added: 0.5.0

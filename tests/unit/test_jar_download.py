@@ -80,7 +80,10 @@ def test_a_downloaded_release_is_refused_without_a_host(tmp_path, play):
         aether_jar_sha256=sha256(jar.read_bytes()).hexdigest(),
         aether_download_dir=str(tmp_path / "downloads"),
     )
-    hosts = {"n1": {"aether_address": "127.0.0.11", "ansible_ssh_executable": "/bin/false"}}
+    ssh = tmp_path / "ssh"  # it reaches no host
+    ssh.write_text("#!/bin/sh\nexit 255\n", encoding="utf-8")
+    ssh.chmod(0o755)
+    hosts = {"n1": {"aether_address": "127.0.0.11", "ansible_ssh_executable": str(ssh)}}
     inventory = {"aether_nodes": {"hosts": hosts, "vars": variables}}
     (tmp_path / "hosts.yml").write_text(json.dumps(inventory), encoding="utf-8")
     program = str(Path(sys.executable).with_name("ansible-playbook"))

@@ -6,13 +6,14 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from types import SimpleNamespace
 
 import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.jar import installed
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, service
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     other_releases,
@@ -22,6 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.sessi
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from builders import member
 from fakes import parameters, spoken
+from modules import call
 from node_jars import node_jar
 from test_preflight import entry
 
@@ -104,6 +106,11 @@ def test_one_such_node_stops_a_change_and_is_shown_by_status():
     assert result["attention"][0]["play"] == ""
 
 
+def test_status_tells_alpha_from_the_candidate_by_the_jars_of_the_hosts():
+    hosts = [{"id": i, "seen": {"aether_releases": {"current": ALPHA}}} for i in IDS]
+    assert run(info, april, april, april, hosts=hosts)["release"] == "1.0.0-alpha"
+
+
 def test_no_release_is_named_without_an_answer():
     assert run(info, down, down, down)["release"] == ""
 
@@ -129,6 +136,17 @@ def test_a_host_names_its_releases(tmp_path):
     node_jar(tmp_path / "releases/ccc/aether-node.jar")
     (tmp_path / "current").symlink_to("releases/bbb")
     assert installed(str(tmp_path)) == {"aaa": ALPHA, "bbb": RC3, "current": RC3}
+
+
+@pytest.mark.parametrize(("state", "code"), [("active", 1), ("inactive", 0)])
+def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state, code):
+    node_jar(tmp_path / "current/aether-node.jar", manifest="1.0.0-rc3")
+    unit = defaultdict(str, ActiveState=state, MainPID="0")
+    monkeypatch.setattr(service, "properties", lambda *given: unit)
+    folders = dict.fromkeys(("install_dir", "config_dir", "data_dir"), str(tmp_path))
+    given = dict(folders, service="none-such", java="/no/java", refuse_foreign=True)
+    ended, answer = call("aether_host_info", **given)
+    assert ended == code and "1.0.0-rc3" in str(answer.get("msg") or answer["aether_releases"])
 
 
 @pytest.mark.parametrize(

@@ -10,9 +10,9 @@ It fails only if a condition of ``wait_for`` is not met in time.
 from __future__ import annotations
 
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from ...cluster.failures import not_started, removed_by_product
@@ -24,7 +24,7 @@ from ...cluster.query import Query
 from ...cluster.report import certificate_line, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.waiting import Polled, Waited
-from ...generations.node import of_node
+from ...generations.node import OF_APRIL, of_node
 from ...saving.keepers import ask_keepers, sentence
 from ..applications.missing_instances import downgraded
 from ..members.comparison import Comparison, compare
@@ -95,11 +95,21 @@ def run(params: Options, session: Session) -> Data:
         return {**result, "answer": query.ask(document)} if query else result
 
 
-def _release(session: Session, look: Look) -> str:
-    """What the members that answer run. Empty if they do not show it."""
-    members = [session.endpoint_of(view.id) for view in look.answering]
-    found = session.client.ask_all(partial(of_node, session.client), members)
-    return "; ".join(sorted({release.name for release in found if release}))
+def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
+    """What the members that answer run. Empty if they do not show it.
+
+    The JAR on a host tells releases apart whose nodes give the same answers.
+    """
+    ids = [view.id for view in look.answering]
+    shown = session.client.ask_all(lambda i: of_node(session.client, session.endpoint_of(i)), ids)
+    jars = {h["id"]: h["seen"].get("aether_releases", {}).get("current") or {} for h in hosts}
+    names = set()
+    for node, release in zip(ids, shown):
+        if release:
+            jar = jars.get(node, {})
+            is_same = release == OF_APRIL and jar.get("generation") == release.generation
+            names.add(jar["name"] if is_same else release.name)
+    return "; ".join(sorted(names))
 
 
 def _result(
@@ -128,7 +138,7 @@ def _result(
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
     to_fix = with_hosts(to_fix, compared, look)
     left_out = not_compared(params["hosts"], bool(session.disks)) if params["compare"] else []
-    release = _release(session, look)
+    release = _release(session, look, params["hosts"])
     return common_result(
         session,
         look,
