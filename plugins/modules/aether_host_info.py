@@ -100,7 +100,7 @@ release:
   description: Name of the current release. Empty without one.
   returned: always
   type: str
-aether_releases:
+jar_releases:
   description:
     - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
       version is left out.
@@ -339,7 +339,7 @@ def main() -> None:
         group_exists=bool(known(grp.getgrnam, given["group"])),
         obstacles=obstacles_of(given),
         releases=names,
-        aether_releases=installed(given["install_dir"]),
+        jar_releases=installed(given["install_dir"]),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=is_active,
         enabled=unit["UnitFileState"] == "enabled",

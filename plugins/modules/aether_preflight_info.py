@@ -89,7 +89,7 @@ disks:
   returned: always
   type: list
   elements: dict
-aether_releases:
+jar_releases:
   description:
     - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
       version is left out.
@@ -216,7 +216,7 @@ def main() -> None:
             for path, has_jar in ((given["install_dir"], True), (given["data_dir"], False))
         ],
         releases=machine.releases(given["install_dir"]),
-        aether_releases=installed(given["install_dir"]),
+        jar_releases=installed(given["install_dir"]),
         obstacles=obstacles_of(given),
         java_version=machine.java_version(module.run_command, given["java"]),
         apt=manager == "apt-get",

@@ -107,7 +107,7 @@ def test_one_such_node_stops_a_change_and_is_shown_by_status():
 
 
 def test_status_tells_alpha_from_the_candidate_by_the_jars_of_the_hosts():
-    hosts = [{"id": i, "seen": {"aether_releases": {"current": ALPHA}}} for i in IDS]
+    hosts = [{"id": i, "seen": {"jar_releases": {"current": ALPHA}}} for i in IDS]
     assert run(info, april, april, april, hosts=hosts)["release"] == "1.0.0-alpha"
 
 
@@ -146,7 +146,7 @@ def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state,
     folders = dict.fromkeys(("install_dir", "config_dir", "data_dir"), str(tmp_path))
     given = dict(folders, service="none-such", java="/no/java", refuse_foreign=True)
     ended, answer = call("aether_host_info", **given)
-    assert ended == code and "1.0.0-rc3" in str(answer.get("msg") or answer["aether_releases"])
+    assert ended == code and "1.0.0-rc3" in str(answer.get("msg") or answer["jar_releases"])
 
 
 @pytest.mark.parametrize(
@@ -158,7 +158,7 @@ def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state,
     ],
 )
 def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refused):
-    seen = {"active": active, "aether_releases": {"aaa": ALPHA, "bbb": RC3, "current": RC3}}
+    seen = {"active": active, "jar_releases": {"aaa": ALPHA, "bbb": RC3, "current": RC3}}
     hosts = [{"id": "n1", "seen": seen}, {"id": "n2", "seen": {}}]
     steps = [SimpleNamespace(node=host["id"], release=starts_with) for host in hosts]
     found = other_releases.other_releases(hosts, SimpleNamespace(steps=steps))
@@ -174,7 +174,7 @@ def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refuse
     ],
 )
 def test_the_preflight_names_the_releases(named, current, active, levels):
-    host = entry("n1", facts={"active": active, "aether_releases": {"current": current}})
+    host = entry("n1", facts={"active": active, "jar_releases": {"current": current}})
     host["jar"]["release"] = named
     found = [finding for finding in check_hosts([host]) if finding.code == "release"]
     assert [finding.level for finding in found] == levels

@@ -185,7 +185,7 @@ def _releases(entry: Entry) -> Iterator[Finding]:
     """Names the release of the inventory, and that of the host if its node uses it."""
     facts, wants = entry["facts"] or {}, entry["wants"]
     is_used = facts.get("active") or not (wants["jar"] or wants["jar_url"])
-    current = is_used and facts.get("aether_releases", {}).get("current")
+    current = is_used and facts.get("jar_releases", {}).get("current")
     for subject, data in (
         ("The JAR of the inventory is", entry["jar"].get("release")),
         ("The installed JAR is", current),

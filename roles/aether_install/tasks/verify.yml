@@ -19,4 +19,6 @@
 - name: Refuse a release that the collection cannot operate
   ansible.builtin.fail:
     msg: "{{ aether__local_jar | pragmatica.aether.jar_refusal }} No changes were made. [release]"
-  when: aether__local_jar | pragmatica.aether.jar_refusal | length > 0 and not aether__lists_findings | default(false)
+  when:
+    - not aether__lists_findings | default(false)
+    - aether__local_jar | pragmatica.aether.jar_refusal | length > 0

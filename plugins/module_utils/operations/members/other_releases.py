@@ -19,7 +19,7 @@ def other_releases(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
 
     Such a JAR may lie on a host, as long as no node runs it or would start with it.
     """
-    on_hosts = {host["id"]: host["seen"].get("aether_releases") or {} for host in hosts}
+    on_hosts = {host["id"]: host["seen"].get("jar_releases") or {} for host in hosts}
     known = {name: data for releases in on_hosts.values() for name, data in releases.items()}
     running = {h["id"]: on_hosts[h["id"]].get("current") for h in hosts if h["seen"].get("active")}
     starting = {step.node: known.get(step.release) for step in plan.steps}

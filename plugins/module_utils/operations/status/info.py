@@ -102,7 +102,7 @@ def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
     """
     ids = [view.id for view in look.answering]
     shown = session.client.ask_all(lambda i: of_node(session.client, session.endpoint_of(i)), ids)
-    jars = {h["id"]: h["seen"].get("aether_releases", {}).get("current") or {} for h in hosts}
+    jars = {h["id"]: h["seen"].get("jar_releases", {}).get("current") or {} for h in hosts}
     names = set()
     for node, release in zip(ids, shown):
         if release:
