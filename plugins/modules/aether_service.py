@@ -137,7 +137,7 @@ options:
   process:
     description:
       - A node that runs without systemd, as M(pragmatica.aether.aether_adopt_info) returns it.
-      - If it still runs, it is ended after the files are written, and before the service is changed.
+      - If it still runs, it is ended after the files are written, before the service changes.
     type: str
     default: ""
     version_added: 0.5.0
