@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Callable, Dict, Iterable, List, Mapping, Optional, Sequence
 
 import judge
+from built import Application
 from client import Requests, Writes, failure
 from database import Database
 from lab import Lab, Result
@@ -74,6 +75,7 @@ class Settings:
     write_every: float
     folder: Path
     report: Callable[[dict], None]
+    application: Optional[Application] = None
 
 
 class Cluster:

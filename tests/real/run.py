@@ -13,6 +13,7 @@ import json
 import sys
 import tempfile
 import time
+import tomllib
 from pathlib import Path
 from typing import List
 
@@ -21,6 +22,7 @@ for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node
     sys.path.insert(0, str(ROOT / folder))
 
 import large  # noqa: E402
+from built import Application  # noqa: E402
 from cluster import Cluster, Settings, Slice, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
@@ -51,6 +53,22 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         metavar="PATH",
         help="SQL for the tables of the slice: the nodes get a PostgreSQL database with them",
     )
+    add(
+        "--application",
+        type=Path,
+        metavar="PATH",
+        help="the blueprint of an application of several slices, or its JAR with migrations (with"
+        " --schema /dev/null); by default Maven builds tests/real/market",
+    )
+    add(
+        "--application-jars",
+        type=Path,
+        action="append",
+        metavar="FOLDER",
+        help="its slices and libraries, such as ~/.m2/repository; by default beside the blueprint",
+    )
+    add("--application-route", default="", metavar="PATH", help="a path of it for GET requests")
+    add("--config", type=Path, metavar="PATH", help="TOML with sections that it needs, such as topics")
     add("--runs", type=int, default=1, help="how many times to run the scenarios")
     add(
         "--write-every",
@@ -83,6 +101,14 @@ def parse(arguments: List[str]) -> argparse.Namespace:
     return options
 
 
+def application_of(options: argparse.Namespace) -> Application | None:
+    if not options.application:
+        return None
+    file = options.application.resolve()
+    folders = tuple(folder.resolve() for folder in options.application_jars or [file.parent])
+    return Application(file, folders, options.application_route)
+
+
 def main(arguments: List[str]) -> int:
     options = parse(arguments)
     chosen = [name for name in SCENARIOS if name in options.scenarios or not options.scenarios]
@@ -110,8 +136,11 @@ def main(arguments: List[str]) -> int:
         database = None
         if options.schema:
             database = stack.enter_context(served(options.schema, lab.pool.facts["network"]))
-            play_options += ["-e", json.dumps({"aether_config": database.section})]
-        settings = Settings(play_options, options.write_every, FOLDER, report)
+        config = tomllib.loads(options.config.read_text(encoding="utf-8")) if options.config else {}
+        config.update(database.section if database else {})
+        if config:
+            play_options += ["-e", json.dumps({"aether_config": config})]
+        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options))
         cluster = Cluster(lab, Slice.read(options.slice, options.route), settings, database)
         for run in range(1, options.runs + 1):
             for name in chosen:

@@ -17,6 +17,7 @@ from typing import List
 
 import applications
 import large
+import several_slices
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
@@ -318,6 +319,7 @@ SCENARIOS = {
         shrink_to_3,
         recover,
         *applications.SCENARIOS,
+        *several_slices.SCENARIOS,
         *large.SCENARIOS,
     )
 }
