@@ -80,6 +80,6 @@
     - name: Show the outcome, and fail if the new version does not run
       ansible.builtin.assert:
         that: aether__release.failure is not defined
-        success_msg: "{{ aether__release.msg }}"
+        success_msg: "{{ aether__release.msg.splitlines() }}"
         fail_msg: "{{ aether__release.msg }}"
       run_once: true

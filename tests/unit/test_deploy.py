@@ -106,7 +106,7 @@ def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
         assert not again["changed"]
 
 
-def test_a_version_runs_already_only_when_every_instance_does(tmp_path, monkeypatch):
+def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkeypatch):
     monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
     with members(tmp_path) as cluster:
         release(cluster, tmp_path, "1.0.0")
@@ -116,8 +116,8 @@ def test_a_version_runs_already_only_when_every_instance_does(tmp_path, monkeypa
             body = {"artifact": "org.example:cart:1.0.0", "instances": count}
             cluster.post("n1", "/api/scale", body)
             cluster.wait(lambda n=count: len(instances(cluster)) == n, "%d instances" % count)
-        error = failure(cluster, tmp_path, "1.0.0", healthy_deadline=1.0)
-        assert error.kind == "not_settled" and "has 2 of 3 active" in error.message
+        result = release(cluster, tmp_path, "1.0.0", healthy_deadline=1.0)
+        assert "Warning: cart runs 2 of 3 instances" in result["msg"]
         assert running(cluster) == {"org.example:cart:1.0.0": 2}
 
 
@@ -266,7 +266,7 @@ def test_nothing_happens_in_check_mode_or_if_refused(tmp_path):
     needs = [("SqlConnector", "database.stock"), ("HttpClient", "http")]
     with members(tmp_path) as cluster:
         result = release(cluster, tmp_path, "1.0.0", check_mode=True)
-        assert "copy org.example:cart:1.0.0; org.example:cart:1.0.0: 0 -> 1" in result["msg"]
+        assert result["msg"].splitlines()[2].split() == ["cart", "-", "1.0.0", "1"]
         assert result["changed"]
         error = failure(cluster, tmp_path, "1.0.0", needs, jars=[str(tmp_path)])
         assert [r["code"] for r in error.data["refusals"]] == ["no_factory", "no_section"]

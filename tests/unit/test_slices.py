@@ -247,13 +247,13 @@ def test_what_is_stuck_is_named():
     observation, plan = cluster(*views), made_plan(blueprints.Slice(CART, 4, 0), blueprints.Slice(SHOP, 1, 0), blueprints.Slice(PAY, 0, 0))
     told = "; ".join(lacks(observation, plan))
     assert "%s has 1 of 4 active (n2 is ACTIVATING)" % CART in told and "%s has 0 of 1 active (n1 is FAILED no port)" % SHOP in told
-    assert slice_plan.progress(observation, plan) == "cart 1/4, checkout 0/1, pay 0/0"
+    assert slice_plan.progress(observation, plan) == "1 of 5 instances run; waiting for cart, checkout"
 
 
 def test_the_table_names_a_wanted_slice_without_instances_and_a_node_off_duty():
     views = [member(n, THREE, lifecycle={"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DRAINING"}, targets={CART: 1, PAY: 2}, instances=(Instance(CART, "n1", "ACTIVE"),)) for n in THREE]
     table = slice_table.slice_table(cluster(*views))
-    assert table[2].split() == [PAY, "0", "!", "2", "-", "-", "-", "-"] and table[3].split() == ["instances", "1", "1", "0", "off", "duty"]
+    assert table[2].split() == ["pay:1.0.0", "0", "!", "2", "-", "-", "-", "-"] and table[3].split() == ["instances", "1", "1", "0", "off", "duty"]
 
 
 def test_a_runbook_cluster_without_counts_is_marked_for_balance_only():
@@ -261,7 +261,7 @@ def test_a_runbook_cluster_without_counts_is_marked_for_balance_only():
     views = [member(n, THREE, has_lifecycle=False, has_leader=False, has_lists=False, leader=None, lifecycle={}, instances=placed, targets={}, minimums={}) for n in THREE]
     observation = cluster(*views)
     table = slice_table.slice_table(observation)
-    assert table[1].split() == [CART, "1", "-", "-", "x", "-", "-"] and slice_table.imbalance(observation) == ({"n1": 2, "n2": 1, "n3": 0}, ["n1"])
+    assert table[1].split() == ["cart:1.0.0", "1", "-", "-", "x", "-", "-"] and slice_table.imbalance(observation) == ({"n1": 2, "n2": 1, "n3": 0}, ["n1"])
     assert table[4].split() == ["instances", "3", "2", "!", "1", "0"]
 
 
@@ -271,7 +271,7 @@ def test_the_table_marks_what_is_not_as_wanted_and_out_of_balance():
     observation = cluster(*views)
     table = slice_table.slice_table(observation)
     assert table[0].split() == ["SLICE", "ACTIVE", "WANTED", "MINIMUM", "n1", "n2", "n3"]
-    assert table[1].split() == [CART, "2", "2", "1", "x", "x", "-"] and table[2].split() == [SHOP, "1", "!", "2", "-", "x", "ACTIVATING", "-"]
+    assert table[1].split() == ["cart:1.0.0", "2", "2", "1", "x", "x", "-"] and table[2].split() == ["checkout:1.0.0", "1", "!", "2", "-", "x", "ACTIVATING", "-"]
     assert "3 !" in table[4]
     nobody = cluster(gone("n1"), gone("n2"), gone("n3"))
     assert slice_table.slice_table(nobody) == ["It is unknown where slices are: no member in sync with a quorum answers."] and slice_table.imbalance(nobody) == ({}, [])

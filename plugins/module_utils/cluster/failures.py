@@ -30,6 +30,10 @@ PASSING = (
     "Timeout during",
     "Resource temporarily unavailable",
 )
+# The reason of a member that had just started, and could not write yet.
+STARTED_EARLY = "Consensus operation timed out"
+# Causes that the product takes for lasting, although only its own timing was wrong.
+RACES = ("No endpoint found for", "but not found in SliceStore", "Slice not loaded", STARTED_EARLY)
 
 
 class Event(NamedTuple):
@@ -49,6 +53,11 @@ class Event(NamedTuple):
     @property
     def instance(self) -> tuple[str, str]:
         return self.artifact, self.node
+
+    @property
+    def is_race(self) -> bool:
+        """Whether the instance failed through no fault of its slice (docs/product.md 6)."""
+        return any(cause in self.reason for cause in RACES)
 
 
 def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dict[str, Event]:

@@ -7,14 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from textwrap import shorten
 from typing import Any
 
 from .look import Look
 from .model import View
 
 DAY = 86400  # seconds
-WIDTH = 40  # characters for the slices of a member
+WIDTH = 96  # characters of a line, which is indented in a terminal of 100
+NAMES_WIDTH = 32  # characters for names of slices within a line
 
 
 def slices_per_node(look: Look) -> dict[str, list[str]]:
@@ -40,7 +40,7 @@ def status_table(look: Look) -> list[str]:
                 view.leader or "-",
                 "%d of %d" % (sum(node in peers for peers in others), len(others)),
                 "%d of %d" % (len(view.core_nodes & ids), len(ids)) if view.core_nodes else "-",
-                shorten(", ".join(map(short, slices[node])), WIDTH) or "-",
+                some([short(artifact) for artifact in slices[node]]) or "-",
             ]
         )
     majority = "" if look.holds("majority") else " (NO MAJORITY)"
@@ -60,6 +60,12 @@ def certificate_line(certificates: Iterable[Mapping[str, Any]]) -> str:
 def short(artifact: str) -> str:
     """The name in group:name:version."""
     return ":".join(artifact.split(":")[1:2]) or artifact
+
+
+def some(names: Sequence[str]) -> str:
+    """The names of slices, or their number if several do not fit into a line."""
+    text = ", ".join(names)
+    return text if len(text) <= NAMES_WIDTH or len(names) == 1 else "%d slices" % len(names)
 
 
 def columns(rows: Sequence[Sequence[str]]) -> list[str]:

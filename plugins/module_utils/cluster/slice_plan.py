@@ -19,7 +19,7 @@ from .findings import Finding
 from .look import NO_VIEW, Layout, Look
 from .model import ACTIVE, ON_DUTY, View
 from .names import base
-from .report import short
+from .report import short, some
 
 # Code of a refusal -> the option that overrides it.
 ALLOWABLE = {
@@ -207,7 +207,9 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
             if bad or len(here) != count:
                 why = ", ".join("%s %s" % (node, what.strip()) for node, what in bad.items())
                 counts = len(here) - len(bad), count
-                text = "%s has %d of %d active%s" % (artifact, *counts, why and " (%s)" % why)
+                text = "%s has %d of %d active" % (artifact, *counts)
+                text = text if count else "%s is not removed yet" % artifact
+                text += why and " (%s)" % why
             elif not shows(view, artifact, plan):
                 text = "%s does not have its new number and minimum yet" % artifact
             if text:
@@ -224,8 +226,42 @@ def shows(view: View, artifact: str, plan: SlicePlan) -> bool:
     return wanted.instances == view.targets.get(artifact, 0) and (wanted.minimum or least) == least
 
 
+def running_on(look: Look, artifact: str) -> list[str]:
+    """The members that have loaded a slice by their own word, and that a member shows as active."""
+    entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
+    active = {entry.node for entry in entries if entry.state == ACTIVE}
+    loaded = [v.id for v in look.answering if v.loaded is None or artifact in v.loaded]
+    return sorted(active.intersection(loaded))
+
+
+def minimums(plan: SlicePlan) -> dict[str, int]:
+    """Artifact -> the instances that a slice needs at least, for those that stay."""
+    stay = {artifact: count for artifact, count in plan.wanted.items() if count}
+    return {a: min(count, plan.slices[a].minimum or count) for a, count in stay.items()}
+
+
+def has_minimum(look: Look, plan: SlicePlan) -> bool:
+    """Whether the cluster has taken the change, and the members run the minimum of each slice."""
+    least = minimums(plan)
+    return bool(look.reliable and least) and all(
+        shows(look.witness, artifact, plan) and len(running_on(look, artifact)) >= count
+        for artifact, count in least.items()
+    )
+
+
+def too_few(look: Look, plan: SlicePlan) -> dict[str, int]:
+    """Slices of which the members run fewer instances than wanted -> how many they lack."""
+    counts = {a: count - len(running_on(look, a)) for a, count in sorted(plan.wanted.items())}
+    return {artifact: count for artifact, count in counts.items() if count > 0}
+
+
 def progress(look: Look, plan: SlicePlan) -> str:
-    """One line: for each slice the active and the wanted instances."""
-    wanted = sorted(plan.wanted.items())
-    words = ("%s %d/%d" % (short(a), len(look.layout.active(a)), count) for a, count in wanted)
-    return ", ".join(words) if look.reliable else NO_VIEW
+    """One short line for all slices. Empty for a plan without any."""
+    if not look.reliable:
+        return NO_VIEW
+    wanted, late = sum(plan.wanted.values()), too_few(look, plan)
+    leaving = sum(len(look.layout.hosts.get(artifact, ())) for artifact in plan.gone)
+    words = ["%d of %d instances run" % (wanted - sum(late.values()), wanted)] if wanted else []
+    words += ["waiting for %s" % some([short(artifact) for artifact in late])] if late else []
+    words += ["%d still to remove" % leaving] if leaving else []
+    return "; ".join(words)

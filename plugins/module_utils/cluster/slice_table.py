@@ -6,9 +6,14 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Sequence
+from string import ascii_uppercase
+from textwrap import wrap
+
 from .look import NO_VIEW, Look
 from .model import ACTIVE
-from .report import columns
+from .report import WIDTH, columns
 
 
 def imbalance(look: Look) -> tuple[dict[str, int], list[str]]:
@@ -23,13 +28,15 @@ def slice_table(look: Look) -> list[str]:
     """A table of slices by nodes.
 
     ``x`` is active, another state has its name, ``!`` marks what is not as wanted or out of
-    balance.
+    balance. The group that most slices have is said once.
     """
     seen = look.layout
     if not look.reliable:
         return ["It is unknown where slices are: %s." % NO_VIEW]
     strangers = [node for placed in seen.hosts.values() for node in placed]
     nodes = [*dict.fromkeys([*look.ids, *strangers])]
+    groups = Counter(artifact.partition(":")[0] for artifact in sorted(seen.hosts))
+    group = max(groups, key=groups.__getitem__) if len(seen.hosts) > 1 else ""
     rows = [["SLICE", "ACTIVE", "WANTED", "MINIMUM", *nodes]]
     for artifact, placed in sorted(seen.hosts.items()):
         active, wanted = seen.active(artifact), seen.targets.get(artifact, "-")
@@ -38,9 +45,23 @@ def slice_table(look: Look) -> list[str]:
         cells = [placed[n].state if n in placed else "-" for n in nodes]
         cells = ["x" if state == ACTIVE else state for state in cells]
         count = "%d%s" % (len(active), "" if is_well else " !")
-        rows.append([artifact, count, str(wanted), str(least), *cells])
+        rows.append([artifact.removeprefix(group + ":"), count, str(wanted), str(least), *cells])
     counts, heavy = imbalance(look)
     loads = {node: "%d%s" % (n, " !" if node in heavy else "") for node, n in counts.items()}
     total = str(sum(counts.values()))
     rows.append(["instances", total, "", "", *(loads.get(node, "off duty") for node in nodes)])
-    return columns(rows)
+    return [*_narrow(rows, nodes), *(["The group is %s." % group] if group else [])]
+
+
+def _narrow(rows: list[list[str]], nodes: Sequence[str]) -> list[str]:
+    """In a table that is too wide, nodes get a number and states a letter, explained below."""
+    if max(map(len, columns(rows))) <= WIDTH:
+        return columns(rows)
+    first = len(rows[0]) - len(nodes)
+    numbers = {node: str(number) for number, node in enumerate(nodes, 1)}
+    words = sorted({cell for row in rows[1:] for cell in row[first:] if len(cell) > len("99 !")})
+    letters = dict(zip(words, ascii_uppercase))
+    head = [*rows[0][:first], *numbers.values()]
+    body = [[*row[:first], *(letters.get(cell, cell) for cell in row[first:])] for row in rows[1:]]
+    legend = ", ".join("%s=%s" % (sign, name) for name, sign in {**numbers, **letters}.items())
+    return [*columns([head, *body]), *wrap(legend, WIDTH, break_on_hyphens=False)]

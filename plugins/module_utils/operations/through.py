@@ -27,11 +27,12 @@ FINAL = re.compile(
     r" with 4\d\d: |Artifact not found|blueprint minimum|not part of any active blueprint"
     r"|Invalid |TOML"
 )
+REFUSED = "Refused, no changes were made."
 
 
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
     """One error with all refusals, before anything is sent."""
-    text = "Refused, no changes were made. %s" % explain(refusals)
+    text = "%s %s" % (REFUSED, explain(refusals))
     return AetherError("refused", text, refusals=[r.as_data() for r in refusals], **data)
 
 

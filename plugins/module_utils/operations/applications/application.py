@@ -6,12 +6,14 @@
 
 from __future__ import annotations
 
+from textwrap import wrap
+
 from ...api.dialects.application import baseline, retry, schemas
 from ...cluster.findings import Finding
 from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options
-from ...cluster.report import columns
+from ...cluster.report import WIDTH, columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
 from ..through import ask, bad_input, key_refusals, nobody_answers, refused, write_through
@@ -55,20 +57,34 @@ def run(params: Options, session: Session) -> Data:
             status = schema.status.lower()
             about = {"version": schema.version, "migration": schema.last, "status": status}
             databases.append({"name": section, **about, "reason": reason})
-        tables["application_table"] = _table(applications, "(no application is released)")
+        tables["application_table"] = _application_table(applications)
         tables["database_table"] = _table(databases, "(no application has migrations)")
         text = text or "%d applications, %d databases." % (len(applications), len(databases))
     tables.update(applications=applications, databases=databases, slice_table=slice_table(look))
     return common_result(session, look, msg=text, **tables)
 
 
+def _application_table(applications: list[Data]) -> list[str]:
+    """The slices have a table of their own. The reason of a failure stands below."""
+    entries, reasons = [], []
+    for known in applications:
+        name, _, version = known["version"].rpartition(":")
+        outcome = known["outcome"]
+        if outcome and " " in outcome:
+            reasons += wrap(outcome, WIDTH, break_on_hyphens=False)
+            outcome = "failed"
+        entries.append(
+            {"application": name, "version": version, "since": known["since"], "outcome": outcome}
+        )
+    return [*_table(entries, "(no application is released)"), *reasons]
+
+
 def _table(entries: list[Data], without: str) -> list[str]:
-    """One line for each entry, without the slices, which have a table of their own."""
+    """One line for each entry."""
     if not entries:
         return [without]
-    names = [name for name in entries[0] if name != "slices"]
-    rows = [["-" if e[name] is None else str(e[name]) for name in names] for e in entries]
-    return columns([[name.upper() for name in names], *rows])
+    rows = [["-" if value is None else str(value) for value in e.values()] for e in entries]
+    return columns([[name.upper() for name in entries[0]], *rows])
 
 
 def _repair(name: str, params: Options, session: Session) -> str:

@@ -12,7 +12,6 @@ change that the cluster has rejected, or that costs a running slice, is undone.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any
 
@@ -37,10 +36,12 @@ from ...cluster.slice_plan import (
     SlicePlan,
     as_shown,
     lacking,
+    minimums,
     plan_apply,
     plan_delete,
     plan_scale,
     progress,
+    too_few,
 )
 from ...cluster.text_files import read_text
 from ...cluster.waiting import SOON, Lasting, Polled, Waited
@@ -51,10 +52,9 @@ from ..through import (
     failing_with,
     key_refusals,
     nobody_answers,
-    refused,
     write_through,
 )
-from .follow import NOT_TAKEN_AFTER, Missing, Watch
+from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed
 from .jars import Jars
 from .released import (
     Record,
@@ -64,6 +64,7 @@ from .released import (
     read_documents,
 )
 from .runbook_program import scale_with_program
+from .words import refused
 
 SLICE_SPEC = {
     **required(artifact="str"),
@@ -81,7 +82,6 @@ ARGUMENT_SPEC = {
 }
 WHOLE = ({"src"}, {"content"}, {"id", "slices"})  # options that name a blueprint
 LAGGING = 5.0  # seconds that a member may need to show a change, before it counts as out of sync
-GONE_WITHIN = 5.0  # seconds; the instances themselves need less than one
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 RESTORE_TRIES = 3
 LEFT_SO = ("overruled", "no_cli")  # kinds of errors after which nothing is undone
@@ -178,9 +178,10 @@ class Change:
     ``said``: output of the runbook's program. ``rolled_back``: whether the change was undone; None
     if that was not tried.
 
-    Two parameters are no options: ``keep_file`` stores the file also of a blueprint that has
+    Three parameters are no options: ``keep_file`` stores the file also of a blueprint that has
     nothing but slices, so that a saved state knows that nothing is missing. With ``is_undo``, the
-    change is not undone itself.
+    change is not undone itself. With ``accepts_minimum``, it is done when each slice has its
+    minimum, and the other instances do not come. These are ``missing`` then.
     """
 
     params: Options
@@ -195,6 +196,8 @@ class Change:
         self.plan, self.waited, self.said = SlicePlan(), Waited(), ""
         self.rolled_back: bool | None = None
         self.before: Data = {}
+        self.missing: dict[str, int] = {}
+        self.accepts_minimum = bool(self.params.get("accepts_minimum"))
 
     @property
     def look(self) -> Look:
@@ -233,8 +236,10 @@ class Change:
         if self.session.check_mode:
             self.send()
         elif plan.changes or lacking(self.look, plan):
-            watch = Watch(self.session, plan, self.id if plan.applies else "")
             steps = self.way_back()
+            if plan.applies:
+                wait_until_removed(self.session, minimums(plan))
+            watch = Watch(self.session, plan, self.id if plan.applies else "", self.accepts_minimum)
             try:
                 self.send()
                 self.wait_until_active(watch)
@@ -336,7 +341,7 @@ class Change:
             self.wait_for(SlicePlan(wanted=dict.fromkeys(plan.before, 0)))
             plan.before = {}
         if plan.applies and self.blueprint:
-            self.apply(self.blueprint)
+            self.apply()
             is_kept = self.blueprint.more or self.params.get("keep_file")
             text = self.blueprint.text if is_kept else ""
         if plan.applies or plan.step == "delete":
@@ -355,9 +360,10 @@ class Change:
         else:
             self.write(session.dialect.scale(artifact, instances), why)
 
-    def apply(self, blueprint: Blueprint) -> None:
+    def apply(self) -> None:
+        text = self.blueprint.text if self.blueprint else ""
         try:
-            self.write(self.session.dialect.apply(blueprint.text), "; ".join(self.plan.changes))
+            self.write(self.session.dialect.apply(text), "; ".join(self.plan.changes))
         except AetherError as error:
             if "Artifact not found" in error.message:
                 error.message += (
@@ -372,23 +378,28 @@ class Change:
         self.documents = [d for d in self.documents if d.id != self.id]
 
     def wait_until_active(self, watch: Watch) -> None:
-        try:
-            self.wait_for(self.plan, watch)
-        except Missing:
-            # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
-            self.session.say("%s has instances that do not run. Starting it anew" % self.id)
-            self.delete("removes instances that do not run")
-            with suppress(AetherError):
-                self.wait_for(
-                    SlicePlan(wanted=dict.fromkeys(self.plan.wanted, 0)), timeout=GONE_WITHIN
-                )
-            watch.may_start_anew = False
-            self.send()
-            self.wait_for(self.plan, watch)
+        """Apply the blueprint again as often as ``watch`` asks for that."""
+        while True:
+            try:
+                return self.wait_for(self.plan, watch)
+            except TryAgain as reason:
+                self.session.say("apply the blueprint again: %s" % reason)
+            except Missing:
+                # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
+                self.session.say("%s has instances that do not run. Starting it anew" % self.id)
+                self.delete("removes instances that do not run")
+                watch.may_start_anew = False
+            except AetherError as error:
+                # The product may be late to remove the former try, and takes this one along.
+                is_taken_along = error.kind == "overruled" and not error.data["shown"]
+                if not (is_taken_along and watch.tries > 1 and watch.may_try_again):
+                    raise
+            wait_until_removed(self.session, minimums(self.plan))
+            self.documents = read_documents(self.session)
+            watch.begin_try()
+            self.apply()
 
-    def wait_for(
-        self, plan: SlicePlan, watch: Watch | None = None, timeout: float | None = None
-    ) -> None:
+    def wait_for(self, plan: SlicePlan, watch: Watch | None = None) -> None:
         """Wait until the members show ``plan``. Raises AetherError (``not_settled``) at the end.
 
         ``watch`` may end it earlier.
@@ -410,16 +421,18 @@ class Change:
             late = ", ".join(sorted(self.baseline & ready - set(look.reliable_ids)))
             if not lagging.has_lasted(late, LAGGING) and late:
                 lacks.append("%s has not caught up" % late)
-            return not lacks, "; ".join([progress(look, plan), *lacks[:1]])
+            is_enough = bool(watch and watch.gives_up_the_rest(look))
+            return is_enough or not lacks, progress(look, plan) or "".join(lacks[:1])
 
-        timeout, stable_for = timeout or self.params["timeout"], self.params["stable_for"]
+        timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = first = self.session.wait(poll, timeout, stable_for, longest_pause=SOON)
         if not first.met and watch and watch.untaken and plan.applies:
             # A rejected blueprint must be removed, because the next leader would start it. The
             # cluster may also be slow.
             self.waited = self.session.wait(poll, NOT_TAKEN_AFTER, stable_for, longest_pause=SOON)
             self.waited.seconds += first.seconds
-        if self.waited.met:
+        if self.waited.met or watch and watch.is_enough(self.look):
+            self.missing = too_few(self.look, plan) if lacks else {}
             if late:
                 text = "%s is out of sync now, and does not show this change. Restart it."
                 self.remarks.append(text % late)
@@ -449,7 +462,8 @@ class Change:
             return error
         text, self.rolled_back = "Restored: what was there before.", True
         try:
-            restore(self.session, steps, cli=params["cli"], allow_downtime=allow_downtime)
+            same = {"cli": params["cli"], "accepts_minimum": self.accepts_minimum}
+            restore(self.session, steps, allow_downtime=allow_downtime, **same)
         except AetherError as second:
             text, self.rolled_back = "It could not be undone: %s" % second.message, False
         self.session.observe()

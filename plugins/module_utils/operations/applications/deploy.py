@@ -14,6 +14,7 @@ from __future__ import annotations
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
+from ...cluster.report import short
 from ...cluster.waiting import SOON, Polled
 from ..session import Session
 from ..through import failing_with, refused
@@ -24,6 +25,7 @@ from .jars import Jars
 from .migrate import migrate
 from .release import Release
 from .released import Former, Record, former_blueprint, renamed
+from .words import change_lines
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task
@@ -44,11 +46,9 @@ def run(params: Options, session: Session) -> Data:
     """
     release = Release(params, session)
     if session.check_mode:
-        would = ["copy %s" % artifact for artifact in release.copies]
-        would += ["migrate %s: %s" % (s, ", ".join(f)) for s, f in release.migrations.items()]
-        would += release.plan.changes
-        text = "would be released: %s" % "; ".join(would) if would else "runs already"
-        return dict(result(release, "%s %s." % (release.name, text)), changed=bool(would))
+        would = bool(release.copies or release.migrations or release.plan.changes)
+        text = "would be released" if would else "runs already"
+        return dict(result(release, "%s %s." % (release.name, text)), changed=would)
     with Check(session, release.applications, params) as check:
         with failing_with(lambda: result(release, "", check)):
             text = released(release, check)
@@ -62,7 +62,7 @@ def released(release: Release, check: Check) -> str:
     current = former_blueprint(session, release.running)
     former = record.former or current  # of an interrupted run
     for artifact, path in release.copies.items():
-        session.say("copy %s to the hosts" % artifact)
+        session.say("copy %s to the hosts" % short(artifact))
         jars.store(artifact, path.read_bytes())
     jars.complete({s.artifact for s in release.blueprint.slices}.difference(release.copies))
     migrate_databases(release, current)
@@ -114,7 +114,8 @@ def migrate_databases(release: Release, current: Former) -> None:
             once_more(session, id=running.id, state="absent")
         raise
     finally:
-        restore(session, current.steps[1:])  # the file has its own numbers of instances
+        # The file has its own numbers of instances.
+        restore(session, current.steps[1:], accepts_minimum=True)
 
 
 def apply(release: Release) -> None:
@@ -122,7 +123,7 @@ def apply(release: Release) -> None:
     session = release.session
     for identity in release.leftovers:
         once_more(session, id=identity, state="absent")
-    session.say("apply %s" % "; ".join(release.plan.changes))
+    session.say("apply the blueprint")
     # A migration may have taken long.
     refusals = unsafe_to_write(session.look(), release.params["allow_starting"])
     if refusals:
@@ -165,18 +166,32 @@ def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
         session.say("Old JARs stay on the hosts: %s" % error.message)
 
 
-def result(release: Release, text: str, check: Check | None = None) -> Data:
-    """For people and for a pipeline."""
-    words, requests = [text], check.as_data() if check else None
-    if check:
-        words += ["%s." % change for change in release.plan.changes]
+def report(release: Release, requests: Data | None) -> list[str]:
+    """What people read below the outcome."""
+    lines = change_lines(release.plan, release.name.partition(":")[0])
+    if release.copies:
+        lines.append("JARs for the hosts: %d." % len(release.copies))
+    for section, files in release.migrations.items():
+        lines.append("Migrations of %s: %s." % (section, ", ".join(files)))
     if requests:
         text = ", %(failed)d of %(requests)d requests failed."
         if release.running:
-            words.append("During the change" + text % requests["meanwhile"])
-        words.append("After it" + text % requests["after"])
-    elif check:
-        words.append("Only the members say so: give check_path to ask the application itself.")
+            lines.append("During the change" + text % requests["meanwhile"])
+        lines.append("After it" + text % requests["after"])
+    elif not release.session.check_mode:
+        lines.append("Only the members say so: give check_path to ask the application itself.")
+    for artifact, count in release.missing.items():
+        wanted = release.plan.wanted[artifact]
+        text = "Warning: %s runs %d of %d instances."
+        lines.append(text % (short(artifact), wanted - count, wanted))
+    if release.missing:
+        lines.append("Each slice has its minimum. The keepers go on; status shows what is left.")
+    return [*lines, *release.remarks]
+
+
+def result(release: Release, text: str, check: Check | None = None) -> Data:
+    """For people and for a pipeline."""
+    requests = check.as_data() if check else None
     about = {
         "version": release.name,
         "id": release.id,
@@ -185,7 +200,9 @@ def result(release: Release, text: str, check: Check | None = None) -> Data:
         "uploaded": list(release.copies),
         "migrated": release.migrations,
         "changes": release.plan.changes,
+        "missing": release.missing,
     }
-    known = release.result(" ".join(words), predicted=check is None)
+    known = release.result("", predicted=check is None)
     known = {name: value for name, value in known.items() if name not in OF_BLUEPRINT}
-    return {**known, "release": about, "requests": requests}
+    message = "\n".join([text, *report(release, requests)]).strip()
+    return {**known, "msg": message, "release": about, "requests": requests}

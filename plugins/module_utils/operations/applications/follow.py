@@ -2,21 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Notices that a change of slices cannot come about.
+"""Notices that a change of slices cannot come about, or needs another try.
 
-Then a slice does not start, the cluster rejects the change, or something else changes the slice.
+A slice does not start, the cluster rejects the change, something else changes the slice, or the
+product loses a race with itself (docs/product.md 6).
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from dataclasses import dataclass
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 
 from ...cluster.failures import Event, lasting_failures, not_started
 from ...cluster.look import Look
 from ...cluster.model import AetherError
-from ...cluster.slice_plan import SlicePlan, shows
-from ...cluster.waiting import Lasting
+from ...cluster.placement import given_up
+from ...cluster.report import short, some
+from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
+from ...cluster.waiting import SOON, Lasting, Polled
 from ..session import Session
 from .new_events import NewEvents
 
@@ -26,15 +30,24 @@ NOT_TAKEN_AFTER = 10.0
 REMOVED_WITHIN = 3.0
 OVERRULED_AFTER = 1.0  # seconds; some states last only a moment
 MISSING_AFTER = 3.0  # seconds for which a member does not run what is shown
+GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
+REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
+UNLOADED_WITHIN = 10.0  # seconds until the instances of a removed blueprint have gone
+MOST_TRIES = 5  # how often a blueprint is applied
 
 
 class Missing(Exception):
     """The cluster counts an instance that its member does not run, and starts no other one."""
 
 
+class TryAgain(Exception):
+    """The same blueprint, applied again, may help. The text says why."""
+
+
 @dataclass
 class Watch:
-    """``identity``: of the blueprint; empty if a slice is scaled.
+    """``identity``: of the blueprint; empty if a slice is scaled. ``accepts_minimum``: whether the
+    minimum of each slice is enough, if the other instances do not come.
 
     ``taken``: slices that had the wanted number once. ``untaken``: those that no member shows.
     ``may_start_anew``: whether an instance that is only shown ends the wait.
@@ -43,27 +56,42 @@ class Watch:
     session: Session
     plan: SlicePlan
     identity: str
+    accepts_minimum: bool = False
 
     def __post_init__(self) -> None:
         # When every slice starts anyway, it costs little to start them once more.
         runs = [a for a, count in self.plan.before.items() if count and self.plan.wanted[a]]
         self.may_start_anew = self.plan.applies and not runs
+        self.tries, self._minimum = 0, Lasting()
+        self.begin_try()
+
+    def begin_try(self) -> None:
+        """Right before the change is sent. What former tries caused does not count any more."""
+        self.tries += 1
         self.taken: set[str] = set()
         self.untaken: list[str] = []
+        if self.tries > 1:
+            self.plan = replace(self.plan, before=dict(self.session.last.layout.targets))
         self._states: dict[str, Lasting] = defaultdict(Lasting)
         self._events = NewEvents(self.session)
 
+    @property
+    def may_try_again(self) -> bool:
+        return bool(self.identity) and self.tries < MOST_TRIES
+
+    def is_enough(self, look: Look) -> bool:
+        return self.accepts_minimum and has_minimum(look, self.plan)
+
+    def gives_up_the_rest(self, look: Look) -> bool:
+        """Whether enough runs, and the other instances have had their time."""
+        return self._minimum.has_lasted(self.is_enough(look), REST_WITHIN)
+
     def check(self, look: Look) -> None:
-        """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; or Missing."""
+        """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; Missing; or TryAgain."""
         if not look.reliable:
             return
         events, wanted = self._events.read(), set(self.plan.wanted).difference(self.plan.gone)
-        failed = [e for e in lasting_failures(events) if e.artifact in wanted]
-        shown = [identity for view in look.reliable for identity in view.blueprints]
-        is_removed = self.identity not in ["", *shown]
-        if self._states["failure"].has_lasted(failed, REMOVED_WITHIN) or failed and is_removed:
-            raise _failed(failed, self.identity if is_removed else "")
-        if failed:
+        if self._has_failures(look, [e for e in events if e.artifact in wanted]):
             return  # the numbers change while the product removes the blueprint
         # The API hides a slice without instances, such as one that the product starts again later.
         # Without a leader, nothing is taken.
@@ -77,8 +105,31 @@ class Watch:
             text = "The cluster answered 'applied', but rejected the change of %s."
             text = text % ", ".join(self.untaken)
             raise AetherError("rejected", text, artifacts=self.untaken)
-        missing = {artifact for artifact, _node in self.session.entries.not_running(MISSING_AFTER)}
-        if self.may_start_anew and missing & wanted:
+        self._check_instances(look, wanted)
+
+    def _has_failures(self, look: Look, events: list[Event]) -> bool:
+        """Raises when the product has drawn its conclusions from them."""
+        # A slice that cannot start makes others lose races, so its own reason goes first.
+        faults = lasting_failures(event for event in events if not event.is_race)
+        failed = faults or lasting_failures(events)
+        shown = [identity for view in look.reliable for identity in view.blueprints]
+        is_removed = self.identity not in ["", *shown]
+        if self._states["failure"].has_lasted(failed, REMOVED_WITHIN) or failed and is_removed:
+            if not faults and self.may_try_again:
+                raise TryAgain("%s lost a race in the cluster" % _names(e.artifact for e in failed))
+            if faults or not self.is_enough(look):
+                raise _failed(failed, self.identity if is_removed else "", self.tries)
+        return bool(failed)
+
+    def _check_instances(self, look: Look, wanted: set[str]) -> None:
+        """Instances that the cluster will not start by itself."""
+        left = wanted.intersection(given_up(look)) if self.is_enough(look) else set()
+        if self._states["given up"].has_lasted(left, GIVEN_UP_AFTER) and self.may_try_again:
+            raise TryAgain("the cluster starts no more instances of %s" % _names(left))
+        missing = [artifact for artifact, _node in self.session.entries.not_running(MISSING_AFTER)]
+        least = minimums(self.plan) if self.accepts_minimum else self.plan.wanted
+        is_short = any(self.plan.wanted[a] - missing.count(a) < least[a] for a in wanted)
+        if self.may_start_anew and is_short and not self.is_enough(look):
             raise Missing
 
     def _check_number(self, look: Look, artifact: str, wanted: int) -> None:
@@ -99,11 +150,41 @@ class Watch:
             raise AetherError("overruled", text % tuple(about.values()), **about)
 
 
-def _failed(failed: list[Event], removed: str) -> AetherError:
+def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
+    """Let the removal of these slices end, if the cluster does not want them.
+
+    A slice that is applied meanwhile fails (docs/product.md 6). An old entry may stay for good, so
+    the end of this wait is no error.
+    """
+    names, unwanted = set(artifacts), session.entries.unwanted
+
+    def poll() -> Polled:
+        look = session.observe()
+        removed = session.entries.unwanted = names.difference(look.layout.targets)
+        there = {a for view in look.answering for a in (*view.placed, *(view.loaded or ()))}
+        return not removed & there, "waiting until %s has gone" % _names(removed & there)
+
+    session.wait(poll, UNLOADED_WITHIN, longest_pause=SOON)
+    session.entries.unwanted = unwanted
+
+
+def _names(artifacts: Iterable[str]) -> str:
+    return some(sorted(map(short, artifacts)))
+
+
+def _failed(failed: list[Event], removed: str, tries: int) -> AetherError:
     """``removed``: the blueprint that the product has removed because of that."""
     data = [{"artifact": e.artifact, "node": e.node, "reason": e.reason} for e in failed]
-    causes = ["%s on %s (%s)" % tuple(entry.values()) for entry in data]
+    places = defaultdict(list)
+    for event in failed:
+        places[event.reason].append("%s on %s" % event.instance)
+    causes = ["%s (%s)" % (", ".join(where), reason) for reason, where in places.items()]
     text = "An instance does not start: %s." % "; ".join(causes)
     if removed:
         text += " So the cluster has removed %s with all its slices." % removed
+    if tries > 1 and all(event.is_race for event in failed):
+        text += (
+            " The blueprint was applied %d times. Busy processors cause this, or a call of a method"
+            " that the other slice lacks. Check both, and run this again."
+        ) % tries
     return AetherError("failed", text, instances=data, removed=removed or None)

@@ -22,9 +22,6 @@ from ..session import Session
 from ..through import write_through
 from .released import former_blueprint, read_documents
 
-# The reason of a member that had just started, and could not write yet.
-STARTED_EARLY = "Consensus operation timed out"
-
 
 def start_missing(session: Session, look: Look) -> list[str]:
     """Apply the blueprints again whose slices stay on another number of instances than wanted.
@@ -84,5 +81,5 @@ def _may_start(session: Session, short: dict[str, int]) -> dict[str, int]:
     if all(short.values()):
         return short
     failures = not_started(session.events())
-    lasting = {a for a, failure in failures.items() if STARTED_EARLY not in failure.reason}
+    lasting = {a for a, failure in failures.items() if not failure.is_race}
     return {a: count for a, count in short.items() if count or a not in lasting}

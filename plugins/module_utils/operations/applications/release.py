@@ -30,11 +30,12 @@ from ...host.slice_jar import (
     read_slice,
 )
 from ..session import Session
-from ..through import able, ask, bad_input, refused
+from ..through import able, ask, bad_input
 from .blueprint import ARGUMENT_SPEC, Change
 from .jars import Jars, sha1_of
 from .missing_instances import downgraded
 from .released import read_documents
+from .words import refused
 
 PATH = re.compile(r"/[!-~]*")
 
@@ -57,6 +58,7 @@ class Release(Change):
             **params,
             "allow_swap": True,
             "keep_file": True,
+            "accepts_minimum": True,
             "rollback_on_failure": params["auto_revert"],
             "timeout": params["healthy_deadline"],
             "stable_for": 0.0 if params["check_path"] else params["min_healthy_time"],
@@ -143,10 +145,10 @@ class Release(Change):
                 self.refusals += self.jars.refusals(artifact, len(data))
             elif not is_same_code(data, there):
                 text = (
-                    "%s has other code than the JAR that runs as %s, and a running slice never"
+                    "%s runs with other code than its JAR in %s has, and a running slice never"
                     " loads it again. Build it with a new version, and name that in the blueprint."
                 )
-                self.refusals.append(Finding("changed_jar", text % (path, artifact)))
+                self.refusals.append(Finding("changed_jar", text % (artifact, path.parent)))
 
     def _look_at_needs(self) -> None:
         """Compare what the slices need with what the members have."""

@@ -18,6 +18,8 @@ REASON = (
     "Caused by: java.lang.IllegalStateException: Slice activation failed (simulated)\n"
     "\tat org.example.Slice.start(Slice.java:33)\n\t... 13 more\n"
 )
+NO_ENDPOINT = "No endpoint found for org.example:called:1.0.0/ask"
+NOT_IN_STORE = "Slice %s state is ACTIVATE but not found in SliceStore"
 
 
 class Failing:
@@ -41,6 +43,14 @@ class Failing:
         if switches.slice_fail and switches.slice_fail in artifact:
             return REASON
         return PASSING if switches.slice_retry and switches.slice_retry in artifact else ""
+
+    def race(self, artifact: str) -> str:
+        """Why a sound instance fails now; empty if it does not."""
+        switches = self.node.switches
+        if switches.early_activations > 0 and switches.early_slice in artifact:
+            switches.early_activations -= 1
+            return NO_ENDPOINT
+        return ""
 
     def unloads(self, artifact: str) -> bool:
         """The runbook's API shows a failed instance until the cause is gone."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Any, Dict, List, Optional
 
-from .failing import Failing
+from .failing import NOT_IN_STORE, Failing
 from .store import wall_ms
 
 ACTIVATION = (0.4, 1.2)
@@ -69,6 +69,9 @@ class SliceEngine:
         instance, switches = self.node.store.get("instance/" + key), self.node.switches
         if instance.get("phantom") == "new":
             return instance
+        if switches.removal_lasts:
+            until = instance.get("removed", self.node.now() + self.node.t(switches.removal_lasts))
+            return dict(instance, state="UNLOADING", removed=until) if self.node.now() < until else None
         if instance["state"] != "ACTIVE" or "ghost" in instance or switches.phantoms < 1:
             return None
         switches.phantoms -= 1
@@ -82,6 +85,11 @@ class SliceEngine:
             key = "instance/%s/%s" % (artifact, host)
             if "phantom" in instance:
                 changes[key] = dict(instance, phantom="counted")
+            elif "removed" in instance:
+                changes[key] = {"state": "FAILED", "at": instance["at"], "reason": NOT_IN_STORE % artifact}
+            elif instance["state"] == "ACTIVATING" and node.switches.stuck_loads > 0:
+                node.switches.stuck_loads -= 1
+                changes[key] = dict(instance, state="LOADING", ghost=True)
             elif instance["state"] == "FAILED":
                 if self.failing.unloads(artifact):
                     changes[key] = None
@@ -91,8 +99,9 @@ class SliceEngine:
                 node.switches.lost_activations -= 1
                 changes[key] = dict(instance, state="LOADED", by=node.id)
             elif instance["state"] == "ACTIVATING" and node.repository.is_loaded(artifact, host, instance["at"]) and not node.application.holds_slices() and self._after("active/%s/%s" % (key, instance["at"]), (ACTIVATION[0] + node.switches.slice_delay, ACTIVATION[1] + node.switches.slice_delay)):
-                changes[key] = dict(instance, state="FAILED", reason=reason) if reason else dict(instance, state="ACTIVE")
-                if not reason:
+                why = reason or self.failing.race(artifact)
+                changes[key] = dict(instance, state="FAILED", reason=why) if why else dict(instance, state="ACTIVE")
+                if not why:
                     changes["override/scaling-cooldown/" + artifact] = str(wall_ms())  # the product's own note, which stays
             elif "ghost" in instance:
                 if self._after("stuck/%s/%s" % (key, instance["at"]), STUCK):

@@ -51,6 +51,10 @@ class Switches:
     reject_blueprint: bool = False  # answered "applied", but its slices are not taken
     lost_activations: int = 0  # so many instances stay LOADED, as the write that activates them is lost (set it on the leader)
     slice_fail: str = ""  # artifacts that contain this text cannot start: the product removes their blueprint
+    early_activations: int = 0  # so many times a slice that calls others is activated before they have an endpoint (set it on the leader)
+    early_slice: str = ""  # the text in the name of that slice
+    removal_lasts: float = 0.0  # seconds for which the instances of a removed blueprint unload; one that is applied meanwhile fails
+    stuck_loads: int = 0  # so many instances stay LOADING, and their nodes never load them (set it on the leader)
     slice_stays: bool = False  # the product leaves the blueprint there all the same, without instances
     slice_retry: str = ""  # these do not start for a cause that may pass: the product tries again, more and more seldom
     slice_delay: float = 0.0  # added to the time an instance takes to become active

@@ -1,0 +1,78 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What people read about a change of slices: short lines, and the group of the slices said once.
+
+The results for programs have whole coordinates.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ...cluster.findings import Finding
+from ...cluster.model import AetherError, explain
+from ...cluster.names import ARTIFACT, base, is_artifact
+from ...cluster.report import columns, short
+from ...cluster.slice_plan import SlicePlan
+from .. import through
+
+OFTEN = 3  # from so many times on, a group is said once
+
+
+def refused(refusals: Sequence[Finding]) -> AetherError:
+    """One error with a line for each reason."""
+    lines = ["- " + explain([finding]) for finding in _merged(refusals)]
+    error = through.refused(refusals)
+    if len(refusals) == 1:
+        return error
+    return AetherError(error.kind, "\n".join([through.REFUSED, *group_once(lines)]), **error.data)
+
+
+def _merged(refusals: Sequence[Finding]) -> list[Finding]:
+    """Sentences that differ only in the slice with which they begin become one."""
+    subjects: dict[Finding, list[str]] = {}
+    for finding in refusals:
+        subject, _, rest = finding.sentence.partition(" ")
+        if is_artifact(subject):
+            subjects.setdefault(replace(finding, sentence=rest), []).append(subject)
+        else:
+            subjects[finding] = []
+    found = []
+    for finding, slices in subjects.items():
+        start = [", ".join(map(short, slices)) + ": each"] if len(slices) > 1 else slices
+        found.append(replace(finding, sentence=" ".join([*start, finding.sentence])))
+    return found
+
+
+def group_once(lines: Sequence[str]) -> list[str]:
+    """The lines without the group that they repeat, and a line that names it."""
+    groups = Counter(match[0].partition(":")[0] for match in ARTIFACT.finditer("\n".join(lines)))
+    group, count = max(groups.items(), key=lambda entry: entry[1], default=("", 0))
+    if count < OFTEN:
+        return list(lines)
+    prefix = re.compile(r"(?<![\w.-])%s:" % re.escape(group))
+    return [*(prefix.sub("", line) for line in lines), "The group is %s." % group]
+
+
+def change_lines(plan: SlicePlan, group: str) -> list[str]:
+    """A table of the slices that change, and the other changes. ``group``: was said already."""
+    subjects = {change: change.partition(" ")[0].rstrip(":") for change in plan.changes}
+    changed = sorted({base(subject) for subject in subjects.values() if subject in plan.wanted})
+    former = {base(a): (_version(a), count) for a, count in plan.before.items() if count}
+    new = {base(a): (_version(a), s.instances) for a, s in plan.slices.items() if s.instances}
+    rows = [["SLICE", "FROM", "TO", "INSTANCES"]]
+    for name in changed:
+        (old_version, had), (version, has) = former.get(name, ("-", 0)), new.get(name, ("-", 0))
+        count = str(has) if had in (0, has) else "%d -> %d" % (had, has)
+        rows.append([name.removeprefix(group + ":"), old_version, version, count])
+    others = [change + "." for change, subject in subjects.items() if subject not in plan.wanted]
+    return [*(columns(rows) if changed else ()), *others]
+
+
+def _version(artifact: str) -> str:
+    return artifact.rpartition(":")[2]

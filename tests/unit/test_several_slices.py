@@ -1,0 +1,177 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""aether_deploy gets past the races of the product, and keeps an application that runs."""
+
+from __future__ import annotations
+
+import contextlib
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    application,
+    blueprint,
+    check,
+    deploy,
+    follow,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from disks import LocalDisks, run, start
+from simnode.testing import SimCluster
+from slice_jars import slice_jar
+
+NAMES = ("front", "prices", "taxes")
+QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch):
+    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+    monkeypatch.setattr(blueprint, "SOON", 0.05)
+    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.2)
+    monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)
+    for name in ("REMOVED_WITHIN", "MISSING_AFTER", "GIVEN_UP_AFTER"):
+        monkeypatch.setattr(follow, name, 0.3)
+    monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
+
+
+@contextlib.contextmanager
+def members(folder, **switches):
+    with SimCluster(3, **switches) as cluster:
+        cluster.disks, cluster.files = LocalDisks(folder, cluster.ids), folder
+        start(cluster, cluster.disks)
+        yield cluster
+
+
+def release(cluster, version="1.0.0", names=NAMES, resources=(), **options):
+    """The first slice has the route, and calls the second one."""
+    text = 'id = "org.example:shop:%s"\n' % version
+    for name in names:
+        artifact = "org.example:%s:%s" % (name, version)
+        routes = [("GET", "/" + name, "public")]
+        calls = ["org.example:%s:^%s" % (names[1], version)] if name == names[0] else []
+        slice_jar(cluster.files / (name + ".jar"), artifact, resources, routes, calls)
+        text += '[[slices]]\nartifact = "%s"\ninstances = 3\n' % artifact
+    (cluster.files / "shop.toml").write_text(text)
+    given = {"src": str(cluster.files / "shop.toml"), "check_path": "/" + names[0], **QUICK}
+    return run(deploy, cluster, cluster.disks, folder=str(cluster.files), **given | options)
+
+
+def failure(cluster, *arguments, **options):
+    with pytest.raises(AetherError) as error:
+        release(cluster, *arguments, **options)
+    return error.value
+
+
+def switch(cluster, **switches):
+    for node in cluster.ids:
+        cluster.set(node, **switches)
+
+
+def loaded(cluster):
+    """What the nodes run by their own word, without the group."""
+    told = [cluster.get(node, "/api/node/slices").get("slices", []) for node in cluster.ids]
+    return sorted(artifact.partition(":")[2] for slices in told for artifact in slices)
+
+
+def whole(version):
+    return sorted("%s:%s" % (name, version) for name in NAMES * 3)
+
+
+def writes(result):
+    return [a["method"] for a in result["actions"] if a["path"].startswith("/api/blueprint")]
+
+
+def test_a_caller_that_was_activated_too_early_gets_another_try(tmp_path):
+    """Also as a new version, and only when the removal is over."""
+    with members(tmp_path, early_slice="front", removal_lasts=8.0) as cluster:
+        for version in ("1.0.0", "1.1.0"):
+            switch(cluster, early_activations=3)
+            result = release(cluster, version)
+            assert loaded(cluster) == whole(version)
+            assert set(writes(result)) == {"POST"} and len(writes(result)) > 1
+        assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
+
+
+def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path):
+    with members(tmp_path, removal_lasts=30.0) as cluster:
+        release(cluster)
+        cluster.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0")
+        assert writes(release(cluster)) == ["POST"]
+        assert loaded(cluster) == whole("1.0.0")
+
+
+def test_a_race_that_is_lost_each_time_ends(tmp_path, monkeypatch):
+    monkeypatch.setattr(follow, "MOST_TRIES", 2)
+    with members(tmp_path, early_slice="front:1.1", early_activations=1000) as cluster:
+        release(cluster)
+        error = failure(cluster, "1.1.0")
+        assert "The blueprint was applied 2 times" in error.message
+        assert error.data["rolled_back"] and loaded(cluster) == whole("1.0.0")
+
+
+def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
+    with members(tmp_path, slice_fail="1.1.0") as cluster:
+        release(cluster)
+        error = failure(cluster, "1.1.0")
+        assert error.kind == "failed" and error.message.count("IllegalStateException") == 1
+        assert writes(error.data["result"]) == ["POST", "POST"]
+        assert loaded(cluster) == whole("1.0.0")
+
+
+@pytest.mark.parametrize("fault", ["phantoms", "stuck_loads", "lost_activations"])
+def test_an_application_with_its_minimum_stays(tmp_path, fault):
+    with members(tmp_path) as cluster:
+        if fault == "phantoms":
+            release(cluster)
+        switch(cluster, **{fault: 1})
+        if fault == "phantoms":
+            run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        result = release(cluster)
+        assert list(result["release"]["missing"].values()) == [1]
+        assert "runs 2 of 3 instances" in result["msg"]
+        assert "DELETE" not in writes(result) and len(loaded(cluster)) >= 8
+
+
+def test_an_application_below_its_minimum_is_not_released(tmp_path):
+    with members(tmp_path) as cluster:
+        release(cluster)
+        switch(cluster, stuck_loads=2)
+        error = failure(cluster, "1.1.0", healthy_deadline=2.0)
+        assert error.kind == "not_settled" and error.data["rolled_back"]
+        assert loaded(cluster) == whole("1.0.0")
+
+
+def test_people_read_tables_and_one_line_for_each_reason(tmp_path):
+    with members(tmp_path) as cluster:
+        release(cluster)
+        assert release(cluster, "1.1.0", check_mode=True)["msg"].splitlines() == [
+            "org.example:shop:1.1.0 would be released.",
+            "SLICE   FROM   TO     INSTANCES",
+            "front   1.0.0  1.1.0  3",
+            "prices  1.0.0  1.1.0  3",
+            "taxes   1.0.0  1.1.0  3",
+            "JARs for the hosts: 3.",
+        ]
+        needs = [("SqlConnector", "database.stock"), ("HttpClient", "http")]
+        error = failure(cluster, "1.1.0", resources=needs)
+        _head, *reasons = error.message.splitlines()
+        assert [line.partition(" needs ")[0] for line in reasons] == [
+            "- front, prices, taxes: each"
+        ] * 2
+        assert len(error.data["refusals"]) == 6
+
+
+def test_many_slices_fit_into_a_terminal(tmp_path):
+    names = ["ticketing-reservation-and-payment-of-many-seats-of-a-hall-%d" % n for n in (1, 2)]
+    with members(tmp_path) as cluster:
+        release(cluster, names=names)
+        shown = run(application, cluster, cluster.disks)
+        lines = [*shown["application_table"], *shown["slice_table"]]
+        assert "\n".join(shown["slice_table"]).count("org.example") == 1
+        lines += run(info, cluster, cluster.disks)["table"]
+        assert max(map(len, lines)) <= 100 and "[...]" not in str(lines)
