@@ -159,8 +159,13 @@ def test_slices_count_when_the_members_are_well():
     assert [*plays(of(THREE), slices=waiting)] == ["site"]
     assert plays(of(THREE, n3=gone("n3")), slices=waiting) == {"site": {"n3"}}
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3)) == []
-    old = of_slices(of(THREE), ["This is old: n2 does not run cart."])
-    assert old[0].play == "rolling_restart"
+
+
+def test_an_old_entry_matters_only_where_an_instance_is_missing():
+    old = ["The cluster shows %s on n2 as ACTIVE. This is old." % CART]
+    assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
+    (found,) = of_slices(running({"n1": "ACTIVE"}, 2), old)
+    assert found.play == "site" and old[0] in found.sentence
 
 
 def test_worker_is_named_with_the_way_to_make_it_a_member():

@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 import contextlib
+from dataclasses import replace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import events, v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -144,6 +146,27 @@ def test_an_application_below_its_minimum_is_not_released(tmp_path):
         error = failure(cluster, "1.1.0", healthy_deadline=2.0)
         assert error.kind == "not_settled" and error.data["rolled_back"]
         assert loaded(cluster) == whole("1.0.0")
+
+
+def test_nobody_waits_for_an_old_entry_of_an_instance_that_runs(tmp_path, monkeypatch):
+    """Only its own node tells of its start: the others have restarted since."""
+
+    def set_back(client, endpoint):
+        view = read_view(client, endpoint)
+        old = [replace(i, state="LOADING") if i.node == "n3" else i for i in view.instances]
+        return replace(view, instances=tuple(old))
+
+    def only_of_n3(client, endpoint, since=""):
+        return slice_events(client, endpoint, since) if endpoint.name == "n3" else []
+
+    read_view, slice_events = v1.read_view, events.slice_events
+    with members(tmp_path) as cluster:
+        release(cluster)
+        monkeypatch.setattr(v1, "read_view", set_back)
+        monkeypatch.setattr(events, "slice_events", only_of_n3)
+        monkeypatch.setattr(info, "SECOND_LOOK", 0.05)
+        result = run(info, cluster, cluster.disks, keeper_port=0)
+        assert result["settled"] and result["attention"] == []
 
 
 def test_people_read_tables_and_one_line_for_each_reason(tmp_path):

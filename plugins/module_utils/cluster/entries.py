@@ -29,9 +29,9 @@ WHILE_NOT_LOADED = {"LOAD", "LOADING", FAILED}
 class Entries:
     """Remembers since when each entry has been seen.
 
-    ``notes``: sentences about the old ones. ``started``: (artifact, node) of instances that have
-    become active since their last start, as the members' events tell. ``unproven``: whether that
-    would help now. ``contradicted``: whether a node contradicts an entry that may be true.
+    ``notes``: sentences about the old ones. ``started``: (artifact, node) of instances whose start
+    is over, as the events of their nodes tell. ``unproven``: the nodes whose events would help now.
+    ``contradicted``: whether a node contradicts an entry that may be true.
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
     their nodes have unloaded them.
@@ -41,7 +41,8 @@ class Entries:
         self.notes: list[str] = []
         self.started: Collection[tuple[str, str]] = ()
         self.unwanted: Collection[str] = ()
-        self.unproven = self.contradicted = False
+        self.unproven: set[str] = set()
+        self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self._since: dict[Instance, float] = {}
 
@@ -53,7 +54,7 @@ class Entries:
         now, answering = time.monotonic(), sum(view.answers for view in views)
         told = Counter(entry for view in views for entry in {*view.instances})
         self._since = {entry: self._since.get(entry, now) for entry in told}
-        self.notes, self.missing, self.unproven, self.contradicted = [], {}, False, False
+        self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
@@ -75,7 +76,8 @@ class Entries:
                 self.notes.append(text % (*place, state, "runs" if runs else "does not run"))
             else:
                 self.contradicted = True
-                self.unproven = self.unproven or runs and age >= PROVEN_AFTER
+                if runs and age >= PROVEN_AFTER:
+                    self.unproven.add(entry.node)
         found = [[e for entry in v.instances for e in true.get(entry, [entry])] for v in views]
         return [replace(v, instances=tuple(entries)) for v, entries in zip(views, found)]
 

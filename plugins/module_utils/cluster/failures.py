@@ -97,13 +97,17 @@ def lasting_failures(events: Iterable[Event]) -> list[Event]:
     return [e for e in not_started(events).values() if not e.reason.startswith(PASSING)]
 
 
-def active_since_start(events: Iterable[Event]) -> frozenset[tuple[str, str]]:
-    """(artifact, node) of instances that have become active since they were started last.
+def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, str]]:
+    """(artifact, node) of instances that have become active, or began to start ``long_ago``.
 
     ``events``: of one member, because clocks differ.
     """
-    last = {e.instance: e.kind for e in sorted(events, key=lambda e: e.at) if e.artifact}
-    return frozenset(instance for instance, kind in last.items() if kind == STARTED)
+    last = {e.instance: e for e in sorted(events, key=lambda e: e.at) if e.artifact}
+    return {
+        instance
+        for instance, event in last.items()
+        if event.kind == STARTED or event.kind == BEGUN and event.at < long_ago
+    }
 
 
 def short_reason(text: str) -> str:

@@ -21,13 +21,14 @@ from ..api import dialects
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
 from ..api.deadlines import leave, within
-from ..api.dialects.events import all_slice_events, slice_events
+from ..api.dialects.events import all_slice_events
 from ..api.endpoints import parse_endpoints
-from ..cluster.entries import Entries
-from ..cluster.failures import Event, active_since_start
+from ..cluster.entries import OLD_AFTER, Entries
+from ..cluster.failures import Event, past_their_start
 from ..cluster.look import Look, separate_clusters
 from ..cluster.model import AetherError, Data, Options, Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
+from ..cluster.times import utc
 from ..cluster.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
 from ..generations.node import not_operated, refusal_of
 from ..generations.release import Release, refusal
@@ -159,10 +160,16 @@ class Session:
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
         views = self._with_releases(views)
         look = self.gathered(views)
-        if not self.entries.unproven:
+        if not self.entries.unproven or not dialect.CAN_APPLY:
             return look
-        self.entries.started = active_since_start(self.ask_witness(slice_events) or ())
+        started = self.client.ask_all(self._started_on, sorted(self.entries.unproven))
+        self.entries.started = set().union(*started)
         return self.gathered(views)
+
+    def _started_on(self, node: str) -> set[tuple[str, str]]:
+        """By its own events: a member that has started later than an instance has none of it."""
+        events = all_slice_events(self.client, [self.endpoint_of(node)])
+        return past_their_start([e for e in events if e.node == node], utc(time.time() - OLD_AFTER))
 
     def _with_releases(self, views: list[View]) -> list[View]:
         """The views, of which those of other releases say so. Raises AetherError (``release``).

@@ -170,22 +170,23 @@ def of_slices(
 ) -> list[ToFix]:
     """What helps slices that do not run as wanted.
 
-    ``old_entries``: of entries.py. ``removed``, ``failed``: blueprints that the product has removed
-    and slices that do not start (failures.py). ``saved``: keepers have the former blueprint.
+    ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
+    ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
+    (failures.py). ``saved``: keepers have the former blueprint.
     """
-    found = [ToFix(sentence, RESTART) for sentence in old_entries]
+    found = []
     for blueprint, event in sorted(removed.items()):
-        how = "The keepers apply the saved one again." if saved else "Apply a version that starts."
+        how = "Apply it again." if event.is_race else "Apply a version that starts."
+        how = "The keepers apply the saved one again." if saved else how
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
         found.append(ToFix(text, "restore_state" if saved else APPLY))
     seen = look.layout
-    if old_entries:
-        return found
     for artifact, wanted in seen.targets.items():
+        old = [note for note in old_entries if " %s " % artifact in note]
         for sentence in unsettled(look, [artifact])[:1]:
             play, why, room = "", "Look again in a minute.", len(seen.on_duty)
-            if artifact in failed:
+            if artifact in failed and not failed[artifact].is_race:
                 event, play = failed[artifact], APPLY
                 why = "It does not start on %s (%s)." % (event.node, event.reason)
             elif artifact in given_up(look) or not_activated(look):
@@ -193,7 +194,7 @@ def of_slices(
             elif wanted > room:
                 play = "scale_slices -e artifact=%s -e instances=%d" % (artifact, room)
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
-            found.append(ToFix("%s %s" % (sentence, why), play))
+            found.append(ToFix(" ".join([sentence, *old, why]), play))
     return found
 
 
