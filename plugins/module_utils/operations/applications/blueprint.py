@@ -341,7 +341,7 @@ class Change:
             self.wait_for(SlicePlan(wanted=dict.fromkeys(plan.before, 0)))
             plan.before = {}
         if plan.applies and self.blueprint:
-            self.apply()
+            self.apply(self.blueprint)
             is_kept = self.blueprint.more or self.params.get("keep_file")
             text = self.blueprint.text if is_kept else ""
         if plan.applies or plan.step == "delete":
@@ -360,10 +360,9 @@ class Change:
         else:
             self.write(session.dialect.scale(artifact, instances), why)
 
-    def apply(self) -> None:
-        text = self.blueprint.text if self.blueprint else ""
+    def apply(self, blueprint: Blueprint) -> None:
         try:
-            self.write(self.session.dialect.apply(text), "; ".join(self.plan.changes))
+            self.write(self.session.dialect.apply(blueprint.text), "; ".join(self.plan.changes))
         except AetherError as error:
             if "Artifact not found" in error.message:
                 error.message += (
@@ -397,7 +396,8 @@ class Change:
             wait_until_removed(self.session, minimums(self.plan))
             self.documents = read_documents(self.session)
             watch.begin_try()
-            self.apply()
+            if self.blueprint:
+                self.apply(self.blueprint)
 
     def wait_for(self, plan: SlicePlan, watch: Watch | None = None) -> None:
         """Wait until the members show ``plan``. Raises AetherError (``not_settled``) at the end.
