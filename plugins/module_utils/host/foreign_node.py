@@ -75,11 +75,11 @@ def find_node(module: Any) -> Found:
     files = foreign(UNIT % service, loaded, given["config_dir"] + "/aether.toml")
     has_own_unit = bool(read_text(UNIT % service)) and not is_foreign(UNIT % service)
     own_jar = given["install_dir"] + "/current/aether-node.jar"
-    in_service = [process for process in running if process.service == service]
-    if has_own_unit and not files and all(own_jar in process.command for process in in_service):
-        return Found(adopted=True)
     record = _record(service)
     is_half_done = has_own_unit and [record.get("process")] == [p.identity for p in running]
+    runs_own_jar = all(own_jar in p.command for p in running if p.service == service)
+    if has_own_unit and runs_own_jar and not (files or is_half_done):
+        return Found(adopted=True)
     if record and (is_half_done or not running):
         return Found(record=record)
     if len(running) > 1:

@@ -24,7 +24,7 @@ Host = Mapping[str, Any]
 
 def as_they_run(hosts: Sequence[Host]) -> list[Host]:
     """With the release and the peer list of each process. The play copies that release."""
-    found = []
+    found: list[Host] = []
     for host in hosts:
         runs, seen = host.get("adoption"), host["seen"]
         if runs and seen:
