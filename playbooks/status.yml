@@ -17,6 +17,8 @@
     - name: Look at the hosts that can be reached
       pragmatica.aether.aether_host_info:
       become: true
+      timeout: 30  # ssh waits for minutes if its host has died during an open connection
+      ignore_errors: true
       vars:
         aether__if_reachable: true
         ansible_pipelining: true

@@ -29,13 +29,14 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     """Lines about what was left out."""
     members = [host for host in hosts if not host["retired"]]
     left = [host for host in members if not is_compared(host)]
-    why = next((host["not_seen"] for host in left if host.get("not_seen")), "")
     if not left:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
         return [] if has_disks else [text]
+    reasons = [host["not_seen"] for host in left if host.get("not_seen")]
+    why = next(iter(reasons), "the play has not looked there as root")
     which = "The host of %s was" % ", ".join(host["id"] for host in left)
     return [
         "%s not compared with the inventory (%s)."
-        % ("The hosts were" if left == members else which, why or "that needs ssh and root"),
+        % ("The hosts were" if left == members else which, why),
         "So 'can lose' is true only if the peer lists there have the present addresses.",
     ]
