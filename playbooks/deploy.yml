@@ -22,6 +22,16 @@
         quiet: true
       run_once: true
 
+    # It would not find the JARs where they are copied to.
+    - name: Refuse a node that the collection has not installed
+      pragmatica.aether.aether_host_info:
+        refuse_foreign: true
+      become: true
+      any_errors_fatal: true
+      vars:
+        aether__if_reachable: true
+        ansible_pipelining: true
+
     # Nothing can renew it while a task runs, so it lasts for the longest release, and for the way back.
     - name: Take the cluster's lock
       ansible.builtin.include_role:

@@ -98,7 +98,7 @@
     tasks_from: begin.yml
   when: not aether__plan.plan.done
 
-- name: Copy the JARs of slices to the hosts that lack them
+- name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:
   run_once: true
   when: aether__plan.plan.copies_jars and aether_tls_before is not defined  # else the saved state brings them
