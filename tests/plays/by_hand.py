@@ -9,6 +9,7 @@ from __future__ import annotations
 import base64
 import json
 import re
+from contextlib import suppress
 from functools import partial
 
 import yaml
@@ -87,15 +88,23 @@ def install(lab, host, hosts, jars):
 def start(lab, hosts, commands=None):
     """One after the other: nodes that start together never connect. ``commands``: by host."""
 
-    def has_come(host, started):
-        if 2 * len(started) <= len(hosts):
-            return lab.seen(host) == set(started)
-        return all(lab.at_one(one, started) for one in started)
-
     for number, host in enumerate(hosts, 1):
+        started = hosts[:number]
         command = (commands or {}).get(host, "systemctl enable --now aether")
         lab.pool.exec(host, "sh", "-c", "systemctl daemon-reload && " + command)
-        lab.wait(partial(has_come, host, hosts[:number]), "%s to join" % host, 120)
+        lab.wait(partial(_sees, lab, host, started), "%s to connect" % host, 120)
+        if len(hosts) // 2 < number < len(hosts):  # the first leader may need one more node
+            with suppress(AssertionError):
+                lab.wait(partial(_have_a_leader, lab, started), "a leader", 15)
+    lab.wait(partial(_have_a_leader, lab, hosts), "a leader", 120)
+
+
+def _sees(lab, host, started):
+    return lab.seen(host) == set(started)
+
+
+def _have_a_leader(lab, hosts):
+    return all(lab.at_one(host, hosts) for host in hosts)
 
 
 def paste(lab, output):

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import partial
 
 import by_hand
 from client import failure
@@ -51,8 +52,9 @@ def install(cluster: Cluster, hosts: list[str]) -> None:
     for host in hosts:
         by_hand.install(lab, host, hosts, jars)
     by_hand.start(lab, hosts)
-    lab.request("POST", hosts[0], "/api/blueprint", cluster.blueprint.read_text(encoding="utf-8"))
-    lab.request("POST", hosts[0], "/api/thresholds", THRESHOLD)
+    blueprint = cluster.blueprint.read_text(encoding="utf-8")
+    for path, body in (("/api/blueprint", blueprint), ("/api/thresholds", THRESHOLD)):
+        lab.wait(partial(lab.request, "POST", hosts[0], path, body), "an answer to " + path)
     addresses = ["%s:%d" % (lab.ips[host], APPLICATION_PORT) for host in hosts]
     lab.wait(lambda: not any(failure(a, "GET", slice_.route) for a in addresses), "the slice", 120)
 

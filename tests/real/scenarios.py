@@ -18,6 +18,7 @@ from typing import List
 import applications
 import large
 import several_slices
+from adopt import adopt
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
@@ -294,6 +295,7 @@ SCENARIOS = {
     function.__name__.replace("_", "-"): function
     for function in (
         main_job_at_a_company,
+        adopt,
         form,
         blueprint,
         scale,
