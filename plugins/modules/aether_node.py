@@ -61,7 +61,9 @@ options:
     default: 0.0
     version_added: 0.3.0
   check_path:
-    description: With O(trial_seconds), a path of your application that is asked on every member as well, such as V(/shop/health). The member must answer it without an error.
+    description:
+      - With O(trial_seconds), a path of your application that is asked on every member as well, such as V(/shop/health).
+      - The member must answer it without an error.
     type: str
     version_added: 0.3.0
   check_headers:

@@ -61,5 +61,6 @@ def results_of(
         "lock_age": time.time() - verdict["at"] if verdict else 0.0,
         "group": group,
         "full_restart": look(host).get("full_restart") or "",
+        "restart_since": look(host).get("restart_since") or "",
         "has_states": any(look(s["host"]).get("has_states") for s in plan["steps"]),
     }

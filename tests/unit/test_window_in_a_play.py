@@ -15,6 +15,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.intents import Intents
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import steps_left
 from simnode.testing import SimCluster
 from test_window import CLOSED, hostvars
@@ -66,6 +67,7 @@ def run(cluster, folder, change, steps):
             os.environ,
             ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"),
             ANSIBLE_COLLECTIONS_PATH=str(ROOT / ".dev" / "collections"),
+            XDG_STATE_HOME=str(folder),
             ANSIBLE_STDOUT_CALLBACK="default",
         ),
         stdin=subprocess.DEVNULL,
@@ -79,12 +81,16 @@ def run(cluster, folder, change, steps):
 def test_change_ends_well_and_says_what_is_left(tmp_path):
     with SimCluster(3) as cluster:
         cluster.start_all()
+        # As after the restart of n2 with a drain.
+        drains = Intents(str(tmp_path / "pragmatica.aether"), list(cluster.endpoints.values()))
+        drains.store(dict(drains.make("n2", {}, hold=False), phase="drained"))
         code, output = run(cluster, tmp_path, "restart", ["n3", "n1"])
     assert code == 0, output
     assert "Left to do: n3, n1. Run the same command" in output
     assert "3 of 3 healthy" in output
     assert "Change the member and wait" not in output
     assert (tmp_path / "restart-since").read_text() == SINCE
+    assert drains.all() == []
 
 
 def test_only_a_restart_notes_when_it_began():

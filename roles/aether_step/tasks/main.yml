@@ -21,4 +21,4 @@
   ansible.builtin.file:
     path: "{{ aether__restart_note }}"
     state: absent
-  when: aether__host.restart_since | default('') | length > 0
+  when: aether__earlier.restart_since | length > 0
