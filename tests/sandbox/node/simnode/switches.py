@@ -27,7 +27,7 @@ class Switches:
     out_of_sync_starts: int = 0  # the next N starts of this node come up out of sync, whatever else happens (counted in counter_file)
     counter_file: str = "/var/lib/aether/.sim-starts"
     formation: str = "default"  # default | ok | fail: do nodes that connect at the same moment find each other?
-    tls_forms: bool = True  # False: nodes with TLS never find each other, as those of alpha and rc1
+    tls_forms: bool = True  # False: nodes with TLS never find each other, as real ones
     certificate_days: float = 7.0  # with TLS, until the certificate ends that the node makes itself when it starts; real days, negative for one that has ended
     renewal_fails: bool = False  # it says that its certificate could not be renewed
     bare_majority_hangs: bool = False  # nothing is decided while no more nodes are connected than a majority needs
@@ -42,7 +42,7 @@ class Switches:
     write_every: float = 0.0  # this node writes through the consensus every so many seconds
     latency: float = 0.0  # seconds before every answer
     reject_drain: bool = False
-    drain_budget: bool = True  # as in rc1; alpha takes every drain
+    drain_budget: bool = True  # as the April candidate; alpha takes every drain
     stuck_drain: bool = False  # a drain never ends (v1: set it on the leader; runbook: on the node that is drained)
     ghosts: bool = False  # an instance that left with a drain stays UNLOADING in the state (set it on the leader)
     phantoms: int = 0  # so many instances are still shown as active after their blueprint has gone (set it on the leader)
