@@ -72,15 +72,13 @@ def scale(cluster: Cluster) -> None:
 
 
 def save_and_restore(cluster: Cluster) -> None:
-    """save the state of a cluster, and put it into a new cluster"""
+    """save the state of a cluster, and put it into a new cluster on hosts without its JARs"""
     cluster.prepare(3)
     saved = cluster.lab.folder / "saved"
     shutil.rmtree(saved, ignore_errors=True)
     path = ("-e", "aether_state_path=%s" % saved)
     cluster.measure("`save_state`", "save_state", cluster.members, *path, *save_options(cluster))
     cluster.form(3)
-    # A saved state names the JARs, and these hosts have lost them.
-    cluster.play_first(BLUEPRINT_PLAY, cluster.members, "--tags=jars", *cluster.blueprint_options())
     cluster.has_state = True
     cluster.measure("`restore_state`", "restore_state", cluster.members, *path)
 
