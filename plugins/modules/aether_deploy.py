@@ -125,7 +125,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 msg:
-  description: What was done, or why the new version is bad and what runs now, as a sentence.
+  description: What was done, or why the new version is bad and what runs now, in some lines.
   returned: always
   type: str
 endpoints:
@@ -163,6 +163,8 @@ release:
       C(former), artifact and number of instances.
     - C(uploaded) (copied to the hosts), C(migrated) and C(changes), what was done, or in check
       mode would be.
+    - C(missing), artifact and number of instances that did not start, although each slice has its
+      minimum.
   returned: when nothing was refused
   type: dict
   sample:

@@ -12,9 +12,10 @@ HEAD = (
     "Manifest-Version: 1.0\r\nEnvelope-Version: 8\r\nSlice-Artifact: %s\r\nSlice-Class: %s\r\n\r\n"
 )
 FACTORY = "org.example.CartFactory"
+SHARED = "[shared]\norg.pragmatica-lite:core:^1.0.0-rc1\n"
 
 
-def slice_jar(path, artifact, resources=(), routes=(), calls=()):
+def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARED):
     """``resources``: (kind, section). ``routes``: (method, path, security)."""
     lines = ["#Slice manifest", "slice.factory=" + FACTORY]
     for number, (kind, section) in enumerate(resources):
@@ -26,12 +27,11 @@ def slice_jar(path, artifact, resources=(), routes=(), calls=()):
         values = [value.replace(":", "\\:") for value in route]
         names = ("method", "path", "security")
         lines += ["route.%d.%s=%s" % (number, name, v) for name, v in zip(names, values)]
-    libraries = "[shared]\norg.pragmatica-lite:core:^1.0.0-rc1\n\n[slices]\n"
     path.parent.mkdir(parents=True, exist_ok=True)
     with zipfile.ZipFile(path, "w") as jar:
         jar.writestr("META-INF/MANIFEST.MF", HEAD % (artifact, FACTORY))
         jar.writestr("META-INF/slice/Cart.manifest", "\n".join(lines) + "\n")
-        jar.writestr("META-INF/dependencies/" + FACTORY, libraries + "\n".join(calls))
+        jar.writestr("META-INF/dependencies/" + FACTORY, "\n".join([libraries, "[slices]", *calls]))
     return path
 
 

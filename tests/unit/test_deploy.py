@@ -252,13 +252,8 @@ def test_a_jar_that_runs_and_is_lost_is_copied_again(tmp_path):
 
 
 def test_old_jars_stay_while_no_member_tells_what_runs():
-    removed = []
-    jars = SimpleNamespace(clean=removed.append)
-    for reliable in ((), [SimpleNamespace(targets={"org.example:cart:1.0.0": 1})]):
-        shown = SimpleNamespace(reliable=reliable)
-        session = SimpleNamespace(observe=lambda shown=shown: shown)
-        deploy.remove_old_jars(session, jars, deploy.Former())
-    assert removed == [{"org.example:cart:1.0.0"}]
+    session = SimpleNamespace(observe=lambda: SimpleNamespace(reliable=()))
+    deploy.remove_old_jars(session, SimpleNamespace(clean=pytest.fail), deploy.Former())
 
 
 def test_nothing_happens_in_check_mode_or_if_refused(tmp_path):

@@ -55,7 +55,7 @@ def test_only_what_nobody_needs_is_old(disk):
     folder, run = disk
     names = ["org.example:%s:1.0.0" % name for name in ("runs", "saved", "new", "old")]
     for name in names:
-        store(disk, name, b"jar")
+        store(disk, name, b"META-INF/slice/")
         copied = Path(folder.path, path_of(name)).with_name(".copied")
         os.utime(copied, (0, 0) if "new" not in name else None)
     other = Path(folder.path, PLACE)  # somebody else's

@@ -14,10 +14,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs im
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.slice_jar import (
     BLUEPRINT,
     UnfitJar,
-    called_slices,
     find_jars,
     is_same_code,
     read_blueprint,
+    read_dependencies,
     read_slice,
     with_entry,
 )
@@ -81,7 +81,7 @@ def test_a_long_name_is_folded_in_the_manifest(tmp_path):
 @pytest.mark.parametrize("pattern", ["1.2.0", "^1.2.0", "~1.2.0", ">=1.2.0", "[1.2.0,2.0.0)"])
 def test_a_called_slice_has_one_version(pattern):
     text = "[shared]\norg.example:lib:^9.0.0\n[slices]\norg.example:pay:%s\n" % pattern
-    assert called_slices(text) == ("org.example:pay:1.2.0",)
+    assert read_dependencies(text)[0] == ("org.example:pay:1.2.0",)
 
 
 def test_migrations_belong_to_the_section_of_their_database(tmp_path):

@@ -6,11 +6,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, cast
 
-from .names import base, is_artifact
+from .names import as_node_writes, base, is_artifact
 from .text_files import plain, toml
 
 BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", "deployment")
@@ -19,6 +20,7 @@ OVERRIDES = (
     " Set the security of routes in the slice itself."
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
+COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
 
 
 @dataclass(frozen=True)
@@ -71,7 +73,7 @@ def from_toml(text: str) -> tuple[Blueprint | None, list[str], list[str]]:
     if toml is None:
         why = "this Python has no TOML reader. Install the library 'tomli'."
         return None, ["The blueprint cannot be read: " + why], []
-    text = plain(text)
+    text = COORDINATES.sub(lambda found: found[1] + as_node_writes(found[2]), plain(text))
     try:
         document = toml.loads(text)
     except (toml.TOMLDecodeError, RecursionError) as error:
@@ -96,7 +98,7 @@ def from_data(
 ) -> tuple[Blueprint | None, list[str]]:
     """(blueprint, findings). ``entries``: with the keys in SLICE_KEYS."""
     slices, findings = _read(identity, entries)
-    return None if findings else made_of(identity, slices), findings
+    return None if findings else made_of(as_node_writes(identity), slices), findings
 
 
 def _read(
@@ -118,7 +120,7 @@ def _read(
             least = (count + 1) // 2 if least is None else least
             wrong = count_findings(least, where + "minAvailable", count)
         found += wrong
-        slices += [] if found else [Slice(str(artifact), count, least)]
+        slices += [] if found else [Slice(as_node_writes(str(artifact)), count, least)]
     return tuple(slices), found
 
 

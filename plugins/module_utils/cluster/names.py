@@ -38,6 +38,15 @@ def is_artifact(text: str) -> bool:
     return len(text) <= LONGEST and ARTIFACT.fullmatch(text) is not None
 
 
+def as_node_writes(artifact: str) -> str:
+    """With its version as a node shows it and looks for it: 01.2.3.Final is 1.2.3-Final."""
+    if not is_artifact(artifact):
+        return artifact
+    major, minor, patch, *qualifier = re.split("[.-]", artifact.rpartition(":")[2], maxsplit=3)
+    numbers = "%d.%d.%d" % (int(major), int(minor), int(patch))
+    return "%s:%s" % (base(artifact), "-".join([numbers, *qualifier]))
+
+
 def base(artifact: str) -> str:
     """``group:artifact`` of ``group:artifact:version``."""
     return artifact.rsplit(":", 1)[0]

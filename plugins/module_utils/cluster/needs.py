@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from .findings import Finding
+from .libraries import Library, lowest
 from .names import base
 
 VALUES = "ConfigurationSection"  # a slice starts without it, if its values are optional
@@ -51,6 +52,7 @@ class Manifest(NamedTuple):
     ``calls``: the slices that this one calls, each in the only version that it can call.
     ``only_answers``: it does nothing without a request, such as scheduled tasks.
     ``needs_values``: not all of its own values of the configuration are optional.
+    ``libraries``: that it needs, and does not contain.
     """
 
     artifact: str
@@ -59,6 +61,7 @@ class Manifest(NamedTuple):
     calls: tuple[str, ...] = ()
     only_answers: bool = True
     needs_values: bool = False
+    libraries: tuple[Library, ...] = ()
 
 
 class MemberSettings(NamedTuple):
@@ -131,6 +134,23 @@ def refusals_of(
         *_closed(manifests, members, list(served)),
     ]
     return list(dict.fromkeys(found))
+
+
+def newer_libraries(manifests: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
+    """Slices that need another version of a library than nodes load. ``used``: by what runs."""
+    loaded = lowest([*used, *(library for m in manifests for library in m.libraries)])
+    text = (
+        "%s needs %s, and the nodes keep the version that they load first: %s. Build all slices"
+        " with one version. To change it, run undeploy and rolling_restart, and then deploy."
+    )
+    found = []
+    for manifest in manifests:
+        newer = [one for one in manifest.libraries if not one.works_with(loaded[one.name])]
+        names = ", ".join(sorted(one.artifact for one in newer))
+        versions = ", ".join(sorted({loaded[one.name].version for one in newer}))
+        if newer:
+            found.append(Finding("newer_library", text % (manifest.artifact, names, versions)))
+    return found
 
 
 def _without_resources(

@@ -10,6 +10,7 @@ the node's user, and is read and written as that user.
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable
 from dataclasses import dataclass
 from shlex import quote
@@ -30,17 +31,33 @@ sync "$new" 2>/dev/null; mv -f "$new" "$2" && : > "${2%/*}/.copied"
 """
 # Until a play has made the folder, the node of an earlier release has only that in its home.
 ENTER = '{ cd "$1" || cd "${1%/*}/.m2/repository"; } 2>/dev/null'
-# Others may have put JARs there, too. What was copied within the last hour may be released next.
-ALL = """\
-cd "$1" 2>/dev/null && find . -name .copied -mmin +60 | while read -r copied; do
+# Prints the file of dependencies of each slice as a line of JSON, so that no JAR has to travel.
+DEPENDENCIES = """\
+import json, os, sys, zipfile
+for path in filter(os.path.isfile, sys.argv[1:]):
+    try:
+        jar = zipfile.ZipFile(path)
+        names = [n for n in jar.namelist() if n.startswith("META-INF/dependencies/")]
+        texts = [jar.open(name).read(2**20).decode() for name in names]
+    except (OSError, ValueError, zipfile.BadZipFile):
+        texts = []
+    print(json.dumps([path, "\\n[slices]\\n".join(texts)]))
+"""
+# .copied tells when a JAR was needed last. Others may have put JARs there, too, and a node may
+# have loaded any library.
+OLD = """\
+cd "$1" 2>/dev/null || exit 0; minutes=$2; shift 2
+for jar; do touch -c "${jar%/*}/.copied"; done
+find . -name .copied -mmin "+$minutes" | while read -r copied; do
   folder=${copied%/*}; name=${folder%/*}; group=${name%/*}
+  grep -qsF -e META-INF/slice/ -e META-INF/blueprint.toml "$folder"/*.jar || continue
   echo "$(echo "${group#./}" | tr / .):${name##*/}:${folder##*/} $folder"
 done
 """
+SPARE = 60  # minutes; what was copied within them may be released next
 # Only root can read the saved states.
 CLEAN = """\
 %s | while read -r artifact folder; do
-  case %s in *" $artifact "*) continue;; esac
   grep -rqsF --include=state.json "\\"$artifact\\"" %s || echo "$folder"
 done | %s
 """
@@ -57,6 +74,14 @@ def path_of(artifact: str) -> str:
 def checksums_in(output: bytes) -> dict[str, str]:
     """Path -> SHA-1, from what ``JarFolder.checksums`` has printed."""
     return {path: sha1 for sha1, path in map(str.split, output.decode().splitlines())}
+
+
+def dependencies_in(output: bytes) -> dict[str, str]:
+    """Path -> its file of dependencies, from what ``JarFolder.dependencies`` has printed."""
+    try:
+        return {str(path): str(text) for path, text in map(json.loads, output.splitlines())}
+    except (ValueError, TypeError):
+        return {}
 
 
 @dataclass(frozen=True)
@@ -80,10 +105,15 @@ class JarFolder:
         """Prints the JAR."""
         return self._as_user(ENTER + ' && cat "$2"', path_of(artifact))
 
-    def clean(self, needed: Iterable[str]) -> str:
-        """Removes JARs that are neither ``needed`` nor in a saved state."""
-        names = quote(" %s " % " ".join(needed))
-        return CLEAN % (self._as_user(ALL), names, quote(self.saved), self._as_user(REMOVE))
+    def dependencies(self, artifacts: Iterable[str]) -> str:
+        """Prints what ``dependencies_in`` reads. Nothing on a host without python3."""
+        script = ENTER + ' || exit 0; shift; python3 -I -c "$@" 2>/dev/null; :'
+        return self._as_user(script, DEPENDENCIES, *map(path_of, artifacts))
+
+    def clean(self, needed: Iterable[str], seconds: int = 0) -> str:
+        """Removes slices unless they are ``needed``, were within ``seconds``, or are saved."""
+        old = self._as_user(OLD, str(SPARE + seconds // 60), *map(path_of, needed))
+        return CLEAN % (old, quote(self.saved), self._as_user(REMOVE))
 
     def _as_user(self, script: str, *words: str) -> str:
         """``$1`` is the folder, then come the words."""

@@ -14,13 +14,15 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple, Union
 
+from ..cluster.libraries import Library
+from ..cluster.names import as_node_writes, is_artifact
 from ..cluster.needs import Manifest, Resource, Route
 from ..cluster.text_files import plain
-from .jar_folder import path_of
 
 Jar = Union[Path, bytes]  # a file, or the content of one
 HEAD = "META-INF/MANIFEST.MF"
 BLUEPRINT = "META-INF/blueprint.toml"
+DEPENDENCIES = "META-INF/dependencies/"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
 MIGRATION = re.compile(r"schema/(?:([^/]+)/)?([^/]+\.sql)")
 MADE_AT = (2000, 1, 1, 0, 0, 0)  # the same content gives the same file
@@ -46,7 +48,7 @@ KINDS = {
     "stream.access": "StreamAccess",
 }
 # The product takes the first version that a pattern such as ^1.0.0 or [1.0.0,2.0.0) allows.
-DEPENDENCY = re.compile(r"(?m)^\s*([^:\s]+:[^:\s]+):[^0-9\n]*([0-9][^,\s\])]*)")
+DEPENDENCY = re.compile(r"(?m)^\s*([^:\s]+:[^:\s]+):([^0-9\n]*)([0-9][^,\s\])]*)")
 
 
 class UnfitJar(Exception):
@@ -68,12 +70,11 @@ def find_jars(
 
     A folder may be a Maven repository.
     """
-    places = [Path(path_of(artifact)) for artifact in artifacts]
-    paths = [folder / place for folder in folders for place in places]
-    paths += [p for f in folders for p in sorted(f.glob("*.jar"))[:MOST_IN_A_FOLDER]]
+    named = [path for artifact in artifacts for path in files_of(artifact, folders)]
+    paths = named + [p for f in folders for p in sorted(f.glob("*.jar"))[:MOST_IN_A_FOLDER]]
     found: dict[str, Path] = {}
     problems = []
-    for path in filter(Path.is_file, paths):
+    for path in filter(Path.is_file, dict.fromkeys(paths)):
         try:
             artifact = read_slice(path).artifact
             problem = "is the slice %s" % artifact
@@ -81,9 +82,20 @@ def find_jars(
             artifact, problem = "", str(error)
         if artifact in artifacts:
             found.setdefault(artifact, path)
-        elif path.name in [place.name for place in places]:
+        elif path in named:
             problems.append("%s %s." % (path, problem))
     return found, problems if len(found) < len(artifacts) else []
+
+
+def files_of(artifact: str, folders: Sequence[Path]) -> list[Path]:
+    """The files that have the name of its JAR, however they write its version."""
+    group, name, _version = artifact.split(":")
+    patterns = ("%s/%s/*/%s-*.jar" % (group.replace(".", "/"), name, name), name + "-*.jar")
+    paths = [p for pattern in patterns for folder in folders for p in sorted(folder.glob(pattern))]
+    versions = {path: path.stem.removeprefix(name + "-") for path in paths}
+    return [
+        p for p, v in versions.items() if as_node_writes(":".join([group, name, v])) == artifact
+    ]
 
 
 def read_slice(jar: Jar) -> Manifest:
@@ -106,13 +118,15 @@ def read_slice(jar: Jar) -> Manifest:
             for entry in _entries(text, name)
             if "config" in entry
         ]
+        calls, libraries = read_dependencies(_text(archive, DEPENDENCIES + factory))
         return Manifest(
-            about["Slice-Artifact"],
+            as_node_writes(about["Slice-Artifact"]),
             tuple(resources),
             tuple(routes),
-            called_slices(_text(archive, "META-INF/dependencies/" + factory)),
+            calls,
             not OWN_WORK.search(text),
             code in archive.namelist() and bool(REQUIRED.search(archive.read(code))),
+            libraries,
         )
 
 
@@ -178,12 +192,21 @@ def _text(archive: zipfile.ZipFile, name: str) -> str:
     return text.replace("\n ", "") if name == HEAD else text  # folded at 72 bytes
 
 
-def called_slices(text: str) -> tuple[str, ...]:
-    """The slices in a file of dependencies, which lists libraries as well."""
-    # Also the lines above the first section.
+def read_dependencies(text: str) -> tuple[tuple[str, ...], tuple[Library, ...]]:
+    """(called slices, libraries) of a file of dependencies. A node finds no other names."""
+    calls, libraries = list[str](), list[Library]()
+    # The lines above the first section name slices, too.
     parts = re.split(r"(?m)^\[(.+)\]\s*$", "[slices]\n" + text)
-    own = [lines for name, lines in zip(parts[1::2], parts[2::2]) if name == "slices"]
-    return tuple(map(":".join, DEPENDENCY.findall("\n".join(own))))
+    for section, lines in zip(parts[1::2], parts[2::2]):
+        found = [
+            Library(n, v, sign, section == "infra") for n, sign, v in DEPENDENCY.findall(lines)
+        ]
+        found = [entry for entry in found if is_artifact(entry.artifact)]
+        if section == "slices":
+            calls += [entry.artifact for entry in found]
+        else:
+            libraries += found
+    return tuple(calls), tuple(libraries)
 
 
 def _entries(text: str, kind: str) -> list[dict[str, str]]:

@@ -12,6 +12,7 @@ from pathlib import Path
 from ...cluster.blueprints import coordinate_findings
 from ...cluster.findings import Finding
 from ...cluster.model import Data, Options
+from ...cluster.names import as_node_writes
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
 from ..session import Session, common_result
@@ -29,7 +30,7 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``refused``, ``write_failed``, ``not_stored``,
     ``jar_disk``, ``no_member_answers``, ``cannot``.
     """
-    name, data = params["artifact"], _read_jar(params)
+    name, data = as_node_writes(params["artifact"]), _read_jar(params)
     lack = "has no repository. Put the JAR where the nodes look for it."
     session.require(session.dialect.CAN_STORE, lack)
     look = session.look()

@@ -28,7 +28,7 @@ from ...cluster.failures import removed_by_product
 from ...cluster.findings import Finding
 from ...cluster.look import Layout, Look
 from ...cluster.model import AetherError, Data, Options
-from ...cluster.names import base
+from ...cluster.names import as_node_writes, base
 from ...cluster.options import options, required, with_defaults
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import (
@@ -97,6 +97,7 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``refused``, ``rejected``, ``failed``, ``not_settled``,
     ``overruled``, ``write_failed``, ``no_member_answers``, ``cannot``.
     """
+    params = {**params, **{n: as_node_writes(params[n]) for n in ("artifact", "id") if params[n]}}
     blueprint, remarks = read_options(params)
     lack = "does not accept whole blueprints. Scale each slice with 'artifact'."
     session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
@@ -300,21 +301,15 @@ class Change:
         return plan_delete(self.seen, self.documents, self.id)
 
     def copy_jars(self, artifacts: set[str]) -> None:
-        """Copy the JARs of new slices to hosts that lack them. Refuse those that are nowhere.
-
-        Unless the nodes have other places to look for them, such as a repository of the company.
-        """
+        """Copy what new slices need to hosts that lack it. Refuse what is nowhere."""
         new = artifacts.difference(self.seen.targets)
-        if not new:
-            return
         jars = Jars(self.session, self.look)
-        lost = ", ".join(jars.complete(new))
-        text = "The JAR of %s is neither on the hosts nor in the cluster's repository." % lost
-        if lost and jars.places == ["builtin"]:
-            text += " First copy it with aether_artifact."
-            raise refused([Finding("no_artifact", text)])
-        if lost and self.session.check_mode:
-            self.remarks.append(text + " The nodes may find it elsewhere.")
+        nowhere = jars.complete(jars.needed(new))
+        if jars.missing(nowhere):
+            raise refused(jars.missing(nowhere))
+        if nowhere and self.session.check_mode:
+            text = "The JAR of %s is neither on the hosts nor in the cluster's repository."
+            self.remarks.append(text % ", ".join(nowhere) + " The nodes may find it elsewhere.")
 
     # --- the change
 

@@ -11,6 +11,7 @@ after the change.
 
 from __future__ import annotations
 
+from ...cluster.failures import BEGUN
 from ...cluster.model import AetherError, Data, Options
 from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
@@ -64,7 +65,7 @@ def released(release: Release, check: Check) -> str:
     for artifact, path in release.copies.items():
         session.say("copy %s to the hosts" % short(artifact))
         jars.store(artifact, path.read_bytes())
-    jars.complete({s.artifact for s in release.blueprint.slices}.difference(release.copies))
+    jars.complete(jars.needed(s.artifact for s in release.blueprint.slices) - set(release.copies))
     migrate_databases(release, current)
     if not release.plan.changes and former == current:
         release.carry_out()  # waits for instances that are on their way
@@ -156,12 +157,17 @@ def wait_until_unloaded(release: Release) -> None:
 def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
     """What runs, the former version and all that a saved state names stay.
 
-    An error is only said: the new version runs, and the next release tries again.
+    So does each version since the start of the oldest member: its autoscaler may want that again
+    (docs/product.md 6). An error is only said: the new version runs, and the next release tries
+    again.
     """
-    views = session.observe().reliable
+    look = session.observe()
     try:
-        if views:  # else nobody tells what other applications need
-            jars.clean({*former.counts, *views[0].targets})
+        if look.reliable and look.uptimes:  # else nobody tells what is needed
+            # The events also name versions that other tools have replaced.
+            started = {event.artifact for event in session.events() if event.kind == BEGUN}
+            slices = {*former.counts, *look.witness.targets}
+            jars.clean(slices, max(look.uptimes.values()), started)
     except AetherError as error:
         session.say("Old JARs stay on the hosts: %s" % error.message)
 

@@ -19,10 +19,12 @@ from pathlib import Path
 from ...api.client import EndpointTrouble
 from ...api.dialects.v1 import download
 from ...cluster.findings import Finding
+from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.model import AetherError
 from ...cluster.waiting import SOON, Polled
-from ...host.jar_folder import JarFolder, checksums_in, path_of
+from ...host.jar_folder import JarFolder, checksums_in, dependencies_in, path_of
+from ...host.slice_jar import UnfitJar, read_dependencies, read_slice
 from ..session import Session
 from ..through import able, ask, ask_members, write_through
 
@@ -45,6 +47,7 @@ class Jars:
         self.running = {view.id for view in look.answering}
         self._look = look
         self._read: dict[str, bytes] = {}
+        self._uses: dict[str, tuple[tuple[str, ...], tuple[Library, ...]]] = {}
 
     @cached_property
     def places(self) -> list[str]:
@@ -65,9 +68,40 @@ class Jars:
     def needed(self, slices: Iterable[str] | None = None) -> set[str]:
         """Every JAR that a node looks for to run these slices, by default those that run now.
 
-        New members, restarts, saved states and restores all ask here.
+        Releases, new members, restarts, saved states, restores and the clean-up all ask here. A
+        [shared] library that no host has is left out: a node does without it.
         """
-        return set(self._look.layout.targets if slices is None else slices)
+        found = self._with_called(self._look.layout.targets if slices is None else slices)
+        libraries = [library for library in self.libraries(found) if not library.is_built_in]
+        known = self.checksums(library.artifact for library in libraries)
+        return found.union(
+            one.artifact for one in libraries if one.is_infra or any(known[one.artifact].values())
+        )
+
+    def libraries(self, slices: Iterable[str]) -> set[Library]:
+        """Those that these slices use, and the slices that they call."""
+        return {one for name in self._with_called(slices) for one in self._uses[name][1]}
+
+    def _with_called(self, slices: Iterable[str]) -> set[str]:
+        found, new = set[str](), set(slices)
+        while new:
+            self._read_uses(sorted(new.difference(self._uses)))
+            found |= new
+            new = {called for name in new for called in self._uses[name][0]} - found
+        return found
+
+    def _read_uses(self, slices: list[str]) -> None:
+        """The hosts tell it. A JAR that none of them tells of is read here."""
+        scripts = {node: f.dependencies(slices) for node, f in self.folders.items() if slices}
+        outputs = self._run(scripts).values()
+        texts = [entry for output in outputs for entry in dependencies_in(output).items()]
+        told = dict(sorted(texts))  # a damaged JAR has an empty text, which any other replaces
+        for name in slices:
+            self._uses[name] = read_dependencies(told.get(path_of(name), ""))
+            if path_of(name) not in told:
+                with suppress(UnfitJar):  # also one that is nowhere
+                    manifest = read_slice(self.read(name))
+                    self._uses[name] = manifest.calls, manifest.libraries
 
     def missing(self, nowhere: Collection[str]) -> list[Finding]:
         """The refusal for JARs that were found nowhere.
@@ -135,6 +169,7 @@ class Jars:
         if CLUSTER in late and len(data) < LARGEST_UPLOAD:
             self._upload(artifact, data)
         self._read[artifact] = data
+        self._uses.pop(artifact, None)
 
     def store_all(self, files: Mapping[str, Path]) -> None:
         """As ``store``, for artifact -> file. The hosts are asked once if they have them all."""
@@ -153,9 +188,10 @@ class Jars:
                 self.store(artifact, data)
         return [artifact for artifact, data in found.items() if not data]
 
-    def clean(self, needed: Collection[str]) -> None:
-        """Remove JARs from the hosts that are neither needed nor in a saved state."""
-        self._run({node: folder.clean(needed) for node, folder in self.folders.items()})
+    def clean(self, slices: Collection[str], seconds: int, also: Collection[str] = ()) -> None:
+        """Remove other slices from the hosts, unless needed within ``seconds``, or saved."""
+        needed = self.needed(slices).union(also)
+        self._run({node: folder.clean(needed, seconds) for node, folder in self.folders.items()})
 
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from pathlib import Path
+from zipfile import is_zipfile
 
 from ...api.client import EndpointTrouble
 from ...api.dialects.application import member_settings, schemas, served_routes
@@ -18,12 +19,13 @@ from ...cluster.findings import Finding
 from ...cluster.migrations import pending, still_migrating
 from ...cluster.model import AetherError, Options
 from ...cluster.names import base
-from ...cluster.needs import Manifest, Resource, refusals_of
+from ...cluster.needs import Manifest, Resource, newer_libraries, refusals_of
 from ...cluster.options import with_defaults
 from ...cluster.succession import running_version, with_id
 from ...cluster.text_files import read_text
 from ...host.slice_jar import (
     UnfitJar,
+    files_of,
     find_jars,
     is_same_code,
     read_blueprint,
@@ -73,6 +75,7 @@ class Release(Change):
             self.refusals = self.prepare()
             self.plan.changes += ["%s: removed, an earlier version" % i for i in self.leftovers]
             self._plan_copies()
+            self._plan_libraries()
             self._look_at_needs()
         except UnfitJar as error:
             text = "%s, or a JAR of its slices, %s." % (params["src"], error)
@@ -123,20 +126,24 @@ class Release(Change):
         ]
 
     def _plan_copies(self) -> None:
-        """Find the JARs that the hosts lack, and what each slice needs."""
-        wanted = {*self.files, *(s.artifact for s in self.blueprint.slices)}
-        running = self.seen.targets
+        """Find the JARs of slices that the hosts lack, and what each slice needs."""
         self.copies, self.manifests = dict[str, Path](), list[Manifest]()
-        self.jars = Jars(self.session, self.look)
+        self.jars, asked = Jars(self.session, self.look), set[str]()
+        wanted = {*self.files, *(s.artifact for s in self.blueprint.slices)}
+        while wanted:  # also those that they call
+            self._plan_slices(wanted)
+            asked |= wanted
+            wanted = {called for m in self.manifests for called in m.calls} - asked
+
+    def _plan_slices(self, wanted: set[str]) -> None:
+        running = self.seen.targets
         for artifact, known in self.jars.checksums(wanted).items():
             path = self.files.get(artifact)
             data = path.read_bytes() if path else self.jars.read(artifact)
             if data:
                 self.manifests.append(read_slice(data))
             elif artifact not in running:
-                text = "%s is neither in %s nor on the hosts. Build it, or name its folder in"
-                text = text % (artifact, ", ".join(map(str, self.folders)))
-                self.refusals.append(Finding("no_jar", text + " aether_jars."))
+                self._refuse_missing(artifact, "Build it, or name its folder in aether_jars.")
             if not path or not data or set(known.values()) == {sha1_of(data)}:
                 continue
             there = self.jars.read(artifact) if artifact in running else b""
@@ -149,6 +156,37 @@ class Release(Change):
                     " loads it again. Build it with a new version, and name that in the blueprint."
                 )
                 self.refusals.append(Finding("changed_jar", text % (artifact, path.parent)))
+
+    def _plan_libraries(self) -> None:
+        """Find the libraries that the hosts lack. One that is there stays: nodes have it open."""
+        new = [m for m in self.manifests if m.artifact not in self.seen.targets]
+        for_new = {library.artifact for m in new for library in m.libraries}
+        wanted = {
+            one.artifact for m in self.manifests for one in m.libraries if not one.is_built_in
+        }
+        for artifact, known in self.jars.checksums(wanted).items():
+            if any(known.values()):
+                continue
+            path = next(filter(is_zipfile, files_of(artifact, self.folders)), None)
+            if path:
+                self.copies[artifact] = path
+                self.refusals += self.jars.refusals(artifact, path.stat().st_size)
+            elif artifact in for_new and not self.jars.read(artifact):
+                advice = "Slices need this library: add ~/.m2/repository to aether_jars."
+                self._refuse_missing(artifact, advice)
+        if new:
+            self.refusals += newer_libraries(new, self.jars.libraries(self.seen.targets))
+
+    def _refuse_missing(self, artifact: str, advice: str) -> None:
+        """Unless the members may find it elsewhere."""
+        text = "%s is neither in %s nor on the hosts." % (
+            artifact,
+            ", ".join(map(str, self.folders)),
+        )
+        if self.jars.missing([artifact]):
+            self.refusals.append(Finding("no_jar", "%s %s" % (text, advice)))
+        else:
+            self.remarks.append(text + " The nodes may find it elsewhere.")
 
     def _look_at_needs(self) -> None:
         """Compare what the slices need with what the members have."""
