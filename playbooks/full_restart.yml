@@ -37,7 +37,7 @@
     aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
     aether__service: "{{ aether_service_name | default('aether') }}"
     aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
-    aether__lost: "{{ ansible_play_hosts_all | reject('in', ansible_play_hosts) }}"
+    aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"
     aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
     # From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
     aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"
@@ -156,20 +156,39 @@
           ansible.builtin.set_fact:
             aether__failure: "{{ ansible_failed_result | default({}) }}"
 
+# Without max_fail_percentage: with it, a failed task with run_once would end the run despite the rescue.
+- name: Work on the hosts while all nodes are stopped
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all') }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  vars: *names
+  tasks:
+    - name: End this play after a failure, or if no node has stopped
+      ansible.builtin.meta: end_play
+      when: aether__failed | length > 0 or aether__plan.plan.steps | length == 0
+
     - name: Do what needs all nodes stopped
-      when: not aether__failed
       block:
         - name: Check that no host was lost while the nodes stopped
           ansible.builtin.assert:
             that: aether__lost | length == 0
             fail_msg: "{{ aether__lost | join(', ') }} is unreachable, and its node may still run. [lost_host]"
             quiet: true
-          run_once: true
 
         - name: Run the tasks of aether_restart_hook
           ansible.builtin.include_tasks: "{{ aether__hook }}"
           when: aether__has_hook
-      rescue: *note_the_failure
+      rescue:
+        - name: Note the failure
+          ansible.builtin.set_fact:
+            aether__failure: "{{ ansible_failed_result | default({}) }}"
+
+        # After a failed task with run_once, Ansible counts all other hosts as failed.
+        - name: Keep the other hosts for the way back
+          ansible.builtin.meta: clear_host_errors
 
 - name: Start the nodes, one at a time
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(1) }}"
@@ -215,9 +234,13 @@
 
         - name: Show the outcome
           ansible.builtin.debug:
-            msg: "{{ aether__restored.msg }}"
+            msg: "{{ aether__served.msg }}"
           run_once: true
-      rescue: *note_the_failure
+          when: aether__unserved | length == 0
+
+        - name: Note the failure
+          ansible.builtin.set_fact:
+            aether__failure: "{{ aether__unserved }}"
 
     - name: Go back to the former release and configuration
       ansible.builtin.include_tasks: tasks/way_back.yml

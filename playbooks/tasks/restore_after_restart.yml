@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # aether__ask: the options that reach the members of the new cluster, or of the former one.
+# Sets aether__unserved to the result of the task that has failed, else to {}. No rescue can do
+# that: with max_fail_percentage, a failed task with run_once ends the run all the same.
 - name: Check that the members are healthy and in sync
   pragmatica.aether.aether_quorum_check:
     members: "{{ aether__ask.members }}"
@@ -12,13 +14,16 @@
     require: "{{ aether__require }}"
     timeout: 60
   run_once: true
+  ignore_errors: true
+  register: aether__formed
 
 # In a recovery, the remaining members may not have the whole state.
 - name: Restore what the hosts have saved
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
     tasks_from: restore.yml
-  when: aether__on_hosts | default({}) | length > 0
+    apply: {ignore_errors: true}
+  when: aether__formed is not failed and aether__on_hosts | default({}) | length > 0
 
 - name: Restore the state and wait until every slice is active
   pragmatica.aether.aether_state:
@@ -32,4 +37,12 @@
   vars:
     aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout]
   run_once: true
-  register: aether__restored
+  ignore_errors: true
+  register: aether__served
+  when: aether__formed is not failed and aether__restored | default({}) is not failed
+
+- name: Note what has failed
+  ansible.builtin.set_fact:
+    aether__unserved: "{{ aether__results | select('failed') | first | default({}) }}"
+  vars:
+    aether__results: ["{{ aether__formed }}", "{{ aether__restored | default({}) }}", "{{ aether__served }}"]

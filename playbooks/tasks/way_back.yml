@@ -67,22 +67,20 @@
   run_once: true
   when: aether__back.obstacle | length > 0
 
-- name: Bring back the state
-  block:
-    - name: Restore the state in the former cluster
-      ansible.builtin.import_tasks: restore_after_restart.yml
-      vars:
-        aether__ask: "{{ aether__back.connection }}"
-        aether__require: majority
-        aether__since: "{{ aether__back.since }}"
-  rescue:
-    - name: Fail without the state
-      ansible.builtin.fail:
-        msg: >-
-          {{ aether__failed }} {{ aether__back.msg }} But they do not serve:
-          {{ ansible_failed_result.msg | default('see above.') }} {{ aether__back.down }} The state is
-          saved. Fix that, and run the same command again. [no_way_back]
-      run_once: true
+- name: Restore the state in the former cluster
+  ansible.builtin.import_tasks: restore_after_restart.yml
+  vars:
+    aether__ask: "{{ aether__back.connection }}"
+    aether__require: majority
+    aether__since: "{{ aether__back.since }}"
+
+- name: Fail without the state
+  ansible.builtin.fail:
+    msg: >-
+      {{ aether__failed }} {{ aether__back.msg }} But they do not serve: {{ aether__unserved.msg }}
+      {{ aether__back.down }} The state is saved. Fix that, and run the same command again. [no_way_back]
+  run_once: true
+  when: aether__unserved | length > 0
 
 - name: Remove the copy of the state and of the former files
   ansible.builtin.file:
@@ -99,6 +97,6 @@
   ansible.builtin.fail:
     msg: >-
       The full restart failed, and was undone. {{ aether__failed }} {{ aether__back.msg }}
-      {{ aether__restored.msg }} The inventory still describes what failed: correct it before you run
+      {{ aether__served.msg }} The inventory still describes what failed: correct it before you run
       another play. [went_back]
   run_once: true

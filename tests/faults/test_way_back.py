@@ -70,7 +70,7 @@ def test_tls_ports_release_and_members_come_back(five):
 @pytest.mark.fault("a full restart", "a hook fails; there are new hosts", play=0)
 def test_new_hosts_do_not_stay(lab):
     scaled(lab)
-    failing = hook(lab, **{"ansible.builtin.fail": {}, "when": "inventory_hostname == 'n2'"})
+    failing = hook(lab, **{"ansible.builtin.fail": {}, "run_once": True})
     result = lab.play("full_restart", FIVE, ok=False, given=given(lab, aether_restart_hook=failing))
     assert "[went_back]" in result.text, result.tail()
     back(lab)

@@ -19,6 +19,7 @@ import applications
 import large
 import several_slices
 from adopt import adopt
+from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
@@ -301,6 +302,8 @@ SCENARIOS = {
         release,
         save_and_restore,
         full_restart,
+        restart_refused,
+        restart_undone,
         majority_returns,
         survivor_cut_off,
         majority_of_5_returns,
