@@ -20,6 +20,7 @@ from ..module_utils.cluster.model import Data
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import plain_value
 from ..module_utils.host.written_files import pack
+from .host_disks import jar_folder_of
 from .inventory import Inventory, Member, members
 from .node_files import among_hosts, secret_file, secrets
 from .other_hosts import loader_of
@@ -83,6 +84,8 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "cluster": of("cluster_name"),
         "folder": folder,
         "copy": copy,
+        "jars": jar_folder_of(variables),
+        "user": of("user"),
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),
         "jar": of("install_dir") + "/current/aether-node.jar",
@@ -98,6 +101,11 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
     folders = unit_lines(folder, service, prepare)
     if copy.startswith("/"):
         folders += "\nReadWritePaths=-%s" % plain_value(copy.split()[0], "aether_state_copy")
+    if of("user_group"):  # to read the JARs
+        folders += "\nSupplementaryGroups=%s" % plain_value(of("user_group"), "aether_user_group")
+    needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
+    if not any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed):
+        folders += "\nInaccessiblePaths=-%s" % plain_value(of("config_dir"), "aether_config_dir")
     return [
         {"path": program, "archive": pack(program_files(KEEPER))},
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},

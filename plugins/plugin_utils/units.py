@@ -99,6 +99,8 @@ DynamicUser=true
 {folders}
 Environment=PYTHONDONTWRITEBYTECODE=1
 EnvironmentFile=-/etc/{aether_keeper_service_name}/secrets.env
+ExecStartPre=-+{aether_keeper_python} -Bs /opt/{aether_keeper_service_name}/place_jars.py \
+/etc/{aether_keeper_service_name}/keeper.json
 ExecStart={aether_keeper_python} /opt/{aether_keeper_service_name}/aether_keeper.py \
 /etc/{aether_keeper_service_name}/keeper.json
 # The keeper may not restart the node. It leaves a file with the seconds until the next start.

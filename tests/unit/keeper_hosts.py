@@ -84,6 +84,7 @@ class Hosts:
             "folder": str(self.folder / node),
             "versions": 5,
             "copy": "",
+            "jars": str(self.folder / (node + "-jars")),
             "restore": True,
             "jar": str(self.folder / (node + ".jar")),
             "lock": str(self.folder / "lock"),

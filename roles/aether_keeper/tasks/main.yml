@@ -7,6 +7,7 @@
   pragmatica.aether.aether_host_info:
     refuse_foreign: true
   vars: {aether__if_reachable: true}
+  register: aether__keeper_look
   when: aether__host is not defined and aether__keeper_wanted
 
 - name: Start or stop the keeper

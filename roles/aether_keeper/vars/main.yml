@@ -23,12 +23,19 @@ aether__keeper_paths:
   - "/etc/systemd/system/{{ aether_keeper_service_name }}.service"
 aether__keeper_id: "{{ aether__keeper_here[0].id }}"
 aether__keeper_files: "{{ aether__settings | pragmatica.aether.keeper_files(aether__keeper_members, aether__keeper_id) }}"
-aether__settings: "{{ aether__keeper_given | combine({'aether_cluster_name': aether__keeper_cluster}) }}"
+aether__settings: "{{ aether__keeper_given | combine(aether__keeper_found) }}"
+aether__keeper_found:
+  aether_cluster_name: "{{ aether__keeper_cluster }}"
+  aether_user_group: "{{ aether_user_group | default(aether__keeper_host.default_group | default(''), true) }}"
+aether__keeper_host: "{{ aether__host | default(aether__keeper_look | default({})) }}"
 aether__keeper_given: "{{ dict(aether__keeper_options | zip(aether__keeper_values)) }}"
 aether__keeper_values: "{{ query('ansible.builtin.vars', *aether__keeper_options, default='') }}"
 aether__keeper_options:
   - aether_api
   - aether_cluster_secret
+  - aether_config_dir
+  - aether_data_dir
+  - aether_java_options
   - aether_keeper_api_key
   - aether_keeper_dir
   - aether_keeper_listen
@@ -41,3 +48,4 @@ aether__keeper_options:
   - aether_service_name
   - aether_state_copy
   - aether_tls
+  - aether_user

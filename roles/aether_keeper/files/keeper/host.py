@@ -17,11 +17,14 @@ from aether.cluster.model import AetherError
 from aether.generations.jar import of_jar
 from aether.generations.release import refusal
 from aether.host.booting import is_locked
+from aether.host.jar_folder import JarFolder
 from aether.operations.session import Session
 from aether.saving.keepers import ask_keepers
 from aether.saving.keeping import still_forming
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
+
+from .own_disk import OwnDisk
 
 # Seconds until the connection is renewed: its client certificate is only valid for an hour.
 RENEWAL = 600.0
@@ -59,6 +62,8 @@ class Host:
             self.ignore("")
         if self._session is None:
             self._session, self._opened = self.connect(check_mode=True), time.monotonic()
+            folder = JarFolder(self.config.jars, "", self.config.folder)
+            self._session.disks = OwnDisk(self.me, folder)  # a saved state gets its JARs there
         return self._session
 
     def connect(self, check_mode: bool = False) -> Session:

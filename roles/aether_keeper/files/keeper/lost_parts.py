@@ -7,7 +7,9 @@
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 
+from aether.api.client import EndpointTrouble
 from aether.cluster.look import Look
 from aether.cluster.options import with_defaults
 from aether.cluster.placement import given_up, wanted_numbers
@@ -16,6 +18,7 @@ from aether.operations.applications.missing_instances import apply_again, downgr
 from aether.operations.session import Session
 from aether.operations.state import state
 from aether.operations.through import key_refusals
+from aether.saving import saved
 
 from .host import Host, log
 
@@ -45,7 +48,18 @@ class LostParts:
             timeout=SLICES_START,
         )
         with self.host.connect() as session:
+            self._share_jars(session, saved.read(path))
             log(state.run(options, session)["msg"])
+
+    def _share_jars(self, session: Session, copy: saved.Saved) -> None:
+        """Upload the JARs if a host lacks this state, and so may lack them on its disk."""
+        reports = self.host.other_keepers().values() if copy.jars else ()
+        if all(copy.version.digest in {v.digest for v in r.versions} for r in reports):
+            return
+        session.look()
+        for artifact, path in copy.jars.items():
+            with suppress(EndpointTrouble):  # the restore says what is missing
+                upload_through(session, self.host.me, artifact, path.read_bytes())
 
     def upload_artifacts(self, look: Look) -> None:
         """Upload the saved artifacts through the own node, once after each of its starts.
@@ -75,9 +89,9 @@ class LostParts:
         copy, removed = self.host.shelf.copy, self.host.shelf.removals.by_product
         if not copy:
             return
-        saved, numbers = set(copy.state.names()), wanted_numbers(look)
-        replaced = {} if saved >= set(numbers) else downgraded(session)
-        lacks = saved.intersection(given_up(look)).union(removed, replaced)
+        names, numbers = set(copy.state.names()), wanted_numbers(look)
+        replaced = {} if names >= set(numbers) else downgraded(session)
+        lacks = names.intersection(given_up(look)).union(removed, replaced)
         if not self._is_due(lacks) or not self.host.may_change(look):
             return
         if self.host.all_keepers(look).restorers(copy.version)[:1] != [self.host.me]:
