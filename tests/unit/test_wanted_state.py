@@ -76,7 +76,7 @@ def test_the_file_of_a_former_version_stays_saved():
 
 
 def test_artifacts_that_the_repository_has_lost_stay_saved():
-    saved = replace(FULL, artifacts={CART: ("aa", 1), "org.example:old:1.0.0": ("bb", 1)})
+    saved = replace(FULL, artifacts={CART: ("aa", 1)})
     assert wanted(FULL, saved, []).artifacts == {CART: ("aa", 1)}
     other = replace(FULL, artifacts={CART: ("cc", 1)})
     assert wanted(other, saved, []).artifacts == {CART: ("cc", 1)}
@@ -116,3 +116,9 @@ def test_nothing_is_restored_beside_another_version_of_it():
     assert found.missing == []
     assert [(s.kind, s.name) for s in found.newer] == [("no_blueprint", SHOP2), ("blueprint", SHOP)]
     assert [(s.kind, s.name) for s in difference(FULL, EMPTY, {}).missing] == [("blueprint", SHOP)]
+
+
+def test_the_saved_libraries_of_the_same_slices_are_no_change():
+    saved = replace(FULL, artifacts={CART: ("a", 1), "org.example:money:1.0.0": ("b", 2)})
+    assert wanted(FULL, saved, [CART]) == saved
+    assert wanted(state(shop=CART2), saved, [CART2]).artifacts == {}

@@ -99,6 +99,8 @@ def wanted(
         artifacts.update({a: jars[a] for a in names if a in jars})
         if note in source.overrides:
             overrides[note] = source.overrides[note]
+    if {a for b in (*running, *former) for a in b.artifacts} == set(saved.names()):
+        artifacts = {**saved.artifacts, **artifacts}  # the same slices need the same libraries
     return replace(
         shown,
         blueprints=tuple(sorted([*running, *former], key=lambda b: b.id)),
