@@ -167,7 +167,7 @@ def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
             # The events also name versions that other tools have replaced.
             started = {event.artifact for event in session.events() if event.kind == BEGUN}
             slices = {*former.counts, *look.witness.targets}
-            jars.clean(slices, max(look.uptimes.values()), started)
+            jars.clean(slices, int(max(look.uptimes.values())), started)
     except AetherError as error:
         session.say("Old JARs stay on the hosts: %s" % error.message)
 
