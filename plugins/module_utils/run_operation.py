@@ -54,12 +54,21 @@ def run_operation(
         return {**to_show(brief(failure(error))), "failed": True}
 
 
+class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
+    def add_path_info(self, kwargs: Data) -> Data:
+        """A keeper removes a restored state when it has saved it anew, also at this moment."""
+        try:
+            return dict(super().add_path_info(kwargs))
+        except FileNotFoundError:
+            return kwargs
+
+
 def run_module(operation: Any) -> None:
     """Run ``operation`` with the module's parameters and end the process."""
     spec = dict(operation.ARGUMENT_SPEC)
     for name, option in CONNECTION_SPEC.items():
         spec.setdefault(name, dict(option, fallback=(env_fallback, environment_names(name))))
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
+    module = Module(argument_spec=spec, supports_check_mode=True)
     if needs_cluster(operation) and missing_httpx():
         module.fail_json(msg=with_code(missing_httpx(), "no_httpx"))
     end_with_reader()
