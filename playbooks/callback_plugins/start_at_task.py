@@ -14,7 +14,7 @@ import os
 from typing import Any
 
 from ansible import context
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import with_code
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import with_code
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import TaskResults
 
 PLAYBOOKS = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))

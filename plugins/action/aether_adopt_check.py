@@ -11,7 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils.adoption import Adoption
 from ..plugin_utils.inventory import Inventory
 

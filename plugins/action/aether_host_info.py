@@ -16,7 +16,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.reachability import reach_targets
 from ..module_utils.host.sections import Database
 from ..plugin_utils.host_facts import wanted

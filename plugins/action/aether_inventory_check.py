@@ -15,7 +15,7 @@ from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils import inventory_check as check
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command

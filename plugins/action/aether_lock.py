@@ -15,7 +15,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..plugin_utils.runs import belong_to_run, dead, name_of
 
 

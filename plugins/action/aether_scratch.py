@@ -10,7 +10,7 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.cluster.model import Data, explain, with_code
+from ..module_utils.basics.errors import Data, explain, with_code
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.other_hosts import use_pipelining
 from ..plugin_utils.plain import plain

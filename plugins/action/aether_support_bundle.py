@@ -22,9 +22,9 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ..module_utils.api.redaction import Redactor
-from ..module_utils.cluster.brevity import brief
-from ..module_utils.cluster.model import Data, with_code
-from ..module_utils.cluster.times import stamp
+from ..module_utils.basics.brevity import brief
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.basics.times import stamp
 from ..module_utils.host import support
 from ..module_utils.host.machine import read_text
 from ..plugin_utils.change_report import why_not_writable

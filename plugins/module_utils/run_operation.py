@@ -17,18 +17,21 @@ from ansible.module_utils.basic import AnsibleModule, env_fallback
 from .api.client import missing_httpx
 from .api.connection import CONNECTION_SPEC, environment_names
 from .api.redaction import to_show
-from .cluster.brevity import brief, brief_progress
-from .cluster.model import AetherError, Data, Options, with_code
+from .basics.brevity import brief, brief_progress
+from .basics.errors import AetherError, Data, Options, with_code
+from .generations.session import Session
 from .operations.ending import end_with_reader
 from .operations.former_results import of_failure
-from .operations.session import Session
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")
 
 
 def needs_cluster(operation: Any) -> bool:
-    """Whether the operation asks members, and so needs httpx."""
+    """Whether the operation asks members, and so needs httpx.
+
+    Another one gets no session, but the class with which it may open one.
+    """
     return bool(getattr(operation, "NEEDS_CLUSTER", True))
 
 
@@ -46,7 +49,7 @@ def run_operation(
     show = brief_progress(progress and (lambda line: progress(to_show(line))))
     try:
         if not needs_cluster(operation):
-            return dict(operation.run(params, None))
+            return dict(operation.run(params, Session))
         with Session(params, check_mode, show, **more) as session:
             result = to_show(brief(operation.run(params, session)))
             return {**result, "endpoints": [str(e) for e in session.endpoints]}

@@ -119,8 +119,8 @@ short:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.model import with_code
-from ..module_utils.cluster.options import options, required
+from ..module_utils.basics.errors import with_code
+from ..module_utils.basics.options import options, required
 from ..module_utils.host.database_check import check, is_known
 from ..module_utils.host.sections import Database
 

@@ -255,13 +255,13 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.model import with_code
-from ..module_utils.cluster.options import options
-from ..module_utils.generations.jar import installed, of_jar
-from ..module_utils.generations.release import refusal
+from ..module_utils.basics.errors import with_code
+from ..module_utils.basics.options import options
+from ..module_utils.basics.release import refusal
 from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
+from ..module_utils.host.node_jar import installed, of_jar
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
 from ..module_utils.host.running import UNIT, refuse_foreign, what_runs
 from ..module_utils.host.sections import repositories_in

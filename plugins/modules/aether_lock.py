@@ -128,7 +128,7 @@ msg:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.options import options
+from ..module_utils.basics.options import options
 from ..module_utils.host.locking import change_lock
 
 

@@ -171,10 +171,10 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.options import options
-from ..module_utils.generations.jar import installed
+from ..module_utils.basics.options import options
 from ..module_utils.host import listening, machine, service
 from ..module_utils.host.belonging import node_id_of, peers_of
+from ..module_utils.host.node_jar import installed
 from ..module_utils.host.obstacles import OF_NODE, obstacles_of
 from ..module_utils.host.ports import named_ports
 

@@ -114,7 +114,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.options import options, required
+from ..module_utils.basics.options import options, required
 from ..module_utils.host import listening
 from ..module_utils.host.booting import ask_at_once
 

@@ -153,9 +153,9 @@ import time
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.model import AetherError, with_code
-from ..module_utils.cluster.names import is_node_id
-from ..module_utils.cluster.options import options, required
+from ..module_utils.basics.errors import AetherError, with_code
+from ..module_utils.basics.names import is_node_id
+from ..module_utils.basics.options import options, required
 from ..module_utils.host.scratch import Scratch
 from ..module_utils.host.written_files import FILE
 

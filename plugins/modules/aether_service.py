@@ -268,8 +268,8 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.cluster.model import with_code
-from ..module_utils.cluster.options import options, required
+from ..module_utils.basics.errors import with_code
+from ..module_utils.basics.options import options, required
 from ..module_utils.host.belonging import node_id_of
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.process import end

@@ -121,7 +121,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.redaction import Redactor, secret_values, split_unit
-from ..module_utils.cluster.options import options
+from ..module_utils.basics.options import options
 from ..module_utils.host import service, startup
 from ..module_utils.host.locking import read
 from ..module_utils.host.machine import existing, free_mb, read_text

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from ..module_utils.cluster.findings import Finding
-from ..module_utils.cluster.model import Data
-from ..module_utils.generations.release import Release, refusal
+from ..module_utils.basics.errors import Data
+from ..module_utils.basics.findings import Finding
+from ..module_utils.basics.release import Release, refusal
 from ..module_utils.host.configuration import values, variable
 from ..module_utils.host.foreign_node import COPIES
 from .inventory import member_of

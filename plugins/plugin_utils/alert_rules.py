@@ -13,7 +13,7 @@ from typing import Any
 
 import yaml
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.configuration import HEAD
 from .variables import Variables, options, value_of
 

@@ -13,7 +13,7 @@ import base64
 import json
 from collections.abc import Callable
 
-from ..module_utils.cluster.model import AetherError, Data
+from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.host.jar_folder import checksums_in, path_of
 from ..module_utils.operations.applications.jars import sha1_of
 from ..module_utils.saving import saved

@@ -18,9 +18,9 @@ from operator import itemgetter
 from pathlib import Path
 from typing import Any, Callable
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
+from ..module_utils.basics.times import stamp, utc
 from ..module_utils.cluster.report import columns
-from ..module_utils.cluster.times import stamp, utc
 from .task_results import CHANGES_A_MEMBER, CHANGING
 
 # What is read of a task's result.

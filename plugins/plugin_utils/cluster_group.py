@@ -17,7 +17,7 @@ from ansible.errors import AnsibleError
 from ansible.parsing.dataloader import DataLoader
 from ansible.utils.vars import load_extra_vars
 
-from ..module_utils.cluster.model import with_code
+from ..module_utils.basics.errors import with_code
 from .other_hosts import inventory_value
 
 GROUP = "aether_nodes"

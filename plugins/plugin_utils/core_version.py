@@ -10,7 +10,7 @@ import sys
 
 from ansible.release import __version__
 
-from ..module_utils.cluster.model import with_code
+from ..module_utils.basics.errors import with_code
 
 OLDEST = (2, 18)  # requires_ansible in meta/runtime.yml
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from .host_facts import preflight_entry
 from .inventory import RETIRED, members
 from .node_files import NodeFiles

@@ -15,7 +15,7 @@ from typing import Any, NamedTuple, Optional
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.basics.errors import Data, with_code
 from .variables import EMPTY, as_list
 
 # What each value means now. It raises ValueError for one that cannot be respected any more. None:

@@ -17,9 +17,9 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ..module_utils.api.redaction import without_credentials
-from ..module_utils.cluster.model import Data, with_code
-from ..module_utils.generations.jar import of_jar
-from ..module_utils.generations.release import refusal
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.basics.release import refusal
+from ..module_utils.host.node_jar import of_jar
 from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
 from .plain import plain

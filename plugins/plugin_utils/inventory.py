@@ -20,8 +20,8 @@ from typing import Any
 from ansible.errors import AnsibleError
 
 from ..module_utils.api.connection import CONNECTION_SPEC
-from ..module_utils.cluster.model import Data, with_code
-from ..module_utils.cluster.names import is_host, is_node_id
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.basics.names import is_host, is_node_id
 from .cluster_group import GROUP, cluster_group, own_group
 from .plain import plain
 from .variables import HostVariables, of_nodes, options, value_of, wrong_variables

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from ..module_utils.api.redaction import NAMED, credentials
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.configuration import is_hidden
 from .variables import options
 

@@ -10,7 +10,7 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.cluster.quorum import majority
 
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.saving.versions import Keepers, Version
 from ..module_utils.saving.versions import Report as Claim
 

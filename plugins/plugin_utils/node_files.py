@@ -17,7 +17,7 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.config_rules import port_findings, secret_findings
 from ..module_utils.host.configuration import OF_VARIABLES, SIZES, configure, databases, values
 from ..module_utils.host.sections import Database

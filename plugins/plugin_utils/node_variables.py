@@ -15,7 +15,7 @@ import tomllib
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.configuration import OWN, broken_rule, values
 from ..module_utils.host.foreign_node import option_value, problem
 

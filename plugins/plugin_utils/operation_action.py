@@ -27,7 +27,7 @@ from ansible.utils.display import Display
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
-from ..module_utils.cluster.model import AetherError, Data, with_code
+from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.run_operation import failure, needs_cluster, run_operation
 from .carried_jars import CarriedJars
 from .core_version import too_old

@@ -16,7 +16,7 @@ from typing import Any
 
 from ansible.plugins.loader import lookup_loader
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import plain_value
 from ..module_utils.host.written_files import pack

@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils.cluster.model import with_code
+from ..module_utils.basics.errors import with_code
 from ..module_utils.host.preflight import HOST_KEY, NO_HOST_KEY
 
 LONGEST = 8  # lines of a program's output, the last ones

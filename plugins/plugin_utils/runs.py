@@ -16,7 +16,7 @@ import uuid
 from contextlib import suppress
 from functools import cache
 
-from ..module_utils.cluster.waiting import wait_until
+from ..module_utils.basics.waiting import wait_until
 from ..module_utils.host.machine import read_text
 from ..module_utils.operations.ending import end_on_signals, end_with_parent
 

@@ -11,8 +11,8 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils.cluster.findings import Finding
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
+from ..module_utils.basics.findings import Finding
 from ..module_utils.host.startup import check_start, placeholders
 from .node_files import NodeFiles
 from .units import HARDENED

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from .variables import HostVariables
 from .window import window
 

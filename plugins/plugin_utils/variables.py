@@ -26,7 +26,7 @@ from ansible.module_utils.common.yaml import yaml_load
 from ansible.template import Templar
 from yaml import YAMLError
 
-from ..module_utils.cluster.model import Data, with_code
+from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.host.configuration import values
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import PLAIN, PLAIN_FORM

@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Mapping
 from typing import Any
 
-from ..module_utils.cluster.model import Data
+from ..module_utils.basics.errors import Data
 from ..module_utils.host.running import digest, text_of, without_secrets
 from .node_files import NO_STEP, NodeFiles
 from .variables import Variables

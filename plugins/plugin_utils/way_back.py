@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any
 
-from ..module_utils.cluster.model import AetherError, Data
+from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.cluster.way_back import Former, plan_way_back
 from .earlier_results import results_of
 from .inventory import member_of
@@ -58,7 +58,11 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     stops = (first.get("aether__noted") or {}).get("journal") or map(asdict, noted.values())
     since = min((stop["at"] for stop in stops), default=0)
     down = "The cluster has been down for %.0f s." % (time.time() - since)
-    found = {"steps": {}, "since": since, "down": down if since else "The cluster is down."}
+    found: dict[str, Any] = {
+        "steps": {},
+        "since": since,
+        "down": down if since else "The cluster is down.",
+    }
     usable = [host for host in hosts if not known[host].get("aether__back_failure")]
     left_out = list(filter(None, (known[host].get("aether__back_failure") for host in hosts)))
     try:

@@ -73,7 +73,7 @@ asyncio.run(main())
 OBSERVE = """
 import json, resource, sys, time
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from fakes import parameters
 given = parameters(quorum_check, endpoints=json.loads(sys.argv[1]))
 with Session(dict(given, endpoints=["n1=http://127.0.0.1:1"])):

@@ -17,13 +17,15 @@ import sys
 import zipfile
 from pathlib import Path
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
+    Intents,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.gathered import (
     Gathered,
     store,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving.intents import Intents
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.saved import writing
 from fakes import parameters, run
 from simnode.testing import SimCluster

@@ -12,7 +12,15 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).resolve().parents[2] / "plugins" / "module_utils"
-FLOORS = ("cluster", "api", "generations", "saving", "host", "operations")  # from the lowest
+FLOORS = (
+    "basics",
+    "cluster",
+    "api",
+    "saving",
+    "host",
+    "operations",
+    "generations",
+)  # from the lowest
 
 
 def imported(path):
@@ -34,3 +42,16 @@ def test_a_folder_knows_only_those_below_it(floor):
 
 def test_every_file_has_a_folder():
     assert {path.name for path in ROOT.glob("*.py")} == {"__init__.py", "run_operation.py"}
+
+
+def test_a_generation_knows_no_other_one():
+    folders = [path for path in (ROOT / "generations").iterdir() if (path / "__init__.py").exists()]
+    names = {folder.name for folder in folders}
+    found = [
+        (file.name, node.module)
+        for folder in folders
+        for file in folder.rglob("*.py")
+        for node in ast.walk(ast.parse(file.read_text(encoding="utf-8")))
+        if isinstance(node, ast.ImportFrom) and names & set((node.module or "").split("."))
+    ]
+    assert folders and found == []

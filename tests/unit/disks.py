@@ -9,8 +9,8 @@ from __future__ import annotations
 import getpass
 import subprocess
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import JarFolder
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from fakes import parameters
 from simnode.testing import with_application
 

@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from simnode.settings import node_info
 
 

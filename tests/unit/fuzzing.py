@@ -18,10 +18,11 @@ from unittest import mock
 import httpx
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils import run_operation
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import waiting
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import capacity_info, info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain, node, plan_info, quorum_check
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state, state_info, threshold
 from fakes import parameters

@@ -24,7 +24,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from unittest import mock
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.v1 import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures import (

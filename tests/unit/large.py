@@ -12,6 +12,7 @@ from unittest import mock
 
 import httpx
 from ansible_collections.pragmatica.aether.plugins.module_utils import run_operation
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import (
     session,
 )
@@ -87,7 +88,7 @@ def run(operation: Any, cluster: Large, check_mode: bool = False, **options: Any
     given = parameters(operation, endpoints=ENDPOINTS, api="v1", **options)
 
     def connected(*args: Any, **more: Any) -> session.Session:
-        return session.Session(*args, **dict(more, transport=cluster.transport()))
+        return Session(*args, **dict(more, transport=cluster.transport()))
 
     with (
         mock.patch.object(run_operation, "Session", connected),

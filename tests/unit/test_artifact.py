@@ -11,10 +11,11 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.findings import Finding
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -170,7 +171,7 @@ def test_a_large_jar_never_goes_into_the_clusters_own_repository(tmp_path):
     with SimCluster(3) as cluster:
         disks = LocalDisks(tmp_path, cluster.ids)
         start(cluster, disks, '"builtin", "local"')
-        with session.Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
+        with Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
             Jars(asking, asking.look()).store(NAME, b"x" * 11 * 2**20)
         assert stored(disks) == cluster.ids and {a["method"] for a in asking.actions} == {"COPY"}
@@ -187,7 +188,7 @@ def test_a_new_host_gets_what_the_cluster_runs(tmp_path):
         wanted = {"id": "com.example:app:1.0.0", "slices": [{"artifact": NAME, "instances": 3}]}
         with_disks(blueprint, cluster, disks, **wanted)
         disks.down = {"n2"}  # its node runs
-        with session.Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
+        with Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
             assert provide(asking, asking.look()) == [] and stored(disks) == [*cluster.ids, "n4"]
         with pytest.raises(AetherError) as error:
@@ -208,7 +209,7 @@ def test_lost_parts_in_the_clusters_repository_are_no_obstacle(tmp_path, monkeyp
         with_disks(blueprint, cluster, disks, id="com.example:app:1.0.0", slices=[{"artifact": NAME, "instances": 3}])
         Path(disks.folders["n3"].path, path_of(NAME)).unlink()
         monkeypatch.setattr(v1, "stored", lost)
-        with session.Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
+        with Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
             asking.disks = disks
             assert provide(asking, asking.look()) == [] and stored(disks) == cluster.ids
             assert Jars(asking, asking.look()).checksums([NAME])[NAME]["cluster"] == "", "uploaded again"

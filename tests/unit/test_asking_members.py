@@ -7,9 +7,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import events
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from builders import cluster, gone, member
 
 THREE = ["n1", "n2", "n3"]
@@ -27,7 +27,7 @@ def name(_client, endpoint):
 
 
 def test_a_member_that_is_down_is_not_asked_for_its_events(session, monkeypatch):
-    monkeypatch.setattr(events, "slice_events", name)
+    monkeypatch.setattr(v1, "slice_events", name)
     session.last = cluster(member("n1", THREE), member("n2", THREE), gone("n3"))
     assert session.events() == ["n1", "n2"]
 

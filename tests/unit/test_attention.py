@@ -11,10 +11,12 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import symptoms
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.changes import plan_changes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.changes import (
+    plan_changes,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
     ToFix,

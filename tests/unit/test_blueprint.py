@@ -24,8 +24,9 @@ from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.reading import known
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import follow, runbook_program
@@ -619,7 +620,7 @@ def test_a_text_that_means_not_found_is_absence_and_another_is_trouble(three):
     assert v1.blueprint(asker, asker.endpoints[0], OTHER) is None and v1.stored(asker, asker.endpoints[0], CART) is None
     assert v1.blueprint(asker, asker.endpoints[0], ID)["id"] == ID
     with pytest.raises(EndpointTrouble) as caught:
-        v1._known(asker, asker.endpoints[0], "/api/cluster/config", "Blueprint not found")
+        known(asker, asker.endpoints[0], "/api/cluster/config", "Blueprint not found")
     assert "No cluster configuration" in caught.value.trouble.text
     asker.close()
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import brevity
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics import brevity
 
 MANY = ["org.example:part-%d:1.0.0" % number for number in range(9000)]
 

@@ -14,6 +14,7 @@ from pathlib import Path
 from types import MappingProxyType, SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import capacity
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import load as load_module
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.capacity import (
@@ -29,7 +30,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load imp
     left_with,
     overload,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.refusals import MOST
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.sizing import (
     PROFILES,

@@ -14,11 +14,11 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client as client_module
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.reading import fields
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.reading import fields
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from builders import member
 from fakes import parameters, spoken
 

@@ -8,7 +8,8 @@ import shlex
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -302,7 +303,7 @@ def test_aether_node_by_itself_refuses_too(shop, check_mode):
     endpoints, calls = shop.cluster.endpoint_list(), []
     params = parameters(node, endpoints=endpoints, name="n2", state="restarted")
     known = {"check_mode": check_mode, "disks": shop.disks, "on_host": lambda *a: calls.append(a)}
-    with session.Session(params, **known) as asking, pytest.raises(AetherError) as error:
+    with Session(params, **known) as asking, pytest.raises(AetherError) as error:
         node.run(params, asking)
     assert "[no_artifact]" in error.value.message and calls == []
 

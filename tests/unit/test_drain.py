@@ -15,8 +15,12 @@ import time
 import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    drain as draining,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
 from fakes import parameters, run
@@ -76,8 +80,8 @@ def started(size, switches, wanted):
 def quick(monkeypatch):
     """Pauses to fit clusters whose times are a fiftieth of the product's."""
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(drain, "SOON", 0.05)
-    monkeypatch.setattr(drain, "PATIENCE", 2.0)
+    monkeypatch.setattr(draining, "SOON", 0.05)
+    monkeypatch.setattr(draining, "PATIENCE", 2.0)
 
 
 @pytest.fixture
@@ -419,7 +423,7 @@ def after_writes(cluster, hook, before=False, **given):
     """Run with ``hook(number)`` called after (or before) each write."""
     count = iter(range(100))
 
-    class Hooked(drain.Session):
+    class Hooked(Session):
         def __init__(self, *args, **more):
             super().__init__(*args, **more)
             write = self.client.write
@@ -480,7 +484,7 @@ def test_counts_come_back_only_when_a_node_that_starts_has_started(lab, monkeypa
     cluster = lab(4, cart=(4, 2))
     for node in cluster.ids:
         cluster.set(node, stuck_drain=True)
-    monkeypatch.setattr(drain, "PATIENCE", 10.0)
+    monkeypatch.setattr(draining, "PATIENCE", 10.0)
     wrote = []
 
     def restart(number):
@@ -866,7 +870,7 @@ class Runbook:
 
     def run(self, tmp_path, check_mode=False, progress=None, **given):
         given = dict({"endpoints": self.endpoint_list(), "intent_path": str(tmp_path)}, **given)
-        with drain.Session(
+        with Session(
             parameters(drain, **given),
             check_mode=check_mode,
             progress=progress,

@@ -11,9 +11,6 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.events import (
-    all_slice_events,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures import (
     APPLIED,
@@ -25,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures
     removed_by_product,
     short_reason,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 
 RECORDING = Path(__file__).parents[1] / "recordings/rc1/bad-versions/2-events.json"
 SHOP, CART, PAY = "org.example:shop:1.0.0", "org.example:cart:2.0.0", "org.example:pay:1.0.0"
@@ -52,7 +50,7 @@ def _event(at, kind, what, node="n1"):
 
 
 def test_the_recorded_failure_names_the_blueprint_and_its_reason():
-    events = all_slice_events(Recorded(), parse_endpoints(["n1=http://127.0.0.1:1"]))
+    events = v1.all_slice_events(Recorded(), parse_endpoints(["n1=http://127.0.0.1:1"]))
     failure = removed_by_product(events, present=[])[SHOP]
     assert failure.artifact == "org.example.rc1:echo-slice-echo-service:1.4.0"
     assert failure.reason == "java.lang.IllegalStateException: this version does not start"

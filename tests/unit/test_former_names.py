@@ -68,7 +68,7 @@ def test_a_drain_may_be_allowed_for_an_unsound_cluster(three):
 
 
 def test_a_failure_has_the_former_kind_and_codes():
-    from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+    from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
     from ansible_collections.pragmatica.aether.plugins.module_utils.run_operation import failure
 
     told = failure(AetherError("newer_state", "A sentence.", codes=["cpu_high", "down"]))["failure"]

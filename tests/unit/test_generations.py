@@ -9,9 +9,9 @@ from __future__ import annotations
 import zipfile
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.names import version_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.jar import of_jar
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.release import refusal
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import version_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import refusal
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar
 from node_jars import node_jar
 
 

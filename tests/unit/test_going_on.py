@@ -10,8 +10,8 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.times import utc
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.times import utc
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     going_on,
     node,

@@ -9,11 +9,11 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.query import Query
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.query import Query
 from fakes import run
 from hypothesis import given, settings
 from hypothesis import strategies as st

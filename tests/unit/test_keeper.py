@@ -110,7 +110,7 @@ def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
     monkeypatch.setattr("simnode.node.COPY_EVERY", 1e6)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     cluster, jar = hosts.cluster, "/repository/org/example/cart/1.0.0/cart-1.0.0.jar"
-    monkeypatch.setattr("aether.api.dialects.v1.repositories", lambda *_asked: ["builtin"])
+    monkeypatch.setattr("aether.generations.alpha.api.v1.repositories", lambda *_asked: ["builtin"])
     assert cluster.request("PUT", "n1", jar, b"a slice")[0] == 201
     cluster.post("n1", "/api/logging/levels", {"logger": "org.example", "level": "DEBUG"})
     hosts.settle()

@@ -11,10 +11,10 @@ from itertools import groupby
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects.v1 import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keepers, keeping
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keeping import (
     NOTHING,

@@ -13,9 +13,9 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import as_node_writes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.libraries import Library
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.names import as_node_writes
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,

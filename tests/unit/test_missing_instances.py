@@ -16,14 +16,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placemen
     autoscaled,
     given_up,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    missing_instances,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
-    missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from builders import cluster as cluster_of
 from builders import member
 from fakes import parameters, run

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.names import is_artifact
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import is_artifact
 
 
 @pytest.mark.parametrize("version", ["1.2.3", "1.2.3-rc_1", "1.2.3-SNAPSHOT", "1.2.3.Final"])

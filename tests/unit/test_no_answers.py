@@ -9,16 +9,18 @@ from __future__ import annotations
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    drain,
+    node_change,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    drain,
     hosts,
     node,
-    node_change,
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import parameters, run
 from simnode.testing import SimCluster

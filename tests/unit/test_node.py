@@ -9,17 +9,17 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import missing_instances
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.membership import why_no_member
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import lost_majority
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import lost_majority
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.migrations import Schema
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
-    arrival, hosts, node_change,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.waiting import wait_until
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import arrival, hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.waiting import wait_until
 from builders import cluster, gone, member
 from fakes import host, run, start_of
 from simnode.testing import SimCluster
@@ -271,7 +271,7 @@ def test_an_instance_that_the_product_has_given_up_starts_once(three, monkeypatc
     applied, missing = [], [{SHOP: 2}, {SHOP: 2}, {SHOP: 2}, {}]
     monkeypatch.setattr(quorum_check, "given_up", lambda _look: missing[0] if len(missing) == 1 else missing.pop(0))
     monkeypatch.setattr(quorum_check, "unsettled", lambda _look: ["one is missing."] if len(missing) > 1 else [])
-    monkeypatch.setattr(quorum_check, "start_missing", lambda *_given: applied.append(1) or ["Applied again."])
+    monkeypatch.setattr(missing_instances, "start_missing", lambda *_given: applied.append(1) or ["Applied again."])
     result = run(quorum_check, three, settle_timeout=10)
     assert result["msg"].endswith(" Applied again. All slices are active.") and applied == [1]
 

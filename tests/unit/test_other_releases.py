@@ -11,15 +11,15 @@ from types import SimpleNamespace
 
 import httpx
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.jar import installed
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, service
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import installed
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     other_releases,
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from builders import member
 from fakes import parameters, spoken

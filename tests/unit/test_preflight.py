@@ -21,15 +21,16 @@ from urllib.parse import urlsplit
 
 import pytest
 from ansible.module_utils import basic
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import listening, machine
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import preflight as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.ports import named_ports
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import lines as lines_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.reachability import reach_findings, reach_targets
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.findings import ERROR, NOTE, WARNING
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import ERROR, NOTE, WARNING
 from fakes import parameters
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -312,7 +313,7 @@ def test_nodes_that_run_say_what_the_key_may_do():
         before = {n: node.store.entries.copy() for n, node in cluster.nodes.items()}
 
         def codes(entries=running, **changes):
-            result = operation.run(params(entries, on_errors="report", **changes), None)
+            result = operation.run(params(entries, on_errors="report", **changes), Session)
             assert not any(key in str(result) for key in keys)
             return [f["code"] for f in result["findings"] if f["code"] in ("key", "unauthorized", "tls") or f["message"].startswith("The access to")]
 

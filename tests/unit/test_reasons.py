@@ -11,8 +11,9 @@ from pathlib import Path
 
 import httpx
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import symptoms
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from builders import member, stateless
@@ -106,7 +107,7 @@ def ask(behind, options, check_mode):
         return httpx.Response(status, json=document)
 
     given = parameters(quorum_check, endpoints=["%s=http://%s:8080" % (n, n) for n in behind], api="v1", **options)
-    with session.Session(given, check_mode=check_mode, transport=httpx.MockTransport(answer)) as asked:
+    with Session(given, check_mode=check_mode, transport=httpx.MockTransport(answer)) as asked:
         try:
             return quorum_check.run(asked.params, asked)
         except AetherError as error:

@@ -11,17 +11,17 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    missing_instances,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
     blueprint,
     deploy,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.missing_instances import (  # noqa: E501
-    apply_again,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from disks import LocalDisks, run, start
@@ -121,7 +121,7 @@ def test_what_deploy_has_released_comes_back_without_the_files(tmp_path):
             run(deploy, cluster, disks, src=str(file), min_healthy_time=0.1, stand_in=False)
         with Session(parameters(state, path="", endpoints=cluster.endpoint_list())) as session:
             leader = session.look().leader
-            assert apply_again(session, {new: [3, 2]}, {new: "A repair."})
+            assert missing_instances.apply_again(session, {new: [3, 2]}, {new: "A repair."})
         given = {"state": "saved", "blueprint_files": [str(file)]}
         assert run(state, cluster, disks, path=str(tmp_path / "given"), **given)["changed"]
         cluster.autoscale(leader, NAME, 3)

@@ -13,7 +13,7 @@ from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config_rules import SHORTEST_SECRET, secret_findings
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_preflight
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed

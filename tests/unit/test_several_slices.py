@@ -10,9 +10,9 @@ import contextlib
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.dialects import events, v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
@@ -159,11 +159,11 @@ def test_nobody_waits_for_an_old_entry_of_an_instance_that_runs(tmp_path, monkey
     def only_of_n3(client, endpoint, since=""):
         return slice_events(client, endpoint, since) if endpoint.name == "n3" else []
 
-    read_view, slice_events = v1.read_view, events.slice_events
+    read_view, slice_events = v1.read_view, v1.slice_events
     with members(tmp_path) as cluster:
         release(cluster)
         monkeypatch.setattr(v1, "read_view", set_back)
-        monkeypatch.setattr(events, "slice_events", only_of_n3)
+        monkeypatch.setattr(v1, "slice_events", only_of_n3)
         monkeypatch.setattr(info, "SECOND_LOOK", 0.05)
         result = run(info, cluster, cluster.disks, keeper_port=0)
         assert result["settled"] and result["attention"] == []

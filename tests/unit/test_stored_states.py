@@ -14,14 +14,15 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import intents
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
     state_info,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving import intents, saved
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import summary
 from fakes import host, run
 from hypothesis import given, settings

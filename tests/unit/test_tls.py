@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api import minti
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import of_certificates
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from cryptography import x509

@@ -11,11 +11,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import (
     CONNECTION_SPEC,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.answers import Answered
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import Load
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from simnode.testing import SimCluster
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from unittest import mock
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import waiting
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -15,7 +15,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving.intents import Intents
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
+    Intents,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import steps_left
 from simnode.testing import SimCluster
 from test_window import CLOSED, hostvars

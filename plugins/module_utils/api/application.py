@@ -16,8 +16,8 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
+from ..basics.errors import AetherError
 from ..cluster.answers import Answered
-from ..cluster.model import AetherError
 from .client import Answer, Client, Endpoint, EndpointTrouble
 
 Self = TypeVar("Self", bound="Requests")

@@ -30,7 +30,7 @@ from dataclasses import dataclass
 from typing import Any, Callable
 from weakref import WeakSet
 
-from ..cluster.model import AetherError, Data
+from ..basics.errors import AetherError, Data
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
 from .tls import tls_context, tls_trouble

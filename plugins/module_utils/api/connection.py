@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import os
 
-from ..cluster.model import Data
-from ..cluster.options import options
+from ..basics.errors import Data
+from ..basics.options import options
 
 CONNECTION_SPEC: Data = {
     "members": {"type": "list", "elements": "str", "aliases": ["voters"]},

@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 
-from ..cluster.model import AetherError, Trouble
+from ..basics.errors import AetherError
+from ..cluster.model import Trouble
 
 ENTRY = re.compile(
     r"((?P<name>[A-Za-z0-9][\w.-]*)=)?(?P<url>https?://([^\s/?#@:\[\]]+|\[[\w:.]+\])(:(?P<port>\d{1,5}))?)/?",

@@ -19,8 +19,8 @@ import time
 from collections.abc import Iterable
 from typing import Any
 
-from ..cluster.model import AetherError, Data
-from ..cluster.times import utc
+from ..basics.errors import AetherError, Data
+from ..basics.times import utc
 
 try:
     from cryptography import x509

@@ -11,7 +11,7 @@ import socket
 import ssl
 from urllib.parse import urlsplit
 
-from ..cluster.model import AetherError
+from ..basics.errors import AetherError
 from . import minting
 from .endpoints import Endpoint
 

@@ -11,8 +11,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, cast
 
-from .names import as_node_writes, base, is_artifact
-from .text_files import plain, toml
+from ..basics.names import as_node_writes, base, is_artifact
+from ..basics.text_files import plain, toml
 
 BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", "deployment")
 OVERRIDES = (

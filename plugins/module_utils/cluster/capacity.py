@@ -16,7 +16,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from .findings import WARNING, Finding
+from ..basics.findings import WARNING, Finding
 from .load import THRESHOLDS, Load, is_overloaded
 from .refusals import MOST, SMALLEST
 from .sizing import DEVELOPMENT, HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile

@@ -13,8 +13,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from ..basics.findings import Finding
 from .failures import Event
-from .findings import Finding
 from .look import NO_VIEW, Layout, Look
 from .model import DECOMMISSIONED, DRAINING, ON_DUTY
 from .placement import FAILED, LEAVING, only_host_of, unsettled

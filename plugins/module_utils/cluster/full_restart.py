@@ -12,8 +12,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from .lost_majority import start_in_turn
-from .plan import Plan
+from .plan import Plan, start_in_turn
 from .refusals import FOREIGN, LOCKED, refuse, wrong_names, wrong_nodes, wrong_size
 from .situation import Situation
 

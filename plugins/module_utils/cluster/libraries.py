@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from .names import as_node_writes
+from ..basics.names import as_node_writes
 
 # The node's own JAR has the libraries of these groups.
 BUILT_IN = (

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 from statistics import fmean
 
-from .findings import Finding
-from .model import Data
+from ..basics.errors import Data
+from ..basics.findings import Finding
 
 # (warning, critical) of the runbook. Only the critical one for heap is from the product
 # (docs/product.md 6).

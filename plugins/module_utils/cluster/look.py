@@ -16,8 +16,9 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
-from .findings import Finding
-from .model import ACTIVE, ON_DUTY, Data, Instance, View
+from ..basics.errors import Data
+from ..basics.findings import Finding
+from .model import ACTIVE, ON_DUTY, Instance, View
 from .quorum import Standing, majority
 from .symptoms import Member, symptoms
 

@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from .findings import Finding
+from ..basics.findings import Finding
 
 COMPLETED, FAILED = "COMPLETED", "FAILED"
 UNFINISHED = ("PENDING", "MIGRATING")

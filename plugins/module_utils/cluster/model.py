@@ -10,15 +10,9 @@ Views are never merged: what one member shows about another proves nothing (docs
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any
-
-from .findings import Finding
-
-Data = dict[str, Any]  # plain data, such as the result of a task
-Options = Mapping[str, Any]  # those of a task, each in its type
 
 ON_DUTY = "ON_DUTY"
 DRAINING = "DRAINING"
@@ -129,32 +123,3 @@ def without_passive(views: Sequence[View], ids: Sequence[str]) -> list[View]:
         *(v.core_nodes | set(v.lifecycle) | {v.id} for v in views if v.answers)
     )
     return [replace(v, peers=v.peers & members) for v in views]
-
-
-def with_code(sentence: str, code: str) -> str:
-    """The message with its code. docs/site/messages.md explains each code."""
-    return "%s [%s]" % (sentence, code)
-
-
-def explain(findings: Iterable[Finding]) -> str:
-    """One text, with the code of each and the option that overrides it."""
-    texts = []
-    for finding in findings:
-        text, option = finding.sentence, finding.option or ""
-        texts.append(
-            with_code(text if option in text else "%s (%s)" % (text, option), finding.code)
-        )
-    return " ".join(texts)
-
-
-class AetherError(Exception):
-    """An operation failed.
-
-    ``kind``: the code; ``message``: a sentence; ``data``: plain data for ``failure`` in the result.
-    """
-
-    def __init__(self, kind: str, message: str, **data: Any):
-        super().__init__(message)
-        self.kind = kind
-        self.message = message
-        self.data = data

@@ -13,9 +13,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from .findings import Finding
+from ..basics.findings import Finding
+from ..basics.names import base
 from .libraries import Library, lowest
-from .names import base
 
 VALUES = "ConfigurationSection"  # a slice starts without it, if its values are optional
 # Kinds of resources that Aether 1.0.0-rc1 can make.

@@ -10,8 +10,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
 
-from .findings import Finding
-from .model import Data
+from ..basics.errors import Data
+from ..basics.findings import Finding
 
 
 @dataclass(frozen=True)
@@ -131,3 +131,12 @@ class Plan:
             return [refusal.sentence for refusal in self.refusals]
         steps = ["%d. %s" % (number, step.reason) for number, step in enumerate(self.steps, 1)]
         return [*(self.story or steps or ["Nothing needs to change."]), *self.notes]
+
+
+def start_in_turn(
+    nodes: Sequence[str], peers: tuple[str, ...], running: Sequence[str], reason: str
+) -> list[Step]:
+    return [
+        Step(i, "form", peers, reason % i, earlier=(*running, *nodes[:n]))
+        for n, i in enumerate(nodes)
+    ]

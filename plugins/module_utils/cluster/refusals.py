@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from .findings import Finding
+from ..basics.findings import Finding
 from .look import Look
 from .plan import Step
 from .quorum import majority

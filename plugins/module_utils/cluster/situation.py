@@ -6,9 +6,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from .look import Look
-from .ordering import Lists
 from .plan import Want
+
+Lists = Mapping[str, frozenset[str]]
 
 
 class Situation:

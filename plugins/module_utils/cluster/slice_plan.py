@@ -14,11 +14,11 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 
+from ..basics.findings import Finding
+from ..basics.names import base
 from .blueprints import Blueprint, Document, Slice
-from .findings import Finding
 from .look import NO_VIEW, Layout, Look
 from .model import ACTIVE, ON_DUTY, View
-from .names import base
 from .report import short, some
 
 # Code of a refusal -> the option that overrides it.

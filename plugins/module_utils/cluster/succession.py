@@ -14,8 +14,8 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Sequence
 
+from ..basics.names import base, version_of
 from .blueprints import Blueprint, Document, from_toml
-from .names import base, version_of
 
 
 def running_version(

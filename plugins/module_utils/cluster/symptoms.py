@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
-from .brevity import LONGEST
-from .findings import Finding
+from ..basics.brevity import LONGEST
+from ..basics.findings import Finding
 from .model import ON_DUTY, View
 
 if TYPE_CHECKING:

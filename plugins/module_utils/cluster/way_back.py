@@ -9,10 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
-from .lost_majority import start_in_turn
-from .model import AetherError
-from .ordering import needed
-from .plan import Step
+from ..basics.errors import AetherError
+from .plan import Step, start_in_turn
+from .quorum import needed
 
 
 @dataclass(frozen=True)

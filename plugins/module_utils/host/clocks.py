@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from statistics import median_low
 from typing import Any
 
-from ..cluster.findings import Finding
+from ..basics.findings import Finding
 
 TOLERANCE = 2.0  # seconds between a host and the middle one
 

@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from ..api.minting import AUTHORITY_KEY, open_keys
-from ..cluster.names import NODE_ID
+from ..basics.names import NODE_ID
 from .ports import GOSSIP_OFFSET
 
 SHORTEST_SECRET = 16

@@ -19,11 +19,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from ..cluster.model import Data
-from ..generations.jar import of_jar
+from ..basics.errors import Data
 from . import machine
 from .foreign_unit import ForeignUnit
 from .machine import read_text
+from .node_jar import of_jar
 from .obstacles import is_seen
 from .process import SHELLS, Process, nodes
 from .running import UNIT, digest, drop_ins, foreign, is_foreign

@@ -18,7 +18,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import Data
+from ..basics.errors import Data
 
 LISTENER = "aether-listener"  # name of the process, of which Linux keeps 15 characters
 DATAGRAM = 1200  # bytes, the packet size that QUIC needs

@@ -26,8 +26,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
-from ..cluster.model import Data, with_code
-from ..cluster.times import utc
+from ..basics.errors import Data, with_code
+from ..basics.times import utc
 
 Record = Data
 

@@ -19,7 +19,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ..cluster.options import options
+from ..basics.options import options
 from .machine import COMMANDS, read_text
 
 UNITS = "/etc/systemd/system"

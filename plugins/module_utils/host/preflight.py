@@ -23,11 +23,11 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from ..cluster.findings import ERROR, NOTE, WARNING, Finding
-from ..cluster.model import with_code
+from ..basics.errors import with_code
+from ..basics.findings import ERROR, NOTE, WARNING, Finding
+from ..basics.release import Release, refusal
 from ..cluster.refusals import MOST, SMALLEST
 from ..cluster.sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
-from ..generations.release import Release, refusal
 from .clocks import clock_findings
 from .config_rules import list_findings
 from .listening import LISTENER

@@ -14,7 +14,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..cluster.findings import NOTE, Finding
+from ..basics.findings import NOTE, Finding
 
 Entry = Mapping[str, Any]
 # (state, name of the port) -> how aether_reach_info tests it. The others are not tested: a running

@@ -18,7 +18,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import Data, with_code
+from ..basics.errors import Data, with_code
 from .machine import read_text
 from .service import SECRET_ARGUMENT, Unit, opened
 from .shared_file import own_lines

@@ -23,7 +23,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, TypeVar
 
-from ..cluster.model import AetherError, Data
+from ..basics.errors import AetherError, Data
 from .machine import read_text
 from .service import HEAD, LOOK_EVERY, reacts, secrets
 from .shared_file import with_lines

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from ..cluster.model import Data, with_code
+from ..basics.errors import Data, with_code
 from .machine import read_text
 from .ports import GOSSIP_OFFSET
 from .startup import placeholders

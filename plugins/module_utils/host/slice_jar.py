@@ -14,10 +14,10 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import NamedTuple, Union
 
+from ..basics.names import as_node_writes, is_artifact
+from ..basics.text_files import plain
 from ..cluster.libraries import Library
-from ..cluster.names import as_node_writes, is_artifact
 from ..cluster.needs import Manifest, Resource, Route
-from ..cluster.text_files import plain
 
 Jar = Union[Path, bytes]  # a file, or the content of one
 HEAD = "META-INF/MANIFEST.MF"

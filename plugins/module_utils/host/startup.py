@@ -15,7 +15,7 @@ from dataclasses import replace
 from itertools import takewhile
 from typing import Any
 
-from ..cluster.findings import Finding
+from ..basics.findings import Finding
 from .ports import GOSSIP_OFFSET
 
 Facts = Mapping[str, Any]

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from ..cluster.model import Data, with_code
+from ..basics.errors import Data, with_code
 from .clocks import clock_findings
 
 LOW_DISK_MB, LOW_DISK = 200, 0.05  # a small disk may have less left

@@ -20,8 +20,8 @@ from pathlib import Path
 from typing import Any
 
 from ..api.redaction import without_credentials
-from ..cluster.model import with_code
-from ..cluster.options import options, required
+from ..basics.errors import with_code
+from ..basics.options import options, required
 from .machine import read_text
 from .obstacles import is_seen
 from .shared_file import with_lines

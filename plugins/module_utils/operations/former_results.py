@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from ..cluster.model import Data
+from ..basics.errors import Data
 
 # Present name -> former one.
 NAMES = {"healthy": "sound", "ids": "voters", "in_sync": "has_state"}

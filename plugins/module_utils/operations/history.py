@@ -13,8 +13,9 @@ import time
 from dataclasses import replace
 from typing import Any, Callable
 
+from ..basics.errors import AetherError, Data
 from ..cluster.look import Look
-from ..cluster.model import AetherError, Data, Trouble, View
+from ..cluster.model import Trouble, View
 
 
 class History:

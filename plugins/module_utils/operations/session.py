@@ -11,28 +11,30 @@ does not use Ansible.
 from __future__ import annotations
 
 import time
+from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, Callable
 
-from ..api import dialects
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
 from ..api.deadlines import leave, within
-from ..api.dialects.events import all_slice_events
 from ..api.endpoints import parse_endpoints
+from ..api.management.api import Api
+from ..api.node_release import not_operated, refusal_of
+from ..basics.errors import AetherError, Data, Options
+from ..basics.release import Release, refusal
+from ..basics.times import utc
+from ..basics.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
 from ..cluster.entries import OLD_AFTER, Entries
 from ..cluster.failures import Event, past_their_start
 from ..cluster.look import Look, separate_clusters
-from ..cluster.model import AetherError, Data, Options, Trouble, View, without_passive
+from ..cluster.model import Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
-from ..cluster.times import utc
-from ..cluster.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
-from ..generations.node import not_operated, refusal_of
-from ..generations.release import Release, refusal
 from .former_results import of_cluster
+from .generation import Generation
 from .history import History
 
 SECOND_LOOK = 1.0
@@ -46,7 +48,7 @@ Question = Callable[..., Any]  # its first arguments are the client and an endpo
 
 
 @dataclass(eq=False)
-class Session:
+class Session(ABC):
     """One operation on one cluster.
 
     ``params``: the module's parameters, with the connection options. ``check_mode``: nothing is
@@ -107,19 +109,26 @@ class Session:
     def __exit__(self, *unused: object) -> None:
         self.client.close()
 
+    @abstractmethod
+    def recognise(self) -> Generation:
+        """Which generation the members are. Raises AetherError."""
+
     @cached_property
-    def dialect(self) -> Any:
-        """The module in api/dialects for this cluster."""
+    def generation(self) -> Generation:
         try:
-            dialect = dialects.choose(self.params.get("api") or "auto", self.client)
+            generation = self.recognise()
         except AetherError:
             _refuse(not_operated(self.client, self.endpoints))
             raise
         unnamed = [e.url for e in self.endpoints if not e.name]
-        if unnamed and not dialect.HAS_IDS:
+        if unnamed and not generation.api.HAS_IDS:
             text = "The API '%s' does not show node ids. Give each endpoint as ID=http://HOST:PORT."
-            raise AetherError("bad_input", text % dialect.NAME)
-        return dialect
+            raise AetherError("bad_input", text % generation.api.NAME)
+        return generation
+
+    @property
+    def dialect(self) -> Api:
+        return self.generation.api
 
     def endpoint_of(self, node: str) -> Endpoint:
         """The endpoint of ``node``, or where it has answered. Raises AetherError without one."""
@@ -147,7 +156,7 @@ class Session:
     def events(self) -> list[Event]:
         """Of slices and blueprints, from all members that answered at the last look."""
         members = [self.endpoint_of(view.id) for view in self.last.answering]
-        return all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
+        return self.dialect.all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
 
     def require(self, is_able: bool, lack: str) -> None:
         """Raise AetherError (``cannot``) unless the dialect is able. ``lack``: what it lacks."""
@@ -168,7 +177,7 @@ class Session:
 
     def _started_on(self, node: str) -> set[tuple[str, str]]:
         """By its own events: a member that has started later than an instance has none of it."""
-        events = all_slice_events(self.client, [self.endpoint_of(node)])
+        events = self.dialect.all_slice_events(self.client, [self.endpoint_of(node)])
         return past_their_start([e for e in events if e.node == node], utc(time.time() - OLD_AFTER))
 
     def _with_releases(self, views: list[View]) -> list[View]:

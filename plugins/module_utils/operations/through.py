@@ -16,9 +16,9 @@ from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
 from ..api.client import Answer, EndpointTrouble, Write
-from ..cluster.findings import Finding
+from ..basics.errors import AetherError, Data, explain
+from ..basics.findings import Finding
 from ..cluster.look import Look
-from ..cluster.model import AetherError, Data, explain
 from ..host.config_rules import KEY_ROLES
 from .session import Question, Session
 
@@ -95,7 +95,7 @@ def ask_each(
 def key_refusals(role: str, session: Session) -> list[Finding]:
     """Refuse an API key without ``role`` (one of KEY_ROLES) before the first change."""
     asked = [v.id for v in session.last.answering if v.ready]
-    can_tell = session.params.get("api_key") and hasattr(session.dialect, "may")
+    can_tell = session.params.get("api_key") and session.dialect.SHOWS_STATE
     if role == KEY_ROLES[0] or not can_tell or not asked:
         return []
     said = ""

@@ -12,8 +12,8 @@ import math
 import re
 from contextlib import suppress
 
+from ..basics.names import base
 from ..cluster.blueprints import Blueprint, Slice, from_toml, made_of
-from ..cluster.names import base
 from ..cluster.succession import with_id
 from .state import Kept, Part, State, is_same
 

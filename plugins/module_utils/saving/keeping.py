@@ -16,10 +16,10 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import Any, NamedTuple
 
+from ..basics.times import seconds_of, utc
 from ..cluster.failures import Event
 from ..cluster.look import Look
 from ..cluster.membership import unseen_by
-from ..cluster.times import seconds_of, utc
 from .difference import difference
 from .state import State, Thresholds, digest
 from .versions import Keepers, Version

@@ -15,8 +15,8 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
+from ..basics.errors import AetherError
 from ..cluster.full_restart import UNFINISHED
-from ..cluster.model import AetherError
 from . import stored
 
 PHASES = ("saved", *UNFINISHED, "restored")

@@ -30,7 +30,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import AetherError, Data
+from ..basics.errors import AetherError, Data
 from . import restart_journal, stored
 from .blueprint_files import text_of, whole_file
 from .state import State, as_data, from_data

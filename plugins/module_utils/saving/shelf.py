@@ -22,7 +22,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
-from ..cluster.model import AetherError, Data
+from ..basics.errors import AetherError, Data
 from . import stored
 from .keeping import Confirmed, outdated
 from .saved import MANIFEST, PART, Saved, read, writing

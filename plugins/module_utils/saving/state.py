@@ -15,7 +15,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
-from ..cluster.names import base
+from ..basics.names import base
 
 Thresholds = Mapping[str, tuple[float, float]]
 

@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from ..cluster.model import AetherError
+from ..basics.errors import AetherError
 
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
 

@@ -17,8 +17,8 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 from typing import Any
 
+from ..basics.names import base, version_of
 from ..cluster.failures import DELETED, FAILED, Event
-from ..cluster.names import base, version_of
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
 

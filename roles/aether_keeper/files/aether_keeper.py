@@ -23,8 +23,8 @@ from typing import Any
 
 from aether.api.client import HTTPX_ERROR, EndpointTrouble
 from aether.api.connection import secrets_from_environment
+from aether.basics.errors import AetherError
 from aether.cluster.look import Look
-from aether.cluster.model import AetherError
 from aether.operations.session import Session
 from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT

@@ -20,7 +20,7 @@ from importlib.metadata import PackageNotFoundError, version
 from typing import Any
 
 from aether.api.connection import secrets_from_environment
-from aether.cluster.model import AetherError
+from aether.basics.errors import AetherError
 
 NEEDED = {"prometheus_client": (0, 14), "httpx": (0, 27)}
 NEEDED_FOR_TLS = {"cryptography": (42, 0)}

@@ -8,11 +8,10 @@ from __future__ import annotations
 
 from textwrap import wrap
 
-from ...api.dialects.application import baseline, retry, schemas
-from ...cluster.findings import Finding
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import Finding
+from ...basics.options import options
 from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options
 from ...cluster.report import WIDTH, columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
@@ -52,7 +51,7 @@ def run(params: Options, session: Session) -> Data:
                     "slices": dict(document.slices),
                 }
             )
-        for section, schema in sorted(ask(session, schemas).items()):
+        for section, schema in sorted(ask(session, session.dialect.schemas).items()):
             reason = why_failed(session, section) if schema.status == FAILED else None
             status = schema.status.lower()
             about = {"version": schema.version, "migration": schema.last, "status": status}
@@ -89,7 +88,7 @@ def _table(entries: list[Data], without: str) -> list[str]:
 
 def _repair(name: str, params: Options, session: Session) -> str:
     """Returns what was done, as a sentence."""
-    told, found = ask(session, schemas), key_refusals("OPERATOR", session)
+    told, found = ask(session, session.dialect.schemas), key_refusals("OPERATOR", session)
     known = told.get(name, UNKNOWN)
     if name not in told:
         text = "The cluster knows no migration of %s. It knows those of: %s."
@@ -105,10 +104,15 @@ def _repair(name: str, params: Options, session: Session) -> str:
     version = known.version if params["version"] is None else params["version"]
     if known.status == COMPLETED and (params["retry"] or version == known.version):
         return "%s has the version %d already." % (name, known.version)
-    request, why = baseline(name, version), "%s counts as version %d" % (name, version)
+    request, why = (
+        session.dialect.baseline(name, version),
+        "%s counts as version %d" % (name, version),
+    )
     if params["retry"]:
-        request, why = retry(name), "%s runs again" % known.last
-    write_through(session, request, why, lambda: ask(session, schemas).get(name) != known)
+        request, why = session.dialect.retry(name), "%s runs again" % known.last
+    write_through(
+        session, request, why, lambda: ask(session, session.dialect.schemas).get(name) != known
+    )
     if session.check_mode:
         return "In check mode nothing was sent: %s." % why
     wait_for(session, [name], params["timeout"])

@@ -9,11 +9,11 @@ from __future__ import annotations
 import zipfile
 from pathlib import Path
 
+from ...basics.errors import Data, Options
+from ...basics.findings import Finding
+from ...basics.names import as_node_writes
+from ...basics.options import options, required
 from ...cluster.blueprints import coordinate_findings
-from ...cluster.findings import Finding
-from ...cluster.model import Data, Options
-from ...cluster.names import as_node_writes
-from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
 from ..session import Session, common_result
 from ..through import bad_input, failing_with, key_refusals, refused

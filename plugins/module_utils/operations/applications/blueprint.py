@@ -16,6 +16,12 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...api.client import Write
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import Finding
+from ...basics.names import as_node_writes, base
+from ...basics.options import options, required, with_defaults
+from ...basics.text_files import read_text
+from ...basics.waiting import SOON, Lasting, Polled, Waited
 from ...cluster.blueprints import (
     Blueprint,
     Document,
@@ -25,11 +31,7 @@ from ...cluster.blueprints import (
     from_toml,
 )
 from ...cluster.failures import removed_by_product
-from ...cluster.findings import Finding
 from ...cluster.look import Layout, Look
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.names import as_node_writes, base
-from ...cluster.options import options, required, with_defaults
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import (
     ALLOWABLE,
@@ -43,8 +45,6 @@ from ...cluster.slice_plan import (
     progress,
     too_few,
 )
-from ...cluster.text_files import read_text
-from ...cluster.waiting import SOON, Lasting, Polled, Waited
 from ..session import Session, common_result
 from ..through import (
     ask,

@@ -11,9 +11,9 @@ from collections.abc import Sequence
 
 from ...api.application import Requests
 from ...api.client import Endpoint
+from ...basics.errors import AetherError, Data, Options
+from ...basics.waiting import Polled
 from ...cluster.answers import Answered, Measured, failing_member, measure, unproven, worse
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.waiting import Polled
 from ..session import Session
 
 SHORTEST_BEFORE = 2.0  # seconds for which the former version is asked

@@ -11,12 +11,12 @@ after the change.
 
 from __future__ import annotations
 
+from ...basics.errors import AetherError, Data, Options
+from ...basics.options import options, required
+from ...basics.waiting import SOON, Polled
 from ...cluster.failures import BEGUN
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short
-from ...cluster.waiting import SOON, Polled
 from ..session import Session
 from ..through import failing_with, refused
 from . import stand_in

@@ -14,13 +14,13 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
+from ...basics.errors import AetherError
+from ...basics.waiting import SOON, Lasting, Polled
 from ...cluster.failures import Event, lasting_failures, not_started
 from ...cluster.look import Look
-from ...cluster.model import AetherError
 from ...cluster.placement import given_up
 from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
-from ...cluster.waiting import SOON, Lasting, Polled
 from ..session import Session
 from .new_events import NewEvents
 

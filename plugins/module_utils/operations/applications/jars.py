@@ -17,12 +17,11 @@ from functools import cached_property
 from pathlib import Path
 
 from ...api.client import EndpointTrouble
-from ...api.dialects.v1 import download
-from ...cluster.findings import Finding
+from ...basics.errors import AetherError
+from ...basics.findings import Finding
+from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
-from ...cluster.model import AetherError
-from ...cluster.waiting import SOON, Polled
 from ...host.jar_folder import JarFolder, checksums_in, dependencies_in, path_of
 from ...host.slice_jar import UnfitJar, read_dependencies, read_slice
 from ..session import Session
@@ -261,7 +260,9 @@ class Jars:
     def _download(self, artifact: str) -> bytes:
         with suppress(AetherError):
             if max(self._uploaded(artifact)):
-                return ask(self.session, download, _plain(artifact), LARGEST_DOWNLOAD)
+                return ask(
+                    self.session, self.session.dialect.download, _plain(artifact), LARGEST_DOWNLOAD
+                )
         return b""
 
 

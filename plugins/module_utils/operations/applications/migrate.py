@@ -14,10 +14,9 @@ import re
 from collections.abc import Sequence
 from shlex import quote
 
-from ...api.dialects.application import deploy, schemas
+from ...basics.errors import AetherError
+from ...basics.waiting import Lasting, Polled
 from ...cluster.migrations import COMPLETED, FAILED, Schema
-from ...cluster.model import AetherError
-from ...cluster.waiting import Lasting, Polled
 from ...host.slice_jar import BLUEPRINT, BlueprintJar, with_entry
 from ..session import Session
 from ..through import ask, write_through
@@ -42,11 +41,11 @@ def migrate(release: Release, jar: BlueprintJar, running: str) -> None:
     release.jars.store(carrier + ":blueprint", with_entry(jar.path, BLUEPRINT, jar.text, running))
 
     def took_effect() -> bool:
-        told = ask(session, schemas)
+        told = ask(session, session.dialect.schemas)
         return all(told.get(name, UNKNOWN).last == wanted[name][-1] for name in names)
 
     why = "migrate %s" % ", ".join(names)
-    write_through(session, deploy(carrier), why, took_effect)
+    write_through(session, session.dialect.deploy(carrier), why, took_effect)
     wait_for(session, names, release.params["migration_timeout"])
 
 
@@ -59,7 +58,7 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
     )
 
     def poll() -> Polled:
-        told = ask(session, schemas)
+        told = ask(session, session.dialect.schemas)
         found = {section: told.get(section, UNKNOWN) for section in sections}
         for section, schema in found.items():
             if failing[section].has_lasted(schema.status == FAILED, FAILED_FOR):

@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-from ...api.dialects.events import slice_events
 from ...cluster.failures import Event
 from ..session import Session
 
@@ -19,4 +18,4 @@ class NewEvents:
         self._since = max((event.at for event in self.read()), default="")
 
     def read(self) -> list[Event]:
-        return self._session.ask_witness(slice_events, self._since) or []
+        return self._session.ask_witness(self._session.dialect.slice_events, self._since) or []

@@ -12,17 +12,16 @@ from pathlib import Path
 from zipfile import is_zipfile
 
 from ...api.client import EndpointTrouble
-from ...api.dialects.application import member_settings, schemas, served_routes
 from ...api.endpoints import at_port
+from ...basics.errors import AetherError, Options
+from ...basics.findings import Finding
+from ...basics.names import base
+from ...basics.options import with_defaults
+from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, from_toml
-from ...cluster.findings import Finding
 from ...cluster.migrations import pending, still_migrating
-from ...cluster.model import AetherError, Options
-from ...cluster.names import base
 from ...cluster.needs import Manifest, Resource, newer_libraries, refusals_of
-from ...cluster.options import with_defaults
 from ...cluster.succession import running_version, with_id
-from ...cluster.text_files import read_text
 from ...host.slice_jar import (
     UnfitJar,
     files_of,
@@ -35,7 +34,6 @@ from ..session import Session
 from ..through import able, ask, bad_input
 from .blueprint import ARGUMENT_SPEC, Change
 from .jars import Jars, sha1_of
-from .missing_instances import downgraded
 from .released import read_documents
 from .words import refused
 
@@ -111,7 +109,7 @@ class Release(Change):
     def _replace_running_version(self) -> None:
         """Take its id. There may be several versions, but only one has the slices."""
         self.documents = read_documents(self.session)
-        slices = {*self.seen.targets, *downgraded(self.session)}
+        slices = {*self.seen.targets, *self.session.generation.members.downgraded(self.session)}
         running = running_version(self.blueprint, self.documents, slices)
         self.running, self.id = running, running.id if running else self.id
         try:
@@ -192,9 +190,14 @@ class Release(Change):
         """Compare what the slices need with what the members have."""
         session, client = self.session, self.session.client
         members = [session.endpoint_of(member) for member in able(session)]
-        settings = client.ask_all(lambda member: member_settings(client, member), members)
+        settings = client.ask_all(
+            lambda member: session.dialect.member_settings(client, member), members
+        )
         self.applications = [at_port(e, s.port) for e, s in zip(members, settings)]
-        told, served = ask(session, schemas), ask(session, served_routes)
+        told, served = (
+            ask(session, session.dialect.schemas),
+            ask(session, session.dialect.served_routes),
+        )
         # The members may have forgotten routes of the version that runs (docs/product.md 6).
         replaced = filter(None, map(self.jars.read, self.plan.gone))
         served += [route for jar in replaced for route in read_slice(jar).routes]

@@ -16,10 +16,9 @@ import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from ...api.dialects.v1 import documents
+from ...basics.errors import Data
+from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
-from ...cluster.model import Data
-from ...cluster.names import base
 from ...cluster.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import as_note, from_note, note_of
 from ..session import Session
@@ -39,7 +38,7 @@ def read_documents(session: Session) -> list[Document]:
 
     Some APIs show none.
     """
-    return ask(session, documents, session.last.witness.blueprints)
+    return ask(session, session.dialect.documents, session.last.witness.blueprints)
 
 
 @dataclass(frozen=True)

@@ -9,8 +9,8 @@ from __future__ import annotations
 import subprocess
 from urllib.parse import urlsplit
 
-from ...cluster.model import AetherError
-from ...cluster.waiting import SOON, Polled
+from ...basics.errors import AetherError
+from ...basics.waiting import SOON, Polled
 from ..session import Session
 from ..through import able
 
@@ -23,7 +23,7 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
 
     It is never repeated: it may have been applied although it failed.
     """
-    member, line = able(session)[0], session.dialect.update(artifact, instances)
+    member, line = able(session)[0], "blueprint update %s --instances=%d" % (artifact, instances)
     words = [program, "--host", urlsplit(session.endpoint_of(member).url).netloc, "-c", line]
     action = {"method": "CLI", "path": line, "node": member, "why": "scale " + artifact}
     session.actions.append(dict(action, sent=not session.check_mode))

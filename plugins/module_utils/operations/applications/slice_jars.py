@@ -14,9 +14,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from statistics import mode
 
-from ...cluster.findings import Finding
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import Finding
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data, Options
 from ..session import Session, common_result
 from ..through import refused
 from .jars import Jars

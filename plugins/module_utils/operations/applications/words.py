@@ -14,9 +14,9 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ...cluster.findings import Finding
-from ...cluster.model import AetherError, explain
-from ...cluster.names import ARTIFACT, base, is_artifact
+from ...basics.errors import AetherError, explain
+from ...basics.findings import Finding
+from ...basics.names import ARTIFACT, base, is_artifact
 from ...cluster.report import columns, short
 from ...cluster.slice_plan import SlicePlan
 from .. import through

@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...cluster.findings import Finding
+from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.plan import Plan
 from ...host.jar_folder import path_of

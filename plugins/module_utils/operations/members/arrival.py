@@ -14,16 +14,19 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 
 from ...api.client import EndpointTrouble
-from ...api.dialects.events import peers_since_start
+from ...basics.errors import Data
+from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ...cluster.look import Look
 from ...cluster.membership import held_by, missing_in, unseen_by, why_no_member
-from ...cluster.model import DECOMMISSIONED, ON_DUTY, Data
+from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import only_host_of
-from ...cluster.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ..former_results import of_node
 from ..session import Session
 from ..through import write_through
 
+# Seconds if the task does not say; more than any measured start needed (docs/product.md 7).
+SYNC_TIMEOUT = 60.0
+CONNECTED_TIMEOUT = 20.0
 OUT_OF_SYNC_AFTER = 4.0  # seconds after which a ready node that is out of sync stays so
 DROPPED_AFTER = 10.0  # seconds after which a lost connection stays lost
 
@@ -77,7 +80,7 @@ def wait_for_sync(
         if stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER):
             restart = "out_of_sync"
             return True, " ".join(lacks)
-        if is_apart and unseen <= session.ask(node, peers_since_start):
+        if is_apart and unseen <= session.ask(node, session.dialect.peers_since_start):
             restart = "unconnected"
             return True, "%s has lost its connections to %s." % (node, ", ".join(sorted(unseen)))
         is_late = look.members[node].trouble == "not ready"

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ...cluster.findings import Finding
+from ...basics.errors import Data, with_code
+from ...basics.findings import Finding
 from ...cluster.look import Look
-from ...cluster.model import Data, with_code
 from ...cluster.plan import Plan
 from ..session import Session
 from .comparison import PLAYS, Host, compare, merged

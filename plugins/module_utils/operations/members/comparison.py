@@ -15,7 +15,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from ...cluster.findings import Finding
+from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...host.running import NOT_OURS

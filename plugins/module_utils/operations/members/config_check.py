@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.names import is_node_id
-from ...cluster.options import options
-from ...cluster.text_files import toml
+from ...basics.errors import AetherError, Data, Options
+from ...basics.names import is_node_id
+from ...basics.options import options
+from ...basics.text_files import toml
 from ...host.config_rules import list_findings, peer_findings, port_findings, secret_findings
 from ...host.configuration import SIZES, broken_rule, values
 

@@ -11,7 +11,6 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from ...api.client import EndpointTrouble
-from ...api.dialects.v1 import metrics
 from ...cluster.look import Look
 from ..session import Session
 
@@ -30,9 +29,13 @@ def without_dead(session: Session, look: Look, declared: Collection[str]) -> Loo
         return look
     member = session.endpoint_of(leader)
     try:
-        before = metrics(session.client, member)
+        before = session.dialect.metrics(session.client, member)
         time.sleep(SILENT_AFTER)
-        changed = {now["node"] for now in metrics(session.client, member) if now not in before}
+        changed = {
+            now["node"]
+            for now in session.dialect.metrics(session.client, member)
+            if now not in before
+        }
     except EndpointTrouble:
         return look
     if not changed - {leader, *declared}:  # the leader hears no other member either

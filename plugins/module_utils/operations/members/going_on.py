@@ -12,10 +12,10 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from ...basics.errors import AetherError
+from ...basics.times import seconds_of
 from ...cluster.look import Look
-from ...cluster.model import AetherError
 from ...cluster.plan import Plan
-from ...cluster.times import seconds_of
 
 Host = Mapping[str, Any]
 

@@ -17,11 +17,10 @@ from urllib.parse import urlsplit
 
 from ...api.client import Endpoint, EndpointTrouble
 from ...api.deadlines import leave
-from ...api.dialects.application import schemas
-from ...cluster.findings import Finding
+from ...basics.errors import AetherError, Options
+from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.migrations import still_migrating
-from ...cluster.model import AetherError, Options
 from ...cluster.placement import wanted_numbers
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
@@ -118,7 +117,7 @@ def migrating(session: Session) -> list[Finding]:
         return []
     leave(SHORTEST_LOOK)  # the look may have used up the time of a wait
     try:
-        return still_migrating(session.ask(look.witness.id, schemas))
+        return still_migrating(session.ask(look.witness.id, session.dialect.schemas))
     except EndpointTrouble as error:
         if error.trouble.kind == "not_aether":  # a release without migrations
             return []

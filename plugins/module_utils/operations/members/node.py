@@ -9,18 +9,19 @@ It may be a member in sync, connected to others, or gone.
 
 from __future__ import annotations
 
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options
+from ...basics.errors import AetherError, Data, Options
+from ...basics.options import options
 from ..history import with_history
 from ..session import Session, common_result
 from .arrival import (
+    CONNECTED_TIMEOUT,
+    SYNC_TIMEOUT,
     node_result,
     put_on_duty,
     wait_for_peers,
     wait_for_sync,
     wait_until_gone,
 )
-from .node_change import CONNECTED_TIMEOUT, SYNC_TIMEOUT, NodeChange
 from .quorum_check import refuse_strangers
 from .trial import after_trial, application_of
 
@@ -47,7 +48,8 @@ def run(params: Options, session: Session) -> Data:
     if state not in TIMEOUTS:
         application_of(params)  # refuses them before the member is touched
         return with_history(
-            session, lambda: NodeChange(after_trial(params, session), session).run()
+            session,
+            lambda: session.generation.members.change(after_trial(params, session), session),
         )
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
     if state == "connected":

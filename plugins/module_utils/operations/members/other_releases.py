@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...cluster.findings import Finding
+from ...basics.findings import Finding
+from ...basics.release import Release, refusal
 from ...cluster.plan import Plan
-from ...generations.release import Release, refusal
 from .hosts import Host
 
 

@@ -11,16 +11,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from ...cluster.changes import plan_changes
-from ...cluster.findings import Finding
+from ...basics.errors import Data, Options
+from ...basics.findings import Finding
+from ...basics.options import options
+from ...basics.times import utc
+from ...basics.waiting import Polled
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
-from ...cluster.model import Data, Options
-from ...cluster.options import options
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
-from ...cluster.times import utc
-from ...cluster.waiting import Polled
 from ...host.config_rules import KEY_ROLES
 from ..former_results import of_plan
 from ..session import Session, common_result
@@ -103,7 +102,7 @@ def _plan(
         look = without_dead(session, session.look(), dead)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
-        plan = plan_changes(look, replace(want, restarted_within=within))
+        plan = session.generation.members.plan(look, replace(want, restarted_within=within))
         refusals = [*plan.refusals, *silent(hosts, look, plan)]
         if want.change not in ("start", "full_restart") and plan.steps:
             refusals += migrating(session)

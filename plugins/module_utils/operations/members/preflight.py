@@ -10,9 +10,9 @@ It also checks the access to running nodes.
 from __future__ import annotations
 
 from ...api.client import missing_httpx
-from ...cluster.findings import ERROR, NOTE, Finding
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import ERROR, NOTE, Finding
+from ...basics.options import options
 from ...host.config_rules import KEY_ROLES
 from ...host.preflight import check_hosts, lines
 from ..session import Session
@@ -28,11 +28,16 @@ NEEDS_CLUSTER = False
 NO_ACCESS = ("unauthorized", "tls")  # codes of members that run, but refuse the plays
 
 
-def run(params: Options, _session: object) -> Data:
+def run(params: Options, connect: type[Session]) -> Data:
     """Raises AetherError (``preflight``) with all findings at once."""
     hosts, retired = params["hosts"], len(params["retired"] or ())
     findings = check_hosts(
-        hosts, params["allow_even"], params["leaving"], params["accept"], retired, _access(params)
+        hosts,
+        params["allow_even"],
+        params["leaving"],
+        params["accept"],
+        retired,
+        _access(params, connect),
     )
     errors = sorted({finding.code for finding in findings if finding.level == ERROR})
     shown = list(lines(findings))
@@ -48,7 +53,7 @@ def run(params: Options, _session: object) -> Data:
     return result
 
 
-def _access(params: Options) -> list[Finding]:
+def _access(params: Options, connect: type[Session]) -> list[Finding]:
     """Whether running nodes refuse the plays, or the API key does not have ``key_role``.
 
     With the role VIEWER no node is asked.
@@ -61,7 +66,7 @@ def _access(params: Options) -> list[Finding]:
         return []
     members = {"members": list(running), "endpoints": list(running.values()), "retired": None}
     try:
-        with Session({**params, **members}, check_mode=True) as session:
+        with connect({**params, **members}, check_mode=True) as session:
             refused = [r for r in session.look().reasons if r.code in NO_ACCESS]
             refused += key_refusals(params["key_role"], session)
     except AetherError as error:

@@ -8,15 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...basics.errors import AetherError, Data, Options, explain, with_code
+from ...basics.options import options
+from ...basics.waiting import Lasting, Polled
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look, reasons_as_data
-from ...cluster.lost_majority import oldest_without_leader
-from ...cluster.model import AetherError, Data, Options, explain, with_code
-from ...cluster.options import options
 from ...cluster.placement import given_up, not_activated, unsettled
 from ...cluster.report import status_table
-from ...cluster.waiting import Lasting, Polled
-from ..applications.missing_instances import start_missing
 from ..session import Session, common_result
 
 ARGUMENT_SPEC = options(
@@ -71,7 +69,7 @@ def run(params: Options, session: Session) -> Data:
     unstable = "The requirement was met, but not for %g s without interruption."
     why = explain(reasons) or with_code(unstable % params["stable_for"], "not_stable")
     unled = [m.id for m in look.members.values() if m.ready and not m.healthy]
-    oldest = next(filter(None, map(oldest_without_leader, reversed(looks))), None)
+    oldest = next(filter(None, map(session.generation.members.stuck, reversed(looks))), None)
     raise AetherError(
         "quorum",
         "The cluster %s: %s" % (what, why),
@@ -94,7 +92,7 @@ def make_whole(session: Session, timeout: float) -> str:
     def poll() -> Polled:
         look = session.observe()
         if short.has_lasted(given_up(look), GIVEN_UP_AFTER) and not said:
-            said.extend(start_missing(session, look))
+            said.extend(session.generation.members.start_missing(session, look))
         moving = unsettled(look)
         return not moving, " ".join(moving) or "All slices are active."
 

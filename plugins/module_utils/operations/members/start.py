@@ -14,9 +14,8 @@ from contextlib import suppress
 from typing import Any
 
 from ...api.client import EndpointTrouble
-from ...api.dialects.v1 import STATUS
-from ...cluster.model import AetherError, explain
-from ...cluster.waiting import Polled
+from ...basics.errors import AetherError, explain
+from ...basics.waiting import Polled
 from ...host.startup import check_start
 from ..session import Session
 
@@ -48,7 +47,9 @@ def verify_start(
     # With a key, the node is asked without one, too.
     if has_answered and (wanted.get("keys") or start.get("keys")) and dialect.HAS_IDS:
         with suppress(EndpointTrouble):
-            answer = session.client.probe(endpoint, "GET", STATUS, headers={"X-API-Key": ""})
+            answer = session.client.probe(
+                endpoint, "GET", session.dialect.STATUS, headers={"X-API-Key": ""}
+            )
             is_open = answer.status == 200
     more = {"node": name, "open": is_open, "quiet": not dialect.HAS_LISTS}
     findings = check_start(start, {**wanted, **more})

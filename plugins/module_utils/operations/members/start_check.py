@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options, required
+from ...basics.errors import AetherError, Data, Options
+from ...basics.options import options, required
 from ..session import Session, common_result
 from .start import ANSWER_TIMEOUT, verify_start
 

@@ -13,15 +13,15 @@ from typing import Any
 
 from ...api.application import Requests, checked_headers
 from ...api.client import Endpoint
-from ...api.dialects.application import member_settings
 from ...api.endpoints import at_port
+from ...basics.errors import AetherError, Options
+from ...basics.waiting import Lasting, Polled
 from ...cluster.answers import Answered, unproven, worse
 from ...cluster.answers import measure as counted
 from ...cluster.failures import lasting_failures
 from ...cluster.load import Load
 from ...cluster.look import Look
-from ...cluster.model import ACTIVE, AetherError, Options
-from ...cluster.waiting import Lasting, Polled
+from ...cluster.model import ACTIVE
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
@@ -117,7 +117,7 @@ def _worse(node: str, why: str) -> AetherError:
 
 def _applications(session: Session) -> list[Endpoint]:
     """Where the application is asked: on each member that tells its port."""
-    told, troubles = ask_members(session, able(session), member_settings)
+    told, troubles = ask_members(session, able(session), session.dialect.member_settings)
     for entry in troubles.items():
         session.say("The application on %s is not asked: %s" % entry)
     return [at_port(session.endpoint_of(m), known.port) for m, known in told.items()]

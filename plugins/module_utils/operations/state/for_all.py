@@ -11,10 +11,10 @@ from itertools import product
 from typing import Any, Callable
 
 from ...api.client import Write
-from ...cluster.model import AetherError, Data
-from ...cluster.options import options
+from ...basics.errors import AetherError, Data
+from ...basics.options import options
+from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.waiting import SOON, Polled, Waited
 from ...host.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
 from ..through import (

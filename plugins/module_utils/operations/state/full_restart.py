@@ -10,8 +10,8 @@ import base64
 import os
 import time
 
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.times import stamp
+from ...basics.errors import AetherError, Data, Options
+from ...basics.times import stamp
 from ...saving import restart_journal, saved
 from ..former_results import of_cluster
 from ..session import Session

@@ -19,15 +19,15 @@ from pathlib import Path
 from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble
-from ...api.dialects.v1 import documents, download
+from ...api.management.settings import DEFAULT_THRESHOLDS
+from ...basics.errors import AetherError, Data
+from ...basics.findings import Finding
+from ...basics.names import base
+from ...basics.times import utc
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.failures import removed_by_product
-from ...cluster.findings import Finding
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data
-from ...cluster.names import base
 from ...cluster.report import columns
-from ...cluster.times import utc
 from ...saving import saved, stored
 from ...saving.agreement import agreement, continued
 from ...saving.blueprint_files import text_of, whole_file
@@ -35,7 +35,6 @@ from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, summary
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
-from ..applications.missing_instances import downgraded
 from ..session import Session, common_result
 from ..through import ask_each, ask_members
 
@@ -66,7 +65,7 @@ class Gathered:
 
     def __init__(self, session: Session, look: Look, source: str = "", before: Saved | None = None):
         self.session, self.look = session, look
-        self.defaults = session.dialect.DEFAULT_THRESHOLDS
+        self.defaults = DEFAULT_THRESHOLDS
         self.removed: list[str] = []
         self.without_jar: list[str] = []
         self._jars: Jars | None = None
@@ -91,7 +90,7 @@ class Gathered:
         strangers = set(state.counts or ()) - set(state.names())
         if not strangers or not dormant(state) or not self.look.reliable:
             return state
-        replaced = downgraded(self.session)
+        replaced = self.session.generation.members.downgraded(self.session)
         names = {base(artifact) for artifact in replaced}
         counts = {a: n for a, n in (state.counts or {}).items() if base(a) not in names}
         parts = (part for blueprint in state.blueprints for part in blueprint.slices)
@@ -135,7 +134,7 @@ class Gathered:
         """The state that one member shows, without artifacts. Raises EndpointTrouble."""
         dialect = self.session.dialect
         view = next(view for view in self.look.answering if view.endpoint == endpoint.url)
-        shown = documents(client, endpoint, sorted(view.blueprints))
+        shown = dialect.documents(client, endpoint, sorted(view.blueprints))
         levels = dialect.alert_levels(client, endpoint).items()
         # A member without a quorum keeps its slices, but hides them (recording failures).
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
@@ -162,7 +161,7 @@ class Gathered:
         members = dict.fromkeys([*self.agreed.members, *self.told])
         for member in sorted(members, key=session.hanging.count):
             try:
-                data = session.ask(member, download, artifact, size)
+                data = session.ask(member, session.dialect.download, artifact, size)
             except EndpointTrouble as error:
                 session.hanging += [member] if error.trouble.kind == "hanging" else []
                 self.unreadable[artifact] = "%s: %s" % (member, error)

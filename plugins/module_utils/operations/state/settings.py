@@ -14,8 +14,8 @@ import re
 from typing import Any
 
 from ...api.client import Client, Endpoint, Write
-from ...cluster.model import Data, Options
-from ...cluster.options import options
+from ...basics.errors import Data, Options
+from ...basics.options import options
 from ...host.configuration import is_hidden
 from ..session import Session
 from ..through import bad_input
@@ -36,7 +36,7 @@ def run(params: Options, session: Session) -> Data:
 
     def read(client: Client, member: Endpoint) -> Shown:
         config = dialect.overrides(client, member)
-        shown = {"config": config, "logging": dialect.levels(client, member)}
+        shown: Data = {"config": config, "logging": dialect.levels(client, member)}
         return {
             "%s %s" % (kind, name): HIDDEN if value is None else value
             for kind, values in shown.items()

@@ -17,16 +17,16 @@ from dataclasses import replace
 from functools import partial
 
 from ...api.client import Write
-from ...api.dialects.v1 import OWN_NOTE
+from ...api.management.settings import OWN_NOTE
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import Finding
+from ...basics.options import options, required
+from ...basics.text_files import read_text
+from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
-from ...cluster.findings import Finding
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options, required
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, lacking, progress
-from ...cluster.text_files import read_text
-from ...cluster.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits

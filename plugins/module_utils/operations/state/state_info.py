@@ -10,8 +10,8 @@ neither in the cluster nor on disk.
 
 from __future__ import annotations
 
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options
+from ...basics.errors import AetherError, Data, Options
+from ...basics.options import options
 from ...saving import restart_journal, saved
 from ..session import Session
 from . import full_restart

@@ -10,9 +10,9 @@ import re
 import sys
 
 from ...api.client import Client, Endpoint, Write
+from ...basics.errors import Data, Options
+from ...basics.options import options, required
 from ...cluster.load import THRESHOLDS
-from ...cluster.model import Data, Options
-from ...cluster.options import options, required
 from ..session import Session
 from ..through import bad_input
 from .for_all import SPEC, Shown, set_for_all

@@ -12,12 +12,12 @@ from dataclasses import replace
 from typing import Any
 
 from ...api.client import EndpointTrouble
+from ...basics.errors import AetherError, Data, Options, with_code
+from ...basics.findings import WARNING
+from ...basics.options import options
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
-from ...cluster.findings import WARNING
 from ...cluster.load import Load, Machine, in_window
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data, Options, with_code
-from ...cluster.options import options
 from ...cluster.report import columns
 from ...cluster.sizing import PROFILES
 from ..session import Session, common_result

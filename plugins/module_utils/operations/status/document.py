@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...api.minting import by_hand, times_of
+from ...basics.errors import Data
 from ...cluster.look import Look
-from ...cluster.model import Data
 from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ..former_results import of_cluster

@@ -15,18 +15,17 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from ...api.node_release import OF_APRIL, of_node
+from ...basics.errors import AetherError, Data, Options
+from ...basics.options import options
+from ...basics.query import Query
+from ...basics.waiting import Polled, Waited
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.look import Look
-from ...cluster.model import AetherError, Data, Options
-from ...cluster.options import options
 from ...cluster.placement import not_activated, unsettled
-from ...cluster.query import Query
 from ...cluster.report import certificate_line, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
-from ...cluster.waiting import Polled, Waited
-from ...generations.node import OF_APRIL, of_node
 from ...saving.keepers import ask_keepers, sentence
-from ..applications.missing_instances import downgraded
 from ..members.comparison import Comparison, compare
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
@@ -133,7 +132,10 @@ def _result(
     removed = removed_by_product(events, look.witness.blueprints)
     slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
     with suppress(AetherError):  # the table shows a member that does not answer
-        slices += [ToFix(sentence, RELEASE) for sentence in downgraded(session).values()]
+        slices += [
+            ToFix(sentence, RELEASE)
+            for sentence in session.generation.members.downgraded(session).values()
+        ]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
     to_fix = with_hosts(to_fix, compared, look)

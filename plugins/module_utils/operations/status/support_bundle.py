@@ -11,10 +11,9 @@ from __future__ import annotations
 
 from dataclasses import asdict, replace
 
-from ...cluster.changes import plan_changes
+from ...basics.errors import Data, Options
+from ...basics.options import options, with_defaults
 from ...cluster.look import Look
-from ...cluster.model import Data, Options
-from ...cluster.options import options, with_defaults
 from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
@@ -49,20 +48,20 @@ def run(params: Options, session: Session) -> Data:
         },
         document=document,
         troubles=troubles,
-        steps=left_to_do(params, look),
+        steps=left_to_do(params, session, look),
         unsettled=unsettled(look),
     )
 
 
-def left_to_do(params: Options, look: Look) -> list[str]:
+def left_to_do(params: Options, session: Session, look: Look) -> list[str]:
     """The steps until the members are as the inventory says. They show how far a change came."""
     options = with_defaults(plan_info.ARGUMENT_SPEC, **params, allow_even=True, allow_small=True)
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
     want = wanted({**options, "change": change})
-    plan = plan_changes(look, want)
+    plan = session.generation.members.plan(look, want)
     if plan.done:
-        plan = plan_changes(look, replace(want, change="upgrade"))
+        plan = session.generation.members.plan(look, replace(want, change="upgrade"))
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
     found = [refusal.sentence for refusal in silent(params["hosts"], look, plan)]

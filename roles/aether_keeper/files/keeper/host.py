@@ -12,13 +12,13 @@ import time
 from typing import Any
 
 from aether.api.endpoints import parse_endpoints
+from aether.basics.errors import AetherError
+from aether.basics.release import refusal
 from aether.cluster.look import Look
-from aether.cluster.model import AetherError
-from aether.generations.jar import of_jar
-from aether.generations.release import refusal
+from aether.generations.session import Session
 from aether.host.booting import is_locked
 from aether.host.jar_folder import JarFolder
-from aether.operations.session import Session
+from aether.host.node_jar import of_jar
 from aether.saving.keepers import ask_keepers
 from aether.saving.keeping import still_forming
 from aether.saving.shelf import Shelf

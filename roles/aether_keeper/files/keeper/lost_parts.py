@@ -10,11 +10,11 @@ import time
 from contextlib import suppress
 
 from aether.api.client import EndpointTrouble
+from aether.basics.options import with_defaults
 from aether.cluster.look import Look
-from aether.cluster.options import with_defaults
 from aether.cluster.placement import given_up, wanted_numbers
+from aether.generations.alpha.missing_instances import apply_again, downgraded, start_missing
 from aether.operations.applications.jars import upload_through
-from aether.operations.applications.missing_instances import apply_again, downgraded, start_missing
 from aether.operations.session import Session
 from aether.operations.state import state
 from aether.operations.through import key_refusals

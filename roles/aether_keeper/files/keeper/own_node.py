@@ -14,6 +14,7 @@ from aether.api.client import EndpointTrouble
 from aether.cluster.entries import OLD_AFTER
 from aether.cluster.look import Look
 from aether.cluster.model import Trouble, View
+from aether.generations.alpha.api import v1
 from aether.host.booting import is_locked
 from aether.operations.session import Session
 from aether.saving.keeping import ran_on
@@ -149,7 +150,7 @@ class OwnNode:
             # Perhaps the first member never returns. Then the others can only join this node, and
             # not before it notices the loss.
             log("%s has not noticed that the majority is lost. The keeper makes it notice." % me)
-            session.ask(me, session.dialect.make_it_send)
+            session.ask(me, v1.make_it_send)
             self.due = None
 
     def _is_spare(self, look: Look) -> bool:
@@ -161,7 +162,7 @@ class OwnNode:
 
         None if that is unknown, because the API key may only read.
         """
-        method, path, body = session.dialect.change_nothing()
+        method, path, body = v1.change_nothing()
         with self.host.connect() as writing, writing.client.within(requests=1.5):
             own = writing.endpoint_of(self.host.me)
             try:

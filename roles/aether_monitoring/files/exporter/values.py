@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from aether.basics.times import seconds_of
 from aether.cluster.failures import Event, removed_by_product
 from aether.cluster.look import Look
 from aether.cluster.model import View
-from aether.cluster.times import seconds_of
 from aether.saving.keepers import Report
 
 Sample = tuple[Any, ...]

@@ -16,11 +16,11 @@ from typing import Any
 
 from aether.api.client import Endpoint, EndpointTrouble
 from aether.api.deadlines import within
-from aether.api.dialects.events import slice_events
 from aether.api.minting import by_hand, times_of
+from aether.basics.errors import AetherError
 from aether.cluster.failures import Event
-from aether.cluster.model import AetherError, View
-from aether.operations.session import Session
+from aether.cluster.model import View
+from aether.generations.session import Session
 from aether.saving.keepers import ask_keepers
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
@@ -120,7 +120,9 @@ class Watcher:
                 try:
                     load = dialect.read_load(client, endpoint)
                     certificate = dialect.certificate(client, endpoint)
-                    events.extend(slice_events(client, endpoint) if dialect.SHOWS_STATE else ())
+                    events.extend(
+                        dialect.slice_events(client, endpoint) if dialect.SHOWS_STATE else ()
+                    )
                 except EndpointTrouble as error:
                     trouble = error.trouble
                 samples.extend(of_answer(view, time.monotonic() - start, load, certificate))

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import codecs
 
-from .model import AetherError
+from .errors import AetherError
 
 try:
     import tomllib  # since Python 3.11

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from ..cluster.names import version_of
+from .names import version_of
 
 # Generations. The releases of one generation have the same API, and change members in the same way.
 ALPHA, RC4, NONE = "alpha", "rc4", "none"

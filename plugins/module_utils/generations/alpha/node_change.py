@@ -14,30 +14,36 @@ import time
 from dataclasses import replace
 from typing import Any
 
-from ...cluster.changes import check_step
-from ...cluster.findings import Finding
-from ...cluster.model import AetherError, Data, Options, explain
-from ...cluster.ordering import needed
+from ...basics.errors import AetherError, Data, Options, explain
+from ...basics.findings import Finding
+from ...basics.waiting import SOON, Polled
 from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
 from ...cluster.plan import Step
-from ...cluster.waiting import SOON, Polled
-from ..applications.jars import upload_again
-from ..applications.missing_instances import undo_autoscaling
-from ..applications.slice_jars import provide
-from ..ending import finished_first
-from ..session import Session, common_result
-from ..through import write_through
-from .arrival import Arrival, node_result, wait_for_peers, wait_for_sync, wait_until_gone
-from .hosts import migrating
-from .quorum_check import make_whole
-from .start import verify_start
-from .trial import application_of, try_out
+from ...cluster.quorum import needed
+from ...operations.applications.jars import upload_again
+from ...operations.applications.slice_jars import provide
+from ...operations.ending import finished_first
+from ...operations.members.arrival import (
+    CONNECTED_TIMEOUT,
+    SYNC_TIMEOUT,
+    Arrival,
+    node_result,
+    wait_for_peers,
+    wait_for_sync,
+    wait_until_gone,
+)
+from ...operations.members.hosts import migrating
+from ...operations.members.quorum_check import make_whole
+from ...operations.members.start import verify_start
+from ...operations.members.trial import application_of, try_out
+from ...operations.session import Session, common_result
+from ...operations.through import write_through
+from .api import v1
+from .changes import check_step
+from .missing_instances import undo_autoscaling
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0
-# If the task does not say; more than any measured start needed (docs/product.md 7).
-SYNC_TIMEOUT = 60.0
-CONNECTED_TIMEOUT = 20.0
 # The first leader is elected 2 s after the majority runs, or later. An earlier restart delays it.
 FORMING_AFTER = 20.0
 # The first writes take 3 s, or hang until one more node runs (docs/product.md 2).
@@ -229,7 +235,7 @@ class NodeChange:
         try:
             why = "the others notice with it that %s is stopped" % node
             with session.client.within(0.5):  # a write that hangs ends when this node is back
-                request = session.dialect.change_nothing()
+                request = v1.change_nothing()
                 write_through(session, request, why, another_leads)
             session.wait(poll, HANDOVER_TIMEOUT, longest_pause=SOON)
         except AetherError as error:

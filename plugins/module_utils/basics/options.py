@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from .model import Data
+from .errors import Data
 
 
 def options(kind: str = "", /, **defaults: Any) -> dict[str, Data]:

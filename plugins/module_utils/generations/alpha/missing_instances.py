@@ -13,14 +13,14 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...basics.errors import AetherError
 from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
-from ...cluster.model import AetherError
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ...cluster.succession import former_versions
-from ..session import Session
-from ..through import write_through
-from .released import former_blueprint, read_documents
+from ...operations.applications.released import former_blueprint, read_documents
+from ...operations.session import Session
+from ...operations.through import write_through
 
 
 def start_missing(session: Session, look: Look) -> list[str]:

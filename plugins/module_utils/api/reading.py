@@ -12,14 +12,15 @@ fields are ignored. Missing ones have a default, because the product omits empty
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import wraps
 from typing import Any, Callable, NamedTuple
+from urllib.parse import quote
 
-from ...cluster.model import Data, View
-from ...cluster.names import LONGEST, is_artifact, is_node_id
-from ..client import LONGEST_SENTENCE, Answer, Client
-from ..endpoints import Endpoint, EndpointTrouble
+from ..basics.errors import Data
+from ..basics.names import LONGEST, is_artifact, is_node_id
+from .client import LONGEST_SENTENCE, Answer, Client, refusal
+from .endpoints import Endpoint, EndpointTrouble
 
+Entries = list[Data]
 MOST = 1_000  # slices, or instances of one; far above real clusters
 MOST_NODES = 100  # members and workers
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
@@ -148,18 +149,16 @@ def read_list(client: Client, endpoint: Endpoint, path: str, most: int = MOST) -
     return Fields(document, "%s answers %s" % (endpoint.url, path)).objects("list", most)
 
 
-def view(ask: Callable[[Client, Endpoint], View]) -> Callable[[Client, Endpoint], View]:
-    """Lets a member that cannot be read have a view with its ``trouble``.
+def known(client: Client, endpoint: Endpoint, path: str, absent: str) -> Fields | None:
+    """None if the member has no such thing. ``absent``: a part of its error then."""
+    answer = client.read(endpoint, path, accept=(200, 404, 500))
+    if answer.status == 200:
+        return fields(answer, endpoint, path)
+    if absent in answer.error:
+        return None
+    raise refusal(endpoint, path, answer)
 
-    All requests together take at most twice the time limit of one.
-    """
 
-    @wraps(ask)
-    def read_view(client: Client, endpoint: Endpoint) -> View:
-        try:
-            with client.within(requests=2):
-                return ask(client, endpoint)
-        except EndpointTrouble as error:
-            return View(endpoint=endpoint.url, name=endpoint.name, trouble=error.trouble)
-
-    return read_view
+def below(path: str, name: str) -> str:
+    """The path of something that has a name."""
+    return "%s/%s" % (path, quote(name, safe=":"))

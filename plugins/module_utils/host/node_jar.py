@@ -13,8 +13,8 @@ import struct
 import zlib
 from glob import escape, glob
 
-from ..cluster.model import Data
-from .release import APRIL_CANDIDATE, Release, of_version
+from ..basics.errors import Data
+from ..basics.release import APRIL_CANDIDATE, Release, of_version
 
 MANIFEST = "META-INF/MANIFEST.MF"
 POM = "META-INF/maven/org.pragmatica-lite.aether/node/pom.properties"

@@ -11,16 +11,15 @@ members, their peer lists and the leader count.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, reduce
 from itertools import product
 
-from .plan import Step
-from .quorum import majority
+from ...cluster.plan import Step
+from ...cluster.quorum import needed
+from ...cluster.situation import Lists
 
 # The peer list of each member that runs and is in sync.
-Lists = Mapping[str, frozenset[str]]
 
 
 @dataclass(frozen=True)
@@ -139,11 +138,6 @@ def unsafe(lists: Lists, step: Step, leader: str) -> str:
     ):
         return "no_margin"
     return "split" if can_split(then) and not can_split(lists) else ""
-
-
-def needed(peers: Collection[str]) -> int:
-    """How many connected nodes, itself included, a node with this peer list needs."""
-    return majority(len(peers))
 
 
 def can_split(lists: Lists) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from .model import AetherError
+from .errors import AetherError
 
 try:
     import jmespath

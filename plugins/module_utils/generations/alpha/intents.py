@@ -28,9 +28,9 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote
 
-from ..cluster.model import AetherError, Data
-from ..cluster.times import utc
-from . import stored
+from ...basics.errors import AetherError, Data
+from ...basics.times import utc
+from ...saving import stored
 
 FORMAT = 1
 FORM = {

@@ -6,13 +6,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
-from .look import Look
-from .ordering import needed
-from .plan import Step
-from .refusals import Refused, found, refuse
-from .situation import Situation, shown_only_by
+from ...cluster.look import Look
+from ...cluster.plan import Step, start_in_turn
+from ...cluster.quorum import needed
+from ...cluster.refusals import Refused, found, refuse
+from ...cluster.situation import Situation, shown_only_by
 
 # Nodes that started within so many seconds may have kept each other from forming a cluster.
 SAME_START = 60
@@ -52,15 +50,6 @@ def regain_majority(cluster: Situation) -> list[Step]:
         why = "%s starts: the cluster has no majority without it."
         return stops + start_in_turn(to_start, listed, running, why)
     raise Refused(*found(no_majority=look.why_not("majority")))
-
-
-def start_in_turn(
-    nodes: Sequence[str], peers: tuple[str, ...], running: Sequence[str], reason: str
-) -> list[Step]:
-    return [
-        Step(i, "form", peers, reason % i, earlier=(*running, *nodes[:n]))
-        for n, i in enumerate(nodes)
-    ]
 
 
 def oldest_without_leader(look: Look) -> str | None:

@@ -13,14 +13,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from .findings import Finding
-from .full_restart import plan_full_restart
-from .look import Look
-from .lost_majority import oldest_without_leader, regain_majority, start_in_turn, started_together
-from .ordering import Change, find_steps, needed, unsafe
-from .plan import Plan, Step, Want
-from .quorum import majority
-from .refusals import (
+from ...basics.findings import Finding
+from ...cluster.full_restart import plan_full_restart
+from ...cluster.look import Look
+from ...cluster.plan import Plan, Step, Want, start_in_turn
+from ...cluster.quorum import majority, needed
+from ...cluster.refusals import (
     FOREIGN,
     LOCKED,
     Refused,
@@ -31,7 +29,9 @@ from .refusals import (
     wrong_nodes,
     wrong_size,
 )
-from .situation import Situation, shown_only_by
+from ...cluster.situation import Situation, shown_only_by
+from .lost_majority import oldest_without_leader, regain_majority, started_together
+from .ordering import Change, find_steps, unsafe
 
 
 def plan_changes(look: Look, want: Want) -> Plan:

@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial
 
-from ..api.client import Client, Endpoint, EndpointTrouble
-from ..cluster.names import is_node_id
-from .release import ALPHA, NONE, Release, of_version, refusal
+from ..basics.names import is_node_id
+from ..basics.release import ALPHA, NONE, Release, of_version, refusal
+from .client import Client, Endpoint, EndpointTrouble
 
 # Their nodes give the same answers.
 OF_APRIL = Release("1.0.0-alpha or the April candidate", ALPHA)

@@ -1,0 +1,90 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the members tell about the applications on them (docs/product.md 6 and 9)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+
+from ...cluster.migrations import Schema
+from ...cluster.needs import MemberSettings, Route
+from ..client import Client, Endpoint, Write
+from ..reading import (
+    read,
+)
+from .events import Events
+
+KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
+MISSING = re.compile(r"Config section not found: ([\w.-]+)")
+DEFAULT_PORT = 8070
+PORT = re.compile(r"[1-9][0-9]{0,4}")
+
+
+class Applications(Events):
+    BLUEPRINT: str
+    CONFIG: str
+    ROUTES: str
+    SCHEMA: str
+
+    def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
+        """Raises EndpointTrouble."""
+        found = read(client, endpoint, self.CONFIG)
+        values = {name: str(found.plain[name]) for name in found.names()}
+        port = values.get("app-http.port", "")
+        return MemberSettings(
+            endpoint.name or endpoint.url,
+            frozenset(section for name in values for section in _sections(name)),
+            _access(values),
+            int(port) if PORT.fullmatch(port) else DEFAULT_PORT,
+            self._missed(client, endpoint),
+        )
+
+    def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:
+        """The routes of all slices. Raises EndpointTrouble."""
+        entries = read(client, endpoint, self.ROUTES).objects("routes")
+        return [Route(e.text("method"), e.text("path"), e.text("security")) for e in entries]
+
+    def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
+        """Section of a database -> its last migration. Raises EndpointTrouble."""
+        return {
+            e.text("datasource"): Schema(
+                e.whole("currentVersion") or 0, e.text("lastMigration"), e.text("status")
+            )
+            for e in read(client, endpoint, self.SCHEMA + "/status").objects("datasources")
+        }
+
+    def deploy(self, artifact: str) -> Write:
+        """The write that applies the blueprint in a JAR, and runs its migrations."""
+        return "POST", self.BLUEPRINT + "/deploy", {"artifact": artifact}
+
+    def retry(self, section: str) -> Write:
+        """The write that tries a failed migration again."""
+        return "POST", "%s/retry/%s" % (self.SCHEMA, section), {}
+
+    def baseline(self, section: str, version: int) -> Write:
+        """The write that declares the migrations of a database done, up to a version."""
+        return "POST", "%s/baseline/%s?version=%d" % (self.SCHEMA, section, version), {}
+
+    def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
+        """Sections that a slice did not find on this member since it started."""
+        failures = [e for e in self.slice_events(client, endpoint) if e.node == endpoint.name]
+        return frozenset(name for e in failures for name in MISSING.findall(e.reason))
+
+
+def _sections(name: str) -> Collection[str]:
+    """Every section that a key is in: a.b.c is in a and in a.b."""
+    parts = name.split(".")
+    return {".".join(parts[:end]) for end in range(1, len(parts))}
+
+
+def _access(values: Mapping[str, str]) -> str:
+    """Who may use the application's port, see MemberSettings."""
+    mode = values.get("app-http.security_mode", "").lower()
+    if mode == "jwt":
+        return "jwt" if "app-http.jwks_url" in values else "public"
+    if mode in ("none", "api_key"):
+        return "open" if mode == "none" else mode
+    return "api_key" if any(name.startswith(KEYS) for name in values) else "open"

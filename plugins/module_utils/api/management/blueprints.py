@@ -1,0 +1,145 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Requests about blueprints and their slices."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+from ...basics.errors import Data
+from ...basics.names import base
+from ...cluster.blueprints import Document
+from ..client import Client, Endpoint, Write, refusal
+from ..reading import (
+    COUNT,
+    FLAG,
+    TEXT,
+    Entries,
+    Fields,
+    below,
+    fields,
+    known,
+    read,
+)
+
+DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
+
+
+class Blueprints:
+    BLUEPRINT: str
+    BLUEPRINTS: str  # the list
+    SLICES: str
+    SCALE: str
+    DEPLOYMENTS: str
+
+    def scale(self, artifact: str, instances: int) -> Write:
+        return "POST", self.SCALE, {"artifact": artifact, "instances": instances}
+
+    def apply(self, text: str) -> Write:
+        """Of a blueprint in TOML. The cluster may still reject it later (docs/product.md 6)."""
+        return "POST", self.BLUEPRINT, text
+
+    def delete(self, identity: str) -> Write:
+        """Of a blueprint and its slices. An unknown one gives 200, too."""
+        return "DELETE", below(self.BLUEPRINT, identity), None
+
+    def validate(
+        self, client: Client, endpoint: Endpoint, text: str
+    ) -> tuple[list[str], list[str]]:
+        """(errors, warnings) of a member about a blueprint. Changes nothing."""
+        path = self.BLUEPRINT + "/validate"
+        answer = client.probe(endpoint, "POST", path, text)
+        if answer.status != 200:
+            raise refusal(endpoint, path, answer)
+        found = fields(answer, endpoint, path)
+        errors, warnings = (list(map(str, found.entries(name))) for name in ("errors", "warnings"))
+        is_valid = errors or found.get("valid", FLAG)
+        return errors if is_valid else ["The cluster refuses it without a reason."], warnings
+
+    def blueprint(self, client: Client, endpoint: Endpoint, identity: str) -> Data | None:
+        """A blueprint of the cluster. None if the member does not have it. Raises EndpointTrouble.
+
+        The answer for an unknown one is 500 with an error text (docs/product.md 4). Only ask
+        members in sync.
+        """
+        found = known(client, endpoint, below(self.BLUEPRINT, identity), "Blueprint not found")
+        if found is None:
+            return None
+        if found.artifact("id") != identity:
+            raise found.unfit(identity, "id")
+        slices = [
+            {
+                "artifact": entry.artifact("artifact"),
+                "instances": entry.get("instances", COUNT),
+                "dependency": bool(entry.get("isDependency", FLAG)),
+            }
+            for entry in found.objects("slices")
+        ]
+        return {"id": identity, "slices": slices}
+
+    def blueprints(self, client: Client, endpoint: Endpoint) -> Entries:
+        return self._present(client, endpoint, self._sizes(client, endpoint))
+
+    def documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
+        """These blueprints, without those that were deleted just now. Raises EndpointTrouble."""
+        found = []
+        for shown in self._present(client, endpoint, ids):
+            slices = shown["slices"]
+            added = frozenset(s["artifact"] for s in slices if s["dependency"])
+            own = {s["artifact"]: s["instances"] or 0 for s in slices if s["artifact"] not in added}
+            found.append(Document(shown["id"], own, added))
+        return found
+
+    def deployments(self, client: Client, endpoint: Endpoint) -> list[str]:
+        """Those in progress, as words: ``canary of org.example:shop:2.0.0 (DEPLOYING)``."""
+        return [
+            "%s of %s (%s)" % (d["strategy"] or "deployment", d["blueprint"] or d["id"], d["state"])
+            for d in self.all_deployments(client, endpoint)
+            if d["in_progress"]
+        ]
+
+    def all_deployments(self, client: Client, endpoint: Endpoint) -> Entries:
+        return [
+            {
+                **entry.pick(TEXT, id="deploymentId", blueprint="blueprintId", state="state"),
+                "strategy": entry.text("strategy").lower(),
+                "in_progress": entry.text("state").upper() not in DEPLOYMENT_OVER,
+            }
+            for entry in read(client, endpoint, self.DEPLOYMENTS).objects("deployments")
+        ]
+
+    def _present(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> Entries:
+        """These blueprints, without those that were deleted just now."""
+        return list(filter(None, (self.blueprint(client, endpoint, identity) for identity in ids)))
+
+    def _sizes(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
+        """Blueprint -> how many slices it has."""
+        found = read(client, endpoint, self.BLUEPRINTS).objects("blueprints")
+        return {b.artifact("id"): b.count("sliceCount") for b in found}
+
+    def _wanted_slices(
+        self, client: Client, endpoint: Endpoint, sizes: Mapping[str, int], slices: list[Fields]
+    ) -> tuple[dict[str, int], dict[str, int]]:
+        """Artifact -> wanted instances: of all slices, and of those that a blueprint has.
+
+        The list of slices leaves out those without an instance (docs/product.md 6). It may have
+        an old entry that all other members have forgotten. ``version`` is the wanted one.
+        """
+        listed = {
+            s.artifact("artifact"): s.count("targetInstances")
+            for s in slices
+            if s.text("version") == s.artifact("artifact").rpartition(":")[2]
+        }
+        count = sum(sizes.values())
+        if count == len(listed):
+            return listed, listed
+        found = self._present(client, endpoint, sizes)
+        counts = {s["artifact"]: s["instances"] or 0 for b in found for s in b["slices"]}
+        wanted, names = dict(listed), {base(artifact) for artifact in listed}
+        if count > len(listed):
+            # A version beside a listed one belongs to another blueprint, which the cluster refused.
+            wanted.update({a: instances for a, instances in counts.items() if base(a) not in names})
+        in_blueprints = {a: n for a, n in wanted.items() if a in counts}
+        return wanted, in_blueprints if len(wanted) > count else wanted

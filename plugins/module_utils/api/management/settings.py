@@ -1,0 +1,87 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Requests about thresholds, logging levels and configuration overrides."""
+
+from __future__ import annotations
+
+from ..client import Client, Endpoint, Write
+from ..reading import (
+    NUMBER,
+    Entries,
+    below,
+    read,
+)
+
+# The leader adds such an override for each slice that becomes active.
+OWN_NOTE = "scaling-cooldown/"
+# The thresholds of an empty cluster (recording 3-ready).
+DEFAULT_THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.7, 0.85)}
+
+
+class Settings:
+    THRESHOLDS: str
+    LEVELS: str
+    CONFIG: str
+    NODE_CONFIG: str  # overrides for one node
+
+    def may(self, client: Client, endpoint: Endpoint, role: str) -> str:
+        """The member's error if the API key does not have ``role`` (``OPERATOR`` or ``ADMIN``),
+        else empty.
+
+        It sends a threshold or a logging level without values, which changes nothing: the member
+        first checks the key (docs/product.md 7, recordings auth).
+        """
+        answer = client.probe(
+            endpoint, "POST", self.LEVELS if role == "ADMIN" else self.THRESHOLDS, {}
+        )
+        return answer.error or "no reason given" if answer.status in (401, 403) else ""
+
+    def levels(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
+        """Logger -> level, for the levels that were set."""
+        found = read(client, endpoint, self.LEVELS)
+        return {name: found.text(name) for name in found.names()}
+
+    def set_level(self, logger: str, level: str) -> Write:
+        return "POST", self.LEVELS, {"logger": logger, "level": level}
+
+    def forget_level(self, logger: str) -> Write:
+        return "DELETE", below(self.LEVELS, logger), None
+
+    def overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
+        """Configuration overrides, key -> value, None if it is hidden.
+
+        Without those of the product itself (docs/product.md 6).
+        """
+        found = read(client, endpoint, self.CONFIG + "/overrides")
+        values = {key: found.text(key) for key in found.names() if not key.startswith(OWN_NOTE)}
+        return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
+
+    def set_override(self, key: str, value: str, node: str = "") -> Write:
+        """``node``: the only node for which it counts; empty for all."""
+        return (
+            "POST",
+            self.CONFIG,
+            {"key": key, "value": value, **({"nodeId": node} if node else {})},
+        )
+
+    def forget_override(self, key: str, node: str = "") -> Write:
+        return "DELETE", below(below(self.NODE_CONFIG, node) if node else self.CONFIG, key), None
+
+    def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
+        """Metric -> (warning, critical)."""
+        found = read(client, endpoint, self.THRESHOLDS).each()
+        return {m: (v.need("warning", NUMBER), v.need("critical", NUMBER)) for m, v in found}
+
+    def thresholds(self, client: Client, endpoint: Endpoint) -> Entries:
+        found = self.alert_levels(client, endpoint).items()
+        return [{"metric": m, "warning": low, "critical": high} for m, (low, high) in found]
+
+    def set_threshold(self, metric: str, warning: float, critical: float) -> Write:
+        """All three values are required."""
+        return "POST", self.THRESHOLDS, {"metric": metric, "warning": warning, "critical": critical}
+
+    def remove_threshold(self, metric: str) -> Write:
+        """An unknown one gives 200, too."""
+        return "DELETE", below(self.THRESHOLDS, metric), None

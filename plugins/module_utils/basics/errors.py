@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plain data, and how an operation says that it has failed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from .findings import Finding
+
+Data = dict[str, Any]  # plain data, such as the result of a task
+Options = Mapping[str, Any]  # those of a task, each in its type
+
+
+def with_code(sentence: str, code: str) -> str:
+    """The message with its code. docs/site/messages.md explains each code."""
+    return "%s [%s]" % (sentence, code)
+
+
+def explain(findings: Iterable[Finding]) -> str:
+    """One text, with the code of each and the option that overrides it."""
+    texts = []
+    for finding in findings:
+        text, option = finding.sentence, finding.option or ""
+        texts.append(
+            with_code(text if option in text else "%s (%s)" % (text, option), finding.code)
+        )
+    return " ".join(texts)
+
+
+class AetherError(Exception):
+    """An operation failed.
+
+    ``kind``: the code; ``message``: a sentence; ``data``: plain data for ``failure`` in the result.
+    """
+
+    def __init__(self, kind: str, message: str, **data: Any):
+        super().__init__(message)
+        self.kind = kind
+        self.message = message
+        self.data = data

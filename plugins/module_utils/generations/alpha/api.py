@@ -1,0 +1,156 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The management API of 1.0.0-alpha and the April candidate (docs/product.md 4)."""
+
+from __future__ import annotations
+
+import contextlib
+
+from ...api.client import Answer, Client, Endpoint, EndpointTrouble, Write
+from ...api.management.api import Api, peers_in
+from ...api.management.repository import folder_of
+from ...api.reading import (
+    ARTIFACT,
+    MOST_NODES,
+    NODE,
+    read,
+    read_list,
+)
+from ...basics.errors import Data
+from ...cluster.model import View
+
+LONGEST_NAME = 3000  # characters; a request line may have 4096
+
+
+class V1(Api):
+    NAME = "v1"
+    STATUS = "/api/status"
+    METRICS = "/api/metrics"
+    CERTIFICATE = "/api/certificate"
+    SLICES = "/api/slices"
+    SCALE = "/api/scale"
+    BLUEPRINT = "/api/blueprint"
+    BLUEPRINTS = "/api/blueprints"
+    DEPLOYMENTS = "/api/deploy"
+    ROUTES = "/api/node/routes"
+    SCHEMA = "/api/schema"
+    EVENTS = "/api/events"
+    THRESHOLDS = "/api/thresholds"
+    LEVELS = "/api/logging/levels"
+    CONFIG = "/api/config"
+    NODE_CONFIG = "/api/config/node"
+
+    def __init__(self) -> None:
+        self.TELLS = {
+            "blueprints": ("cluster", self.blueprints),
+            "metrics": ("cluster", self.metrics),
+            "thresholds": ("cluster", self.thresholds),
+            "alerts": ("cluster", self.alerts),
+            "events": ("cluster", self.events),
+            "deployments": ("cluster", self.all_deployments),
+            "certificate": ("member", self.certificate),
+            "workers": ("cluster", self.workers),
+        }
+
+    def recognise(self, answer: Answer) -> bool:
+        """Whether this is v1's answer to ``GET /health``, which it does not have (3-ready)."""
+        return answer.status == 404 and answer.text.startswith("File not found")
+
+    def _view(self, client: Client, endpoint: Endpoint) -> View:
+        """It takes seven small reads over one connection, one more if the member has slices, and
+        one for each blueprint if a slice has no instance.
+        """
+        ready = client.read(endpoint, "/health/ready", accept=(200, 503))
+        status = self._status(client, endpoint)
+        node, leader = status.node("nodeId"), status.text("leader", "none")
+        latency = status.inner("metrics").number("avgLatencyMs")
+        lifecycle = read_list(client, endpoint, "/api/nodes/lifecycle", MOST_NODES)
+        topology = read(client, endpoint, "/api/cluster/topology")
+        state, loaded = self._state(client, endpoint), None
+        if any(i.node == node for i in state["instances"]):
+            loaded = frozenset(
+                read(client, endpoint, "/api/node/slices").entries("slices", ARTIFACT)
+            )
+        return View(
+            endpoint=endpoint.url,
+            name=endpoint.name,
+            node_id=node,
+            ready=ready.status == 200,
+            leader=None if leader in ("", "none") else status.node("leader"),
+            peers=peers_in(status),
+            cluster_size=topology.count("clusterSize"),
+            core_nodes=frozenset(topology.entries("coreNodes", NODE, MOST_NODES)),
+            lifecycle={e.node("nodeId"): e.sentence("state") for e in lifecycle},
+            lifecycle_at={
+                e.node("nodeId"): e.plain["updatedAt"] / 1000
+                for e in lifecycle
+                if e.whole("updatedAt")
+            },
+            loaded=loaded,
+            uptime=status.whole("uptimeSeconds"),
+            latency=None if latency is None else latency / 1000,
+            **state,
+        )
+
+    def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
+        """Nodes that a member is connected to, also passive ones that are no members.
+
+        It answers this before it is ready.
+        """
+        status = read(client, endpoint, self.STATUS)
+        return peers_in(status) - {status.node("nodeId")}
+
+    def peers_since_start(self, client: Client, endpoint: Endpoint) -> set[str]:
+        """The nodes to which a member has been connected, even for a moment. Empty if unknown."""
+        try:
+            told = read_list(client, endpoint, self.EVENTS)
+            return {
+                e.inner("details").node("nodeId") for e in told if e.text("type") == "NODE_JOINED"
+            }
+        except EndpointTrouble:
+            return set()
+
+    def activate(self, node: str) -> Write:
+        """Put ``node`` back on duty (docs/product.md 5)."""
+        return "POST", "/api/node/activate/" + node, None
+
+    def drain(self, node: str) -> Write:
+        """Any member accepts it (docs/product.md 5)."""
+        return "POST", "/api/node/drain/" + node, None
+
+    def change_nothing(
+        self,
+    ) -> Write:
+        """The members must agree on it like on any other write."""
+        return self.remove_threshold("aether.none")
+
+    def make_it_send(self, client: Client, endpoint: Endpoint) -> None:
+        """Make a member send about 100 KB to the others: it asks them for a long name.
+
+        Nothing changes. The member notices then which others do not take what it sends
+        (docs/product.md 2).
+        """
+
+        def ask(asked: Endpoint) -> None:
+            with contextlib.suppress(EndpointTrouble):  # members that are gone do not answer
+                name = "x.%s:x:1.0.0" % ("x" * LONGEST_NAME)
+                client.read(asked, "/repository/info/" + folder_of(name), retries=0)
+
+        client.ask_all(ask, [endpoint] * 30)
+
+    def alerts(self, client: Client, endpoint: Endpoint) -> Data:
+        """Each has its own path, because the path for both returns JSON inside strings."""
+        names = ("active", "history")
+        return {
+            n: [a.plain for a in read_list(client, endpoint, "/api/alerts/" + n)] for n in names
+        }
+
+    def workers(self, client: Client, endpoint: Endpoint) -> list[str]:
+        """The nodes that the product made workers (docs/product.md 2)."""
+        nodes = read(client, endpoint, "/api/nodes").objects("nodes", MOST_NODES)
+        return [node.node("nodeId") for node in nodes if node.text("role") == "WORKER"]
+
+
+v1 = V1()

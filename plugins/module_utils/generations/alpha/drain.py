@@ -1,0 +1,401 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Drains a node, or puts it back on duty.
+
+The product does not report a drain that is stuck, or that a restart has cancelled, and refuses one
+with HTTP 200 (docs/product.md 5). So each step is followed in every member's view.
+
+How to undo a drain is written to disk before the first write. A drain that cannot be finished is
+undone, by this run or by the next.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
+from functools import partial
+from typing import Callable
+
+from ...api.client import Write
+from ...basics.errors import AetherError, Data, Options, explain
+from ...basics.waiting import SOON, Polled, Waited
+from ...cluster.drain_plan import (
+    Counts,
+    DrainPlan,
+    plan_drain,
+    what_is_left,
+    why_not_drained,
+)
+from ...cluster.failures import not_started
+from ...cluster.look import NO_VIEW, Look
+from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY
+from ...cluster.placement import unsettled
+from ...operations.session import Session, common_result
+from ...operations.through import ask, key_refusals, write_through
+from .intents import Intents
+
+OFF_DUTY = {DRAINING, DECOMMISSIONED}
+
+# Seconds. If the leader is lost or a node restarts, nothing moves for up to 18 s.
+PATIENCE, PER_SLICE = 30.0, 5.0
+# How many looks in a row must show that a drain does not go on. Some states last only a moment.
+LOOKS = 6
+
+CANNOT = (
+    "The API '%s' can neither scale slices nor put a node back on duty. Restart %s, and it is on"
+    " duty again."
+)
+
+
+def run(params: Options, session: Session) -> Data:
+    """Raises AetherError: ``refused``, ``not_drained``, ``called_off``, ``not_active``,
+    ``not_settled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``intent``, ``busy``,
+    ``bad_input``, ``unexpected``.
+    """
+    state, name, dialect = params["state"], params["name"], session.dialect
+    if state == "settled":
+        name = ""
+    elif not name or session.members and name not in session.members:
+        text = "Option 'name' must be one of the members (%s), not %s."
+        raise AetherError("bad_input", text % (", ".join(session.members), name))
+    elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
+        raise AetherError("cannot", CANNOT % (dialect.NAME, name))
+    urls = [endpoint.url for endpoint in session.endpoints]
+    intents = Intents(params["intent_path"], urls, params["intents"])
+    with intents.locked(name) if name and not session.check_mode else nullcontext():
+        drain = Drain(name, params, session, intents)
+        try:
+            drain.finish_interrupted()
+            if not name:
+                return drain.result("")
+            return drain.result(drain.activate() if state == "active" else drain.drain())
+        except AetherError as error:
+            error.data = {"node": name, "result": drain.result(""), **error.data}
+            raise
+
+
+class Drain:
+    """One run.
+
+    ``intent``: how to undo the drain of ``node``, as on disk; empty if nothing is left to undo.
+    ``interrupted``: what was done about interrupted drains, as sentences.
+    ``started_again``: whether the drain was started again after it was cancelled, or was stuck.
+    """
+
+    def __init__(self, node: str, params: Options, session: Session, intents: Intents):
+        self.node, self.params, self.session, self.intents = node, params, session, intents
+        self.check_mode, self.dialect = session.check_mode, session.dialect
+        self.waited = Waited()
+        session.look()
+        self.intent: Data = intents.get(node) or {}
+        self.interrupted: list[str] = []
+        self.made_room: Counts = {}
+        self.started_again = 0
+        self.expected: Data = {}  # in check mode, what would differ in the picture
+        self.before = self.picture()
+
+    @property
+    def look(self) -> Look:
+        return self.session.last
+
+    # --- the three states that a task may want
+
+    def drain(self) -> str:
+        """Drain the node, or undo what was done."""
+        text = "%s is drained already."
+        if why_not_drained(self.look, self.node):
+            if self.check_mode and self.interrupted:
+                return "Then %s would be drained, unless that is refused." % self.node
+            try:
+                self._follow_plan()
+            except Exception as error:
+                if self.intent.get("phase") != "draining" or self.check_mode:
+                    raise
+                raise self._undone(error) from None
+            text = "%s would be drained." if self.check_mode else "%s is drained."
+        if self.intent:
+            self._note("drained", {})
+        return text % self.node
+
+    def activate(self) -> str:
+        restore = self.intent.get("restore", {})
+        text = self._undo(self.node, restore)
+        moving = unsettled(self.look, restore)
+        if moving and not self.check_mode:
+            raise AetherError("not_settled", " ".join([text, *moving]))
+        return text
+
+    def finish_interrupted(self) -> None:
+        """Finish or undo the drains that an interrupted run has left."""
+        for intent in self.intents.all():
+            node, states = intent["node"], self._states(intent["node"])
+            is_off_duty = states == {None} or states & OFF_DUTY and intent["hold"]
+            is_meant = self._is_member(node) and (is_off_duty or node == self.node)
+            if is_meant and intent["phase"] == "drained":
+                continue  # it is drained on purpose, or is starting now
+            text = "The drain of %s was interrupted (since %s)." % (node, intent["since"])
+            if not self.node and not (self.look.leader and self.look.holds("majority")):
+                # Nothing can be written, and the play that starts the members must go on.
+                text += " It is undone when the cluster has a majority and a leader again."
+            elif node != self.node:
+                with nullcontext() if self.check_mode else self.intents.locked(node):
+                    text += " " + self._undo(node, intent["restore"])
+            self.interrupted.append(text)
+
+    # --- drain
+
+    def _follow_plan(self) -> None:
+        """Look, decide, act, wait. A drain that is cancelled or stuck is started again once."""
+        node = self.node
+        for attempt in range(2):
+            self.started_again = attempt
+            scale = self._plan()
+            self._note("draining", scale)
+            if scale:
+                self._put_on_duty(node)  # slices of a node that drains cannot be scaled
+                self._scale({artifact: counts["to"] for artifact, counts in scale.items()})
+                if not self.check_mode:
+                    self._plan()  # meanwhile, the cluster may have changed
+            if scale or not self._states(node) & OFF_DUTY:
+                self._start()
+            if self.check_mode or self._is_finished():
+                return
+        text = "Something else cancelled the drain of %s again, such as a restart."
+        raise AetherError("called_off", text % node)
+
+    def _plan(self) -> Counts:
+        """The slices to scale first. Raises AetherError with all reasons against the drain."""
+        if self.interrupted or self.started_again:  # refusals may pass, as after a restart
+            self._until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
+        self.session.look()
+        plan = self._planned()
+        refusals = [*plan.refusals, *key_refusals("OPERATOR", self.session)]
+        if refusals:
+            nothing = "" if self.intent.get("phase") == "draining" else ", no changes were made"
+            text = "The drain of %s is refused%s: %s" % (self.node, nothing, explain(refusals))
+            raise AetherError("refused", text, refusals=[r.as_data() for r in refusals])
+        return plan.scale
+
+    def _planned(self) -> DrainPlan:
+        params, deployments = self.params, []
+        try:
+            if self.look.reliable:
+                deployments = ask(self.session, self.dialect.deployments)
+        except AetherError as error:
+            if error.data["trouble"] != "not_aether":  # an old release has none
+                deployments = ["not certain: %s" % error.message.rstrip(".")]
+        return plan_drain(self.look, self.node, params["make_room"], params["allow"], deployments)
+
+    def _start(self) -> None:
+        node, dialect = self.node, self.dialect
+        before = why_not_drained(self.look, node)
+        self.expected.update({node: DECOMMISSIONED, "slices": []})
+        # With the runbook's API, the node itself takes the request.
+        only = "" if dialect.HAS_IDS else node
+        request, why = dialect.drain(node), "drain %s" % node
+        self._write(request, why, lambda: why_not_drained(self.look, node) != before, only)
+
+    # --- wait
+
+    def _is_finished(self) -> bool:
+        """Wait until the node is drained. False if the drain must be started again."""
+        node, halted = self.node, 0
+        make_room = self.params["make_room"] and not self.started_again
+
+        def lacks() -> Sequence[str]:
+            nonlocal halted
+            found = why_not_drained(self.look, node)
+            is_stuck = plan_drain(self.look, node, make_room).scale
+            is_halted = found and (is_stuck or self._states(node) == {ON_DUTY})
+            halted = halted + 1 if is_halted else 0
+            return found if halted < LOOKS else []
+
+        usual = PATIENCE + PER_SLICE * len(what_is_left(self.look, node))
+        waited = self._until(lacks, self.params["timeout"] or usual)
+        if waited.met:
+            return not halted
+        left = what_is_left(self.look, node, not_started(self.session.events()))
+        reasons = [entry["sentence"] for entry in left] or [waited.last]
+        if not self.look.members[node].answers:
+            reasons.insert(0, "%s does not answer" % node)
+        text = "%s is not drained after %.0f s: %s."
+        text = text % (node, self.waited.seconds, "; ".join(reasons))
+        raise AetherError("not_drained", text, left=left, last=waited.last)
+
+    # --- undo
+
+    def _undone(self, error: Exception) -> AetherError:
+        """The error after the drain is undone."""
+        if not isinstance(error, AetherError):
+            text = "The drain of %s ended with an error: %r." % (self.node, error)
+            error = AetherError("unexpected", text)
+        done = False
+        try:
+            outcome = self._undo(self.node, self.intent["restore"])
+            done = self.dialect.CAN_ACTIVATE
+        except Exception as second:
+            text = "The drain could not be undone: %s The next run of aether_drain undoes it (%s)."
+            outcome = text % (second, self.intents.path(self.node))
+        error.message += " " + outcome
+        error.data["undone"] = done
+        return error
+
+    def _undo(self, node: str, restore: Counts) -> str:
+        """Put the node on duty, restore the numbers of instances, and forget the drain."""
+        if self.dialect.CAN_ACTIVATE:
+            text, wanted = self._put_on_duty(node), {}
+            for artifact, counts in sorted(restore.items()):
+                seen, before = self.look.layout, counts["from"]
+                now = seen.targets.get(artifact, 0)
+                if not self._is_member(node):  # nobody can run its instance
+                    before = min(before, len(seen.on_duty))
+                if now == counts["to"] != before:  # else something has changed it since
+                    wanted[artifact] = now = before
+                text += " %s has %d wanted instances." % (artifact, now)
+            self._scale(wanted)
+        else:
+            text = CANNOT % (self.dialect.NAME, node)
+        if not self.check_mode:
+            self.intents.drop(node)
+            self.intent = self.intents.get(self.node) or {}
+        return text
+
+    def _put_on_duty(self, node: str) -> str:
+        """Wait until every member in sync shows the node on duty, or that it has stopped."""
+        if not self._is_member(node):
+            return "%s is not a member any more." % node
+        is_asked, is_wanted = False, self.params["state"] == "active" and node == self.node
+
+        def lacks() -> Sequence[str]:
+            nonlocal is_asked
+            if not set(self.look.reliable_ids) - {node}:
+                return [NO_VIEW]
+            # Also if an interrupted run has sent a drain right before the first look.
+            if self._states(node) & OFF_DUTY and not is_asked:
+                is_asked, self.expected[node] = True, ON_DUTY
+                request, why = self.dialect.activate(node), "put %s on duty" % node
+                self._write(request, why, lambda: not self._states(node) & OFF_DUTY)
+            # A write while it starts would leave it out of sync (docs/product.md 2).
+            view, states = self.look.view(node), self._states(node)
+            is_up = is_wanted or states != {None} or view and view.answers
+            return ["not every member shows it on duty"] if is_up and states != {ON_DUTY} else []
+
+        if self.check_mode:
+            lacks()
+            return "%s would be put back on duty." % node
+        waited = self._until(lacks, is_wanted and self.params["timeout"] or PATIENCE)
+        if self._states(node) == {None} and not is_wanted:
+            return "%s is not a member now, and is on duty after its next start." % node
+        if not waited.met:
+            text = "%s cannot be put back on duty: after %.0f s, %s."
+            raise AetherError("not_active", text % (node, waited.seconds, waited.last))
+        return "%s is back on duty." % node
+
+    # --- looking and writing
+
+    def _until(self, lacks: Callable[[], Sequence[str]], timeout: float) -> Waited:
+        """Wait until nothing is lacking. ``lacks`` says what the last look lacks, in words."""
+
+        def poll() -> Polled:
+            self.session.observe()
+            found = lacks()
+            return not found, "; ".join(found)
+
+        waited = self.session.wait(poll, timeout, longest_pause=SOON)
+        self.waited.seconds += waited.seconds
+        self.waited.polls += waited.polls
+        return waited
+
+    def _write(
+        self, request: Write, why: str, took_effect: Callable[[], bool], only: str = ""
+    ) -> None:
+        def look_again() -> bool:
+            self.session.observe()
+            return took_effect()
+
+        # The node itself is asked last: it may be about to go.
+        write_through(self.session, request, why, look_again, only=only, last=self.node)
+
+    def _scale(self, wanted: Mapping[str, int]) -> None:
+        """Set these numbers of instances, and wait until every member shows them as active."""
+        for artifact, instances in wanted.items():
+            self.expected[artifact] = why = "%d wanted" % instances
+            request = self.dialect.scale(artifact, instances)
+            self._write(request, why, partial(self._shows, {artifact: instances}))
+
+        def lacks() -> list[str]:
+            return unsettled(self.look, wanted) if self._shows(wanted) else ["a member is late"]
+
+        if wanted and not self.check_mode:
+            waited = self._until(lacks, PATIENCE)
+            if not self._shows(wanted):
+                text = "The numbers of instances are not set: %s."
+                raise AetherError("not_active", text % waited.last)
+
+    def _shows(self, counts: Mapping[str, int]) -> bool:
+        views = self.look.reliable
+        return bool(views) and all(counts.items() <= view.targets.items() for view in views)
+
+    def _states(self, node: str) -> set[str | None]:
+        """The lifecycle states of the node in all reliable views."""
+        return {view.lifecycle.get(node) for view in self.look.reliable}
+
+    def _is_member(self, node: str) -> bool:
+        """Whether the inventory has the node, or there is no inventory."""
+        return not self.session.members or node in self.session.members
+
+    # --- how to undo it
+
+    def _note(self, phase: str, scale: Counts) -> None:
+        """Write to disk how to undo the drain, or remove that if nothing must be undone later.
+
+        ``scale``: what changes next. After several changes of a slice, the first number counts.
+        """
+        self.made_room.update(scale)
+        hold = self.params["hold"]
+        intent = self.intent or self.intents.make(self.node, {}, hold)
+        restore = dict(intent["restore"])
+        for artifact, counts in scale.items():
+            restore[artifact] = {**counts, "from": restore.get(artifact, counts)["from"]}
+        self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
+        if self.check_mode:
+            return
+        if phase == "drained" and (hold and not restore or not self.dialect.CAN_ACTIVATE):
+            self.intents.drop(self.node)
+            self.intent = {}
+        else:
+            self.intents.store(self.intent)
+
+    # --- the result
+
+    def picture(self) -> Data:
+        """The node's state, its slices and the wanted number of each slice, for the diff."""
+        seen, node = self.look.layout, self.node
+        if not (node and self.look.reliable):
+            return {}
+        wanted = {artifact: "%d wanted" % n for artifact, n in seen.targets.items()}
+        shown = {node: seen.states.get(node), "slices": seen.on(node), **wanted}
+        return {**shown, **self.expected} if self.check_mode else shown
+
+    def result(self, text: str) -> Data:
+        after = self.picture()
+        drain = {
+            "node": self.node or None,
+            "state": after.get(self.node),
+            "left": what_is_left(self.look, self.node),
+            "made_room": self.made_room,
+            "restore": self.intent.get("restore", {}),
+            "started_again": self.started_again,
+        }
+        return common_result(
+            self.session,
+            self.look,
+            self.waited,
+            msg=" ".join([*self.interrupted, text]).strip() or "There is no interrupted drain.",
+            drain=drain,
+            abandoned=self.interrupted,
+            intent=self.intent or None,
+            diff={"before": self.before, "after": after},
+        )

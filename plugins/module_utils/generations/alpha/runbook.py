@@ -1,0 +1,102 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The API as the scaling runbook describes it (docs/product.md 10).
+
+It shows a quorum, a node list and slices, but no node id, no leader, no lifecycle and no peer list.
+Node lists may have strings or objects.
+"""
+
+from __future__ import annotations
+
+from ...api.client import Answer, Client, Endpoint, Write
+from ...api.management.api import Api
+from ...api.minting import by_hand
+from ...api.reading import (
+    FLAG,
+    MOST_NODES,
+    NODE,
+    NUMBER,
+    read,
+    read_list,
+)
+from ...basics.errors import Data
+from ...cluster.model import Instance, View
+
+
+class Runbook(Api):
+    NAME = "runbook"
+    HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = False
+    CAN_ACTIVATE = CAN_APPLY = CAN_STORE = False
+    COMMANDS = True
+
+    def __init__(self) -> None:
+        self.TELLS = {
+            "metrics": ("member", self.own_metrics),
+            "certificate": ("member", self.certificate),
+        }
+
+    def recognise(self, answer: Answer) -> bool:
+        """True if the answer to ``GET /health`` has a quorum."""
+        return isinstance(answer.document, dict) and "quorum" in answer.document
+
+    def _view(self, client: Client, endpoint: Endpoint) -> View:
+        """The id comes from the name of the endpoint."""
+        instances = tuple(
+            Instance(
+                s.artifact("artifact"), s.node("nodeId"), s.text("state"), s.text("failureReason")
+            )
+            for s in read_list(client, endpoint, "/slices")
+        )
+        return View(
+            endpoint=endpoint.url,
+            name=endpoint.name,
+            node_id=endpoint.name,
+            ready=read(client, endpoint, "/health", accept=(200, 503)).need("quorum", FLAG),
+            peers=self.connected_peers(client, endpoint) | {endpoint.name or ""},
+            instances=instances,
+            has_lifecycle=self.HAS_LIFECYCLE,
+            has_leader=self.HAS_LEADER,
+            has_lists=self.HAS_LISTS,
+        )
+
+    def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
+        """The others in the member's node list: strings, or objects with ``id`` or ``nodeId``."""
+        status = read(client, endpoint, "/cluster/status")
+        if all(isinstance(entry, str) for entry in status.entries("nodes")):
+            return frozenset(status.entries("nodes", NODE, MOST_NODES)) - {endpoint.name}
+        nodes = status.objects("nodes", MOST_NODES)
+        return frozenset(n.node("id" if "id" in n.plain else "nodeId") for n in nodes) - {
+            endpoint.name
+        }
+
+    def drain(self, node: str) -> Write:
+        """It goes to the node itself, which does not report the end (docs/product.md 10)."""
+        return "POST", "/admin/drain", None
+
+    def said_no(self, answer: Answer) -> str:
+        """Always empty: this API refuses with an HTTP error."""
+        return ""
+
+    def deployments(self, client: Client, endpoint: Endpoint) -> list[str]:
+        """This API shows no deployments."""
+        return []
+
+    def own_metrics(self, client: Client, endpoint: Endpoint) -> Data:
+        """The member's own cpu and heap, as parts of 1."""
+        load = read(client, endpoint, "/metrics").pick(NUMBER, cpu="cpu.usage", heap="heap.usage")
+        return {**load, "heap_used": None, "heap_max": None}
+
+    def read_load(self, client: Client, endpoint: Endpoint) -> Data:
+        """The load of the member, without requests and latency (docs/product.md 10)."""
+        load = self.own_metrics(client, endpoint)
+        del load["heap_used"]
+        return {"node": endpoint.name, **load, "requests": None, "latency": None}
+
+    def certificate(self, client: Client, endpoint: Endpoint) -> Data:
+        """The times of the member's certificate, from its TLS connection (docs/product.md 10)."""
+        return by_hand(client.read(endpoint, "/health", accept=(200, 503)).certificate)
+
+
+runbook = Runbook()

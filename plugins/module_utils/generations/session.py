@@ -1,0 +1,51 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A session that finds out which generation of Aether its members are."""
+
+from __future__ import annotations
+
+from ..api.client import Endpoint, EndpointTrouble
+from ..basics.errors import AetherError
+from ..operations import session
+from ..operations.generation import Generation
+from .alpha import members
+from .alpha.api import v1
+from .alpha.runbook import runbook
+
+# By the option ``api``. In a tie, the first one is taken.
+GENERATIONS = {
+    v1.NAME: Generation(v1, members.Members()),
+    runbook.NAME: Generation(runbook, members.Members()),
+}
+
+
+class Session(session.Session):
+    def recognise(self) -> Generation:
+        """With ``api: auto`` the answers to ``GET /health`` decide.
+
+        v1 does not have this path, and has its own error text for that. The runbook's API answers
+        with its quorum. The dialect with the most answers is taken. If no endpoint answers, that is
+        v1, and later reads report the errors. Raises AetherError (``unknown_api``) if all endpoints
+        answer, but with no known dialect.
+        """
+        api = self.params.get("api") or "auto"
+        if api != "auto":
+            return GENERATIONS[api]
+        found = self.client.ask_all(self._dialect_of)
+        if set(found) == {""}:
+            text = (
+                "No answer is from Aether. Check that the endpoints (%s) have the management ports."
+            )
+            urls = [endpoint.url for endpoint in self.endpoints]
+            raise AetherError("unknown_api", text % ", ".join(urls), endpoints=urls)
+        return GENERATIONS[max(GENERATIONS, key=found.count)]
+
+    def _dialect_of(self, endpoint: Endpoint) -> str | None:
+        """Empty for an unknown dialect, None if the endpoint does not show one."""
+        try:
+            answer = self.client.read(endpoint, "/health", accept=(200, 404, 503), retries=0)
+        except EndpointTrouble as error:
+            return "" if error.trouble.kind == "not_aether" else None
+        return next((api.NAME for api in (v1, runbook) if api.recognise(answer)), "")

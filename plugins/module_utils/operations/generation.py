@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What operations ask of a generation of Aether. generations/ has the answers."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+from ..api.management.api import Api
+from ..basics.errors import Data, Options
+from ..cluster.look import Look
+from ..cluster.plan import Plan, Want
+
+if TYPE_CHECKING:
+    from .session import Session
+
+
+class Members(Protocol):
+    """How the members change, and what repairs a cluster."""
+
+    def plan(self, look: Look, want: Want) -> Plan:
+        """The steps from the members as they run now to what the operator asked for."""
+
+    def change(self, params: Options, session: Session) -> Data:
+        """Start, restart or stop one member. ``params`` and the result are those of aether_node."""
+
+    def drain(self, params: Options, session: Session) -> Data:
+        """``params`` and the result are those of aether_drain."""
+
+    def stuck(self, look: Look) -> str | None:
+        """The member whose restart would give the cluster a leader."""
+
+    def start_missing(self, session: Session, look: Look) -> list[str]:
+        """Start instances that the product has given up. Returns a sentence for each slice."""
+
+    def downgraded(self, session: Session) -> dict[str, str]:
+        """Slices in whose place the product has started a former version -> a sentence."""
+
+
+class Generation(NamedTuple):
+    api: Api
+    members: Members
