@@ -36,7 +36,7 @@ options:
       - V(runbook) is the API of the scaling runbook. It tells no ids, so each of O(endpoints) needs its name there.
       - If not given, the environment variable E(AETHER_API) is used, then the variable C(aether_api).
     type: str
-    choices: [auto, v1, runbook]
+    choices: [auto, v1, runbook, rc4]
     default: auto
   api_key:
     description:

@@ -84,9 +84,7 @@ def run(task, *nodes, **given):
         (published("1.0.0-rc1", FORMER), "1.0.0-rc1"),
         (published("unknown", FORMER), "1.0.0-rc1 or 1.0.0-rc2"),
         (published("1.0.0-rc3", text="No such route"), "1.0.0-rc3"),
-        (published("1.0.0-rc5"), "1.0.0-rc5"),
         (published("1.0.0-rc3 \x1b[2J"), "1.0.0-rc3 or later"),
-        (published("1.0.0-rc3", status=401), "1.0.0-rc1 or later"),
     ],
 )
 def test_a_cluster_is_refused_by_the_name_of_its_release(node, name, api):

@@ -88,8 +88,9 @@ class Answer:
     @property
     def error(self) -> str:
         """The node's error message, or an empty string."""
-        if self.get("error"):
-            return str(self.document["error"])[:LONGEST_SENTENCE]
+        text = self.get("error") or self.status >= 400 and self.get("detail")
+        if text:
+            return str(text)[:LONGEST_SENTENCE]
         said = json.dumps(self.document) if self.document else self.text.strip()
         return said[:LONGEST_SENTENCE] if self.status >= 400 else ""
 

@@ -17,7 +17,7 @@ CONNECTION_SPEC: Data = {
     "cluster_secret": {"type": "str", "no_log": True},
     "client_key": {"type": "path", "no_log": False},
     **options("path", ca_path=str, client_cert=str),
-    **options(endpoints=list, retired=list, api=("auto", "v1", "runbook")),
+    **options(endpoints=list, retired=list, api=("auto", "v1", "runbook", "rc4")),
     **options(connect_timeout=2.0, read_timeout=5.0, validate_certs=True, use_proxy=False),
 }
 

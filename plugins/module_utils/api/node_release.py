@@ -11,7 +11,7 @@ from contextlib import suppress
 from functools import partial
 
 from ..basics.names import is_node_id
-from ..basics.release import ALPHA, NONE, Release, of_version, refusal
+from ..basics.release import ALPHA, NONE, RC4, Release, of_version, refusal
 from .client import Client, Endpoint, EndpointTrouble
 
 # Their nodes give the same answers.
@@ -21,16 +21,21 @@ STATUS_PATHS = {
     "/api/v1/nodes/status/": "1.0.0-rc3 or later",
     "/api/nodes/status/": "1.0.0-rc1 or 1.0.0-rc2",
 }
-PUBLISHED = Release("1.0.0-rc1 or later", NONE)  # all that a node shows without a key
+# All that a node shows without a key. Taken for rc4, it is reported as one that refuses the key.
+PUBLISHED = Release("1.0.0-rc1 or later", RC4)
 
 
 def of_node(client: Client, endpoint: Endpoint) -> Release | None:
     """None if nothing answers there, or not as a node of Aether 1.0 does."""
+    with suppress(EndpointTrouble):
+        return shown_by(client, endpoint)
+    return None
+
+
+def shown_by(client: Client, endpoint: Endpoint) -> Release | None:
+    """None if it is no node of Aether 1.0. Raises EndpointTrouble if nothing answers."""
     with client.within():
-        try:
-            live = client.read(endpoint, "/health/live", accept=(200, 503), retries=0)
-        except EndpointTrouble:
-            return None
+        live = client.read(endpoint, "/health/live", accept=(200, 404, 503), retries=0)
         node = live.get("nodeId")
         if not (isinstance(node, str) and is_node_id(node)):
             return None

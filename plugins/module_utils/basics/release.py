@@ -17,6 +17,8 @@ ALPHA, RC4, NONE = "alpha", "rc4", "none"
 # What the collection operates: (generation, whether it is later than rc4) -> how messages name it.
 OPERATED = {
     (ALPHA, False): "1.0.0-alpha and the April candidate",
+    (RC4, False): "1.0.0-rc4",
+    (RC4, True): "later releases",
 }
 
 VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")

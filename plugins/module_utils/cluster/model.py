@@ -45,6 +45,22 @@ class Instance:
 
 
 @dataclass(frozen=True)
+class Processes:
+    """The node ids that a member knows, each of one process.
+
+    ``own``: its id. ``voters``: those with a seat, also dead ones; empty before the cluster has
+    formed. ``live``: those that it hears, also without a seat. ``dead``: those that it has lost.
+    ``stage``: of the list of voters, as the product calls it.
+    """
+
+    own: str
+    voters: tuple[str, ...] = ()
+    live: tuple[str, ...] = ()
+    dead: tuple[str, ...] = ()
+    stage: str = ""
+
+
+@dataclass(frozen=True)
 class View:
     """The answers of one endpoint, about itself and the cluster.
 
@@ -67,6 +83,9 @@ class View:
     ``has_lifecycle``, ``has_leader``, ``has_lists``: what its dialect shows.
     Without lists, ``cluster_size`` is 0 and ``core_nodes`` empty, unless the peer list on the disk
     of its host is known.
+
+    Where an id lives as long as one process (docs/product-rc4.md 3), all the fields above have the
+    names of members instead, and ``processes`` has the ids.
     """
 
     endpoint: str
@@ -91,6 +110,7 @@ class View:
     has_lifecycle: bool = True
     has_leader: bool = True
     has_lists: bool = True
+    processes: Processes | None = None
 
     @property
     def answers(self) -> bool:

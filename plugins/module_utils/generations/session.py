@@ -7,28 +7,32 @@
 from __future__ import annotations
 
 from ..api.client import Endpoint, EndpointTrouble
+from ..api.node_release import shown_by
 from ..basics.errors import AetherError
+from ..basics.release import ALPHA, RC4
 from ..operations import session
 from ..operations.generation import Generation
-from .alpha import members
+from .alpha import members as alpha_members
 from .alpha.api import v1
 from .alpha.runbook import runbook
+from .rc4 import members as rc4_members
+from .rc4.api import rc4
 
 # By the option ``api``. In a tie, the first one is taken.
 GENERATIONS = {
-    v1.NAME: Generation(v1, members.Members()),
-    runbook.NAME: Generation(runbook, members.Members()),
+    v1.NAME: Generation(v1, alpha_members.Members()),
+    runbook.NAME: Generation(runbook, alpha_members.Members()),
+    rc4.NAME: Generation(rc4, rc4_members.Members()),
 }
+OF_RELEASES = {ALPHA: v1.NAME, RC4: rc4.NAME}
 
 
 class Session(session.Session):
     def recognise(self) -> Generation:
-        """With ``api: auto`` the answers to ``GET /health`` decide.
+        """With ``api: auto``, the one with the most nodes.
 
-        v1 does not have this path, and has its own error text for that. The runbook's API answers
-        with its quorum. The dialect with the most answers is taken. If no endpoint answers, that is
-        v1, and later reads report the errors. Raises AetherError (``unknown_api``) if all endpoints
-        answer, but with no known dialect.
+        If no endpoint answers, that is v1, and later reads report the errors. Raises AetherError
+        (``unknown_api``) if all endpoints answer, but with no known dialect.
         """
         api = self.params.get("api") or "auto"
         if api != "auto":
@@ -43,8 +47,15 @@ class Session(session.Session):
         return GENERATIONS[max(GENERATIONS, key=found.count)]
 
     def _dialect_of(self, endpoint: Endpoint) -> str | None:
-        """Empty for an unknown dialect, None if the endpoint does not show one."""
+        """Empty for an unknown dialect, None if the endpoint does not show one.
+
+        A node that shows no release is asked for ``/health``. v1 has its own error text for that,
+        and the runbook's API answers with its quorum.
+        """
         try:
+            release = shown_by(self.client, endpoint)
+            if release:
+                return OF_RELEASES.get(release.generation, "")
             answer = self.client.read(endpoint, "/health", accept=(200, 404, 503), retries=0)
         except EndpointTrouble as error:
             return "" if error.trouble.kind == "not_aether" else None

@@ -104,7 +104,7 @@ argument_specs:
         description: The distribution's packages that the exporter needs. Empty if you install them yourself.
       aether_monitoring_api:
         type: str
-        choices: [auto, v1, runbook]
+        choices: [auto, v1, runbook, rc4]
         description: The dialect of the management API; by default the nodes' C(aether_api).
       aether_monitoring_api_key:
         type: str

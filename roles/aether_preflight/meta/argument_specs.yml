@@ -55,7 +55,7 @@ argument_specs:
       aether_api:
         type: str
         default: auto
-        choices: [auto, v1, runbook]
+        choices: [auto, v1, runbook, rc4]
         description: The dialect of the management API.
       aether_cluster_port:
         type: raw

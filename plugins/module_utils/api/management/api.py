@@ -138,7 +138,7 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
 
     def _status(self, client: Client, endpoint: Endpoint, **options: Any) -> Fields:
         """What a member says of itself."""
-        return read(client, endpoint, self.STATUS, **options)
+        return self._of_node(client, endpoint, self.STATUS, **options)
 
     def _state(self, client: Client, endpoint: Endpoint) -> Data:
         """The fields of a view that are about slices, blueprints and thresholds."""

@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Mapping
+from typing import Any
 
 from ...cluster.migrations import Schema
 from ...cluster.needs import MemberSettings, Route
 from ..client import Client, Endpoint, Write
 from ..reading import (
+    Fields,
     read,
 )
 from .events import Events
@@ -29,6 +31,10 @@ class Applications(Events):
     ROUTES: str
     SCHEMA: str
 
+    def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
+        """What the node at this endpoint says itself."""
+        return read(client, endpoint, path, **options)
+
     def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
         """Raises EndpointTrouble."""
         found = read(client, endpoint, self.CONFIG)
@@ -44,7 +50,7 @@ class Applications(Events):
 
     def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:
         """The routes of all slices. Raises EndpointTrouble."""
-        entries = read(client, endpoint, self.ROUTES).objects("routes")
+        entries = self._of_node(client, endpoint, self.ROUTES).objects("routes")
         return [Route(e.text("method"), e.text("path"), e.text("security")) for e in entries]
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:

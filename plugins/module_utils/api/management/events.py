@@ -26,7 +26,10 @@ class Events:
     EVENTS: str
 
     def events(self, client: Client, endpoint: Endpoint) -> Entries:
-        return [event.plain for event in read_list(client, endpoint, "/api/events")]
+        return [event.plain for event in self._events(client, endpoint)]
+
+    def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
+        return read_list(client, endpoint, self.EVENTS + (since and "?since=" + since))
 
     def slice_events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Event]:
         """The events of one member. Raises EndpointTrouble, also for an API without events.
@@ -34,7 +37,7 @@ class Events:
         ``since``: the time of an event; only later ones are read.
         """
         try:
-            found = read_list(client, endpoint, self.EVENTS + (since and "?since=" + since))
+            found = self._events(client, endpoint, since)
         except EndpointTrouble as error:
             if since or error.trouble.kind != "not_aether":
                 raise

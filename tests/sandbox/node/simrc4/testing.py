@@ -71,9 +71,9 @@ class Cluster(World):
         own = (node.settings.management_port, node.settings.app_port) if node else None
         return "%s://%s:%d" % (scheme, LOOPBACK, (own or self.ports(host)[2:])[application])
 
-    def endpoint_list(self) -> list[str]:
+    def endpoint_list(self, hosts: list[str] | None = None) -> list[str]:
         """As the modules take them: ``n1=http://127.0.0.1:PORT``."""
-        return ["%s=%s" % (host, self.url(host)) for host in self.runs]
+        return ["%s=%s" % (host, self.url(host)) for host in hosts or self.runs]
 
     def advance(self, seconds: float) -> None:
         time.sleep(seconds * self.switches.time_factor)

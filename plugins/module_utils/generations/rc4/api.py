@@ -1,0 +1,186 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The management API of 1.0.0-rc4 (docs/product-rc4.md 7 to 10).
+
+Most reads are forwarded to the leader. So a member is judged only by what it answers itself.
+Answers name processes, and leave this file with the names of members.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Any
+
+from ...api.client import Client, Endpoint, EndpointTrouble, Write
+from ...api.management.api import Api
+from ...api.reading import (
+    ARTIFACT,
+    MOST_NODES,
+    NODE,
+    NUMBER,
+    Entries,
+    Fields,
+    below,
+    read,
+    read_list,
+)
+from ...basics.errors import Data
+from ...basics.times import seconds_of, utc
+from ...cluster.model import DRAINING, ON_DUTY, Processes, View
+from .ids import name_of
+
+FORMING = "GENESIS_PENDING"
+HEARD = ("Member", "Departing")  # states in a node's membership
+MOST_EVENTS = 10_000
+SECONDS = len("2026-01-31T12:00:00")
+COUNTER_BITS = 16  # of an event's time, below the milliseconds
+
+
+class Rc4(Api):
+    NAME = "rc4"
+    CAN_ACTIVATE = False
+    STATUS = "/api/v1/nodes/status"
+    METRICS = "/api/v1/metrics"
+    CERTIFICATE = "/api/v1/certificates"
+    SLICES = "/api/v1/slices"
+    SCALE = "/api/v1/scale"
+    BLUEPRINT = BLUEPRINTS = "/api/v1/blueprints"
+    DEPLOYMENTS = "/api/v1/deploy"
+    ROUTES = "/api/v1/nodes/routes"
+    SCHEMA = "/api/v1/schema"
+    EVENTS = "/api/v1/events"
+    THRESHOLDS = "/api/v1/thresholds"
+    LEVELS = "/api/v1/logging/levels"
+    CONFIG = "/api/v1/config"
+    NODE_CONFIG = "/api/v1/config/nodes"
+
+    def __init__(self) -> None:
+        self.TELLS = {
+            "blueprints": ("cluster", self.blueprints),
+            "metrics": ("cluster", self.metrics),
+            "thresholds": ("cluster", self.thresholds),
+            "alerts": ("cluster", self.alerts),
+            "events": ("cluster", self.events),
+            "deployments": ("cluster", self.all_deployments),
+            "certificate": ("member", self.certificate),
+        }
+
+    def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
+        """Without its own id in the path, a node forwards the request to the leader."""
+        live = read(client, endpoint, "/health/live", accept=(200, 503), **options)
+        return read(client, endpoint, below(path, live.node("nodeId")), **options)
+
+    def _view(self, client: Client, endpoint: Endpoint) -> View:
+        """Only a process with a seat is ready, and only such processes count as its peers."""
+        status = self._status(client, endpoint)
+        known = self._processes(client, endpoint, status)
+        seated = set(known.voters).intersection(known.live)
+        leader, runtime = status.text("leader", "none"), status.text("runtimeState")
+        latency = status.inner("metrics").number("avgLatencyMs")
+        states = {
+            node.node("id"): node.text("derivedStatus")
+            for node in status.inner("cluster").objects("nodes", MOST_NODES)
+        }
+        view = View(
+            endpoint=endpoint.url,
+            name=endpoint.name,
+            node_id=_name(client, known.own),
+            ready=runtime in ("ACTIVE", DRAINING) and known.own in seated,
+            peers=frozenset(_name(client, i) for i in {known.own, *seated}),
+            cluster_size=len(known.voters),
+            core_nodes=frozenset(_name(client, i) for i in known.voters),
+            lifecycle={
+                _name(client, i): DRAINING if states.get(i) == DRAINING else ON_DUTY for i in seated
+            },
+            uptime=status.whole("uptimeSeconds"),
+            latency=None if latency is None else latency / 1000,
+            processes=known,
+        )
+        if leader in ("", "none") or not view.ready:
+            return view
+        try:
+            return self._with_state(client, endpoint, view, status.node("leader"))
+        except EndpointTrouble as error:
+            if error.trouble.kind != "error":
+                raise
+            return view  # it names a leader, and does not reach it
+
+    def _processes(self, client: Client, endpoint: Endpoint, status: Fields) -> Processes:
+        own, voting = status.node("nodeId"), status.inner("voterReconfiguration")
+        membership = read(client, endpoint, "/api/v1/cluster/membership")
+        states = {m.node("nodeId"): m.text("state") for m in membership.objects("members")}
+        stage = voting.sentence("stage")
+        voters = [] if stage == FORMING else voting.entries("installedVoters", NODE, MOST_NODES)
+        return Processes(
+            own,
+            voters=tuple(sorted(voters)),
+            live=tuple(sorted({own, *(i for i in states if states[i] in HEARD)})),
+            dead=tuple(sorted(i for i in states if states[i] == "Dead")),
+            stage=stage,
+        )
+
+    def _with_state(self, client: Client, endpoint: Endpoint, view: View, leader: str) -> View:
+        """The view with what the leader shows. An entry of a former process keeps its id."""
+        known, state, loaded = view.processes or Processes(""), self._state(client, endpoint), None
+        if any(instance.node == known.own for instance in state["instances"]):
+            own = read(client, endpoint, below("/api/v1/nodes/slices", known.own))
+            loaded = frozenset(own.entries("slices", ARTIFACT))
+        names = {i: _name(client, i) for i in known.live}
+        state["instances"] = tuple(
+            replace(instance, node=names.get(instance.node, instance.node))
+            for instance in state["instances"]
+        )
+        return replace(view, leader=names.get(leader, leader), loaded=loaded, **state)
+
+    def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
+        known = self._processes(client, endpoint, self._status(client, endpoint))
+        return frozenset(_name(client, i) for i in known.live if i != known.own)
+
+    def drain(self, node: str) -> Write:
+        """``node``: the id of a process. It cannot be undone (docs/product-rc4.md 6)."""
+        return "POST", below("/api/v1/nodes/drain", node), None
+
+    def alert_levels(self, client: Client, endpoint: Endpoint) -> dict[str, tuple[float, float]]:
+        return {
+            level.sentence("metric"): (
+                level.need("warning", NUMBER),
+                level.need("critical", NUMBER),
+            )
+            for level in read_list(client, endpoint, self.THRESHOLDS)
+        }
+
+    def metrics(self, client: Client, endpoint: Endpoint) -> Entries:
+        return [_named(client, load) for load in super().metrics(client, endpoint)]
+
+    def read_load(self, client: Client, endpoint: Endpoint) -> Data:
+        return _named(client, super().read_load(client, endpoint))
+
+    def alerts(self, client: Client, endpoint: Endpoint) -> Data:
+        found = read(client, endpoint, "/api/v1/alerts")
+        return {name: [a.plain for a in found.objects(name)] for name in ("active", "history")}
+
+    def _events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
+        """With a ``timestamp``, and the member's name in ``details``, as operations read them."""
+        after = since and "?sinceSeq=%d" % (seconds_of(since[:SECONDS] + "Z") * 1000)
+        found = read_list(client, endpoint, self.EVENTS + after, MOST_EVENTS)
+        for event in found:
+            milliseconds = int(event.inner("at").number("packed") or 0) >> COUNTER_BITS
+            second = utc(milliseconds // 1000).rstrip("Z")
+            event.plain["timestamp"] = "%s.%03dZ" % (second, milliseconds % 1000)
+            details = event.inner("details")
+            if details.text("nodeId"):
+                details.plain["nodeId"] = _name(client, details.node("nodeId"))
+        return [event for event in found if event.text("timestamp") > since]
+
+
+def _name(client: Client, node_id: str) -> str:
+    return name_of(node_id, [endpoint.name for endpoint in client.endpoints])
+
+
+def _named(client: Client, load: Data) -> Data:
+    return {**load, "node": _name(client, load["node"])}
+
+
+rc4 = Rc4()

@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A member has a name. Each of its processes has a node id: the name and a number, as in n3-7."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection
+
+NUMBERED = re.compile(r"(.+)-([0-9]{1,12})")
+
+
+def id_of(name: str, number: int) -> str:
+    return "%s-%d" % (name, number)
+
+
+def name_of(node_id: str, names: Collection[str | None] = ()) -> str:
+    """``names``: of the members. In a cluster that was formed by hand, an id may be a name."""
+    found = NUMBERED.fullmatch(node_id)
+    return found[1] if found and node_id not in names else node_id
+
+
+def number_of(node_id: str) -> int:
+    """0 for an id without a number."""
+    found = NUMBERED.fullmatch(node_id)
+    return int(found[2]) if found else 0
