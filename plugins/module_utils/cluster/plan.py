@@ -32,7 +32,8 @@ class Step:
     that has ``release``, if this one lacks it. ``running``, ``disk_lists``: before this step, the
     members that answer, and the peer list of each one, for an API that shows none. ``numbers``:
     wanted instances and minimum of each slice before the first step. ``untried``: a member that an
-    earlier run has upgraded; it has the trial instead, before this step.
+    earlier run has upgraded; it has the trial instead, before this step. ``node_id``: the fresh id
+    that the node starts with; empty if that is its name.
     """
 
     node: str
@@ -49,6 +50,7 @@ class Step:
     drain: bool = False
     trial: float = 0.0
     untried: str = ""
+    node_id: str = ""
     entries: tuple[str, ...] = ()
     endpoints: tuple[str, ...] = ()
     former: str = ""
@@ -110,7 +112,8 @@ class Plan:
 
     ``story``: what to tell people instead of the steps, one by one.
     ``save``: save the state before the first step. ``restore``: an interrupted full restart has
-    saved it, and it must be restored after the last one.
+    saved it, and it must be restored after the last one. ``anew``: all nodes stop before the first
+    step, and the state is put back after the last one.
     """
 
     change: str
@@ -120,6 +123,7 @@ class Plan:
     story: tuple[str, ...] = ()
     save: bool = False
     restore: bool = False
+    anew: bool = False
 
     @property
     def done(self) -> bool:

@@ -162,6 +162,7 @@ def _as_data(want: Want, plan: Plan, look: Look, began: str) -> Data:
             "summary": summary,
             "since": began,
             "save": plan.save,
+            "anew": plan.anew,
             "done": plan.done,
         }
     )
