@@ -45,12 +45,27 @@ class Instance:
 
 
 @dataclass(frozen=True)
+class Replacement:
+    """The leader's record that the process ``new`` is to take the seat of ``old``.
+
+    ``ends``: the limit of its ``phase``, in seconds since 1970 (docs/product-rc4.md 5).
+    """
+
+    old: str
+    new: str
+    phase: str
+    reason: str = ""
+    ends: float = 0.0
+
+
+@dataclass(frozen=True)
 class Processes:
     """The node ids that a member knows, each of one process.
 
     ``own``: its id. ``voters``: those with a seat, also dead ones; empty before the cluster has
     formed. ``live``: those that it hears, also without a seat. ``dead``: those that it has lost.
-    ``stage``: of the list of voters, as the product calls it.
+    ``stage``: of the list of voters, as the product calls it. ``known``: all that it has heard of.
+    ``replacements``: only the leader's view has them, and only if its release can replace members.
     """
 
     own: str
@@ -58,6 +73,8 @@ class Processes:
     live: tuple[str, ...] = ()
     dead: tuple[str, ...] = ()
     stage: str = ""
+    known: tuple[str, ...] = ()
+    replacements: tuple[Replacement, ...] | None = None
 
 
 @dataclass(frozen=True)

@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, fields
-from typing import Any
+from dataclasses import dataclass, fields
+from typing import Any, TypeVar
 
 from ..basics.errors import Data
 from ..basics.findings import Finding
+
+AnyStep = TypeVar("AnyStep", bound="Step")
 
 
 @dataclass(frozen=True)
@@ -27,13 +29,14 @@ class Step:
     What operations/members/hosts.py adds: ``number`` in the plan, which has ``count`` steps (0
     without a plan); ``play`` that does it; ``host`` in the inventory. ``new``: the node was no
     member before. ``drain``: its slices can move before. ``trial``: for so many seconds the member
-    must be as good as the others. ``entries``: the value of --peers. ``endpoints``: of the same
-    nodes. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
-    that has ``release``, if this one lacks it. ``running``, ``disk_lists``: before this step, the
-    members that answer, and the peer list of each one, for an API that shows none. ``numbers``:
-    wanted instances and minimum of each slice before the first step. ``untried``: a member that an
-    earlier run has upgraded; it has the trial instead, before this step. ``node_id``: the fresh id
-    that the node starts with; empty if that is its name.
+    must be as good as the others. ``endpoints``: of the nodes in its peer
+    list. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
+    that has ``release``, if this one lacks it. ``running``: the members that answer before this
+    step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
+    this step.
+
+    What its generation adds: ``entries``, the value of --peers. ``node_id``: the fresh id that the
+    node starts with; empty if that is its name. A generation may have more fields.
     """
 
     node: str
@@ -57,14 +60,12 @@ class Step:
     release: str = ""
     release_from: str = ""
     running: tuple[str, ...] = ()
-    disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
-    numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
 
     def as_data(self) -> Data:
         return {k: list(v) if isinstance(v, tuple) else v for k, v in vars(self).items()}
 
     @classmethod
-    def from_data(cls, data: Mapping[str, Any]) -> Step:
+    def from_data(cls: type[AnyStep], data: Mapping[str, Any]) -> AnyStep:
         """``data`` may have more."""
         known: Data = {f.name: data[f.name] for f in fields(cls) if f.name in data}
         known.update({k: tuple(v) for k, v in known.items() if isinstance(v, list)})
@@ -84,6 +85,9 @@ class Want:
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
     every 19 s, because their gossip goes to the former address (docs/product.md 2).
+    ``last_ids``: the id that each host has started with last, where hosts note it. ``listed_ids``:
+    all in the peer lists of the hosts. ``crosses``: the nodes start with another generation of
+    Aether than the members run.
     """
 
     change: str
@@ -104,6 +108,9 @@ class Want:
     gone: Sequence[str] = ()
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
+    last_ids: Sequence[str] = ()
+    listed_ids: Sequence[str] = ()
+    crosses: bool = False
 
 
 @dataclass(frozen=True)

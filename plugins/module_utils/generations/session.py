@@ -20,9 +20,9 @@ from .rc4.api import rc4
 
 # By the option ``api``. In a tie, the first one is taken.
 GENERATIONS = {
-    v1.NAME: Generation(v1, alpha_members.Members()),
-    runbook.NAME: Generation(runbook, alpha_members.Members()),
-    rc4.NAME: Generation(rc4, rc4_members.Members()),
+    v1.NAME: Generation(ALPHA, v1, alpha_members.Members()),
+    runbook.NAME: Generation(ALPHA, runbook, alpha_members.Members()),
+    rc4.NAME: Generation(RC4, rc4, rc4_members.Members()),
 }
 OF_RELEASES = {ALPHA: v1.NAME, RC4: rc4.NAME}
 
@@ -34,6 +34,8 @@ class Session(session.Session):
         If no endpoint answers, that is v1, and later reads report the errors. Raises AetherError
         (``unknown_api``) if all endpoints answer, but with no known dialect.
         """
+        if (self.params.get("step") or {}).get("node_id"):  # no member may run that shows it
+            return GENERATIONS[rc4.NAME]
         api = self.params.get("api") or "auto"
         if api != "auto":
             return GENERATIONS[api]
@@ -45,6 +47,10 @@ class Session(session.Session):
             urls = [endpoint.url for endpoint in self.endpoints]
             raise AetherError("unknown_api", text % ", ".join(urls), endpoints=urls)
         return GENERATIONS[max(GENERATIONS, key=found.count)]
+
+    def generation_named(self, name: str) -> Generation:
+        is_other = name in OF_RELEASES and name != self.generation.name
+        return GENERATIONS[OF_RELEASES[name]] if is_other else self.generation
 
     def _dialect_of(self, endpoint: Endpoint) -> str | None:
         """Empty for an unknown dialect, None if the endpoint does not show one.

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from ..api.management.api import Api
@@ -14,14 +15,23 @@ from ..cluster.look import Look
 from ..cluster.plan import Plan, Want
 
 if TYPE_CHECKING:
+    from .members.hosts import Host
     from .session import Session
 
 
 class Members(Protocol):
-    """How the members change, and what repairs a cluster."""
+    """How the members change, and what repairs a cluster.
+
+    ``RESTARTS_HELP``: whether a task may advise or make a restart of a member that is stuck.
+    """
+
+    RESTARTS_HELP: bool
 
     def plan(self, look: Look, want: Want) -> Plan:
         """The steps from the members as they run now to what the operator asked for."""
+
+    def for_hosts(self, plan: Plan, look: Look, hosts: Sequence[Host], replaced: str) -> Plan:
+        """The plan with the peer list that each node starts with. ``replaced``: Want.replace."""
 
     def change(self, params: Options, session: Session) -> Data:
         """Start, restart or stop one member. ``params`` and the result are those of aether_node."""
@@ -40,5 +50,8 @@ class Members(Protocol):
 
 
 class Generation(NamedTuple):
+    """``name``: as basics/release.py calls it."""
+
+    name: str
     api: Api
     members: Members

@@ -113,6 +113,10 @@ class Session(ABC):
     def recognise(self) -> Generation:
         """Which generation the members are. Raises AetherError."""
 
+    @abstractmethod
+    def generation_named(self, name: str) -> Generation:
+        """For nodes that do not run yet. That of the members, if ``name`` is theirs or unknown."""
+
     @cached_property
     def generation(self) -> Generation:
         try:

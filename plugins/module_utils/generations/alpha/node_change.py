@@ -18,7 +18,6 @@ from ...basics.errors import AetherError, Data, Options, explain
 from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
-from ...cluster.plan import Step
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
 from ...operations.applications.slice_jars import provide
@@ -41,6 +40,7 @@ from ...operations.through import write_through
 from .api import v1
 from .changes import check_step
 from .missing_instances import undo_autoscaling
+from .steps import Step
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0

@@ -28,7 +28,7 @@ from ...api.reading import (
 )
 from ...basics.errors import Data
 from ...basics.times import seconds_of, utc
-from ...cluster.model import DRAINING, ON_DUTY, Processes, View
+from ...cluster.model import DRAINING, ON_DUTY, Processes, Replacement, View
 from .ids import name_of
 
 FORMING = "GENESIS_PENDING"
@@ -119,6 +119,7 @@ class Rc4(Api):
             live=tuple(sorted({own, *(i for i in states if states[i] in HEARD)})),
             dead=tuple(sorted(i for i in states if states[i] == "Dead")),
             stage=stage,
+            known=tuple(sorted({own, *states})),
         )
 
     def _with_state(self, client: Client, endpoint: Endpoint, view: View, leader: str) -> View:
@@ -132,7 +133,34 @@ class Rc4(Api):
             replace(instance, node=names.get(instance.node, instance.node))
             for instance in state["instances"]
         )
+        if leader == known.own:
+            state["processes"] = replace(known, replacements=self._replacements(client, endpoint))
         return replace(view, leader=names.get(leader, leader), loaded=loaded, **state)
+
+    def _replacements(self, client: Client, endpoint: Endpoint) -> tuple[Replacement, ...] | None:
+        """None if the release lacks the request."""
+        path = "/api/v1/nodes/replacements"
+        answer = client.read(endpoint, path, accept=(200, 404))
+        if answer.status == 404:
+            return None
+        found = Fields({"list": answer.document}, "%s answers %s" % (endpoint.url, path))
+        return tuple(
+            Replacement(
+                entry.node("original"),
+                entry.sentence("replacement"),
+                entry.sentence("phase"),
+                entry.sentence("reason"),
+                (entry.number("phaseDeadlineMs") or 0) / 1000,
+            )
+            for entry in found.objects("list")
+        )
+
+    def reserve(self, old: str, new: str) -> Write:
+        """No request takes it back (docs/product-rc4.md 5)."""
+        return "POST", below("/api/v1/nodes/replace", old), {"replacement": new}
+
+    def keep_new(self, old: str) -> Write:
+        return "POST", below("/api/v1/nodes/replacements/settle", old), {"outcome": "keep-new"}
 
     def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         known = self._processes(client, endpoint, self._status(client, endpoint))

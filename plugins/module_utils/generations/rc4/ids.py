@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 NUMBERED = re.compile(r"(.+)-([0-9]{1,12})")
 
@@ -26,3 +26,8 @@ def number_of(node_id: str) -> int:
     """0 for an id without a number."""
     found = NUMBERED.fullmatch(node_id)
     return int(found[2]) if found else 0
+
+
+def fresh_number(used: Iterable[str], names: Collection[str]) -> int:
+    """Above that of each id in ``used``. No member's id with it is the name of another."""
+    return max(map(number_of, [*used, *names]), default=0) + 1

@@ -6,11 +6,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from dataclasses import replace
+
 from ...basics.errors import AetherError, Data, Options
-from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Want
+from ...operations.members.hosts import Host
 from ...operations.session import Session
+from .planner import Step, plan_members
 
 CANNOT = "Members of 1.0.0-rc4 cannot be changed."
 
@@ -18,8 +22,19 @@ CANNOT = "Members of 1.0.0-rc4 cannot be changed."
 class Members:
     """See operations/generation.py. What is wrong with slices is reported, and not repaired."""
 
+    RESTARTS_HELP = False
+
     def plan(self, look: Look, want: Want) -> Plan:
-        return Plan(want.change, refusals=(Finding("cannot", CANNOT),))
+        return plan_members(look, want)
+
+    def for_hosts(self, plan: Plan, look: Look, hosts: Sequence[Host], replaced: str) -> Plan:
+        sockets, steps = {host["id"]: host["socket"] for host in hosts}, []
+        for step in (Step.from_data(step.as_data()) for step in plan.steps):
+            listed = [
+                (i, sockets[name]) for i, name in zip(step.ids, step.peers) if name in sockets
+            ]
+            steps.append(replace(step, entries=tuple("%s:%s" % entry for entry in listed)))
+        return replace(plan, steps=tuple(steps))
 
     def change(self, params: Options, session: Session) -> Data:
         raise AetherError("cannot", CANNOT)

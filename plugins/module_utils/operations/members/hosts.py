@@ -21,7 +21,6 @@ from ...basics.errors import AetherError, Options
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.migrations import still_migrating
-from ...cluster.placement import wanted_numbers
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...host.belonging import strangers
@@ -61,6 +60,8 @@ def wanted(params: Options) -> Want:
         misled=[
             h["id"] for h in hosts if former_entries(h, hosts) or set(lists.get(h["id"], ())) - ids
         ],
+        last_ids=[h["seen"]["last_id"] for h in reached if h["seen"].get("last_id")],
+        listed_ids=[p.partition(":")[0] for h in reached for p in h["seen"].get("peers") or ()],
     )
 
 
@@ -190,11 +191,9 @@ def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[F
 # --- the steps
 
 
-def with_hosts(
-    plan: Plan, look: Look, hosts: Sequence[Host], trial_seconds: float, replaced: str
-) -> Plan:
+def with_hosts(plan: Plan, look: Look, hosts: Sequence[Host], trial_seconds: float) -> Plan:
     """The plan with what each host needs for its steps, and with each change of a release."""
-    by_id, lists = {h["id"]: h for h in hosts}, disk_lists(hosts, replaced)
+    by_id = {h["id"]: h for h in hosts}
     known = {i for v in look.answering for i in v.core_nodes}
     running = {v.id for v in look.answering}
     steps, play, plays = list[Step](), 1, dict[str, int]()
@@ -204,10 +203,6 @@ def with_hosts(
         play = plays[node] = max(play, plays.get(node, 0) + 1)  # a host has one step in each play
         release = "" if stops else release_to_start(host, hosts, plan.change, step.action == "form")
         listed = [by_id[i] for i in step.peers if i in by_id]
-        if look.api == "v1":
-            entries = [h["peer"] for h in listed]
-        else:
-            entries = [h["socket"] for h in listed if h["id"] != node]
         steps.append(
             replace(
                 step,
@@ -215,22 +210,16 @@ def with_hosts(
                 count=len(plan.steps),
                 play=play,
                 host=host["host"],
-                new=step.action == "join" and node not in known,
+                new=step.new or step.action == "join" and node not in known,
                 drain=step.action in ("restart", "stop") and node in look.with_state,
-                entries=tuple(entries),
                 endpoints=tuple(h["endpoint"] for h in listed),
                 former=host["seen"].get("release") or "",
                 release=release,
                 release_from=_source(release, host, hosts),
                 running=tuple(sorted(running)),
-                disk_lists=dict(lists),
-                numbers=wanted_numbers(look),
             )
         )
-        # What is so after this step:
         running = running - {node} if stops else running | {node}
-        if lists:
-            lists[node] = list(step.peers)
     text = "The release changes from %s to %s."
     changes = {(s.former, s.release) for s in steps if s.former and s.release not in ("", s.former)}
     notes = [*plan.notes, *(text % change for change in sorted(changes))]
@@ -251,6 +240,17 @@ def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) 
     if running and current not in running:
         return mode(running)
     return (named or current) if forms and not running else (current or named)
+
+
+def generation_to_start(hosts: Sequence[Host], verb: str, forms: bool) -> str:
+    """Of the release with which nodes start (basics/release.py). Empty if no JAR shows it."""
+    on_hosts = [host["seen"].get("jar_releases") or {} for host in hosts]
+    known = {name: data["generation"] for found in on_hosts for name, data in found.items() if data}
+    known.update(
+        {h["wanted_release"]: h["wanted_generation"] for h in hosts if h.get("wanted_generation")}
+    )
+    releases = [release_to_start(host, hosts, verb, forms) for host in hosts if host["seen"]]
+    return next((known[release] for release in releases if release and release in known), "")
 
 
 def _source(release: str, node: Host, hosts: Sequence[Host]) -> str:

@@ -8,10 +8,24 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...basics.release import Release, refusal
 from ...cluster.plan import Plan
 from .hosts import Host
+
+LATER = (
+    "Aether %s is later than the releases that this collection knows, and is operated like"
+    " 1.0.0-rc4. The play rehearse shows whether it does what the plays rely on."
+)
+
+
+def later_releases(hosts: Sequence[Host], plan: Plan) -> list[str]:
+    """One warning, if a node runs such a release or would start with it."""
+    running, starting = _releases(hosts, plan)
+    found = [data for data in (*running.values(), *starting.values()) if data]
+    names = sorted({data["name"] for data in found if data.get("is_later")})
+    return [LATER % ", ".join(names)] if names else []
 
 
 def other_releases(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
@@ -19,13 +33,19 @@ def other_releases(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
 
     Such a JAR may lie on a host, as long as no node runs it or would start with it.
     """
-    on_hosts = {host["id"]: host["seen"].get("jar_releases") or {} for host in hosts}
-    known = {name: data for releases in on_hosts.values() for name, data in releases.items()}
-    running = {h["id"]: on_hosts[h["id"]].get("current") for h in hosts if h["seen"].get("active")}
-    starting = {step.node: known.get(step.release) for step in plan.steps}
+    running, starting = _releases(hosts, plan)
     sentences: dict[str, str] = {}
     for verb, releases in (("runs", running), ("would start with", starting)):
         for node, data in releases.items():
             if data and not sentences.get(node):
                 sentences[node] = refusal("%s %s" % (node, verb), Release(**data))
     return [Finding("release", text, node=node) for node, text in sentences.items() if text]
+
+
+def _releases(hosts: Sequence[Host], plan: Plan) -> tuple[Data, Data]:
+    """For each node the fields of the release that it runs, and of the one that it starts with."""
+    on_hosts = {host["id"]: host["seen"].get("jar_releases") or {} for host in hosts}
+    known = {name: data for releases in on_hosts.values() for name, data in releases.items()}
+    known.update({h["wanted_release"]: h["wanted_jar"] for h in hosts if h.get("wanted_jar")})
+    running = {h["id"]: on_hosts[h["id"]].get("current") for h in hosts if h["seen"].get("active")}
+    return running, {step.node: known.get(step.release) for step in plan.steps}

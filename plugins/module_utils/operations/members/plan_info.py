@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
@@ -22,6 +22,7 @@ from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...host.config_rules import KEY_ROLES
 from ..former_results import of_plan
+from ..generation import Generation
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..through import key_refusals, refused
@@ -30,8 +31,10 @@ from .compared_plan import with_comparison
 from .dead_nodes import without_dead
 from .going_on import restart_began, seconds_since
 from .hosts import (
+    UPGRADES,
     Host,
     disk_lists,
+    generation_to_start,
     interrupted,
     migrating,
     obstacles,
@@ -40,7 +43,7 @@ from .hosts import (
     wanted,
     with_hosts,
 )
-from .other_releases import other_releases
+from .other_releases import later_releases, other_releases
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
 ARGUMENT_SPEC: Data = {
@@ -57,7 +60,17 @@ ARGUMENT_SPEC: Data = {
 # Refusals that often pass: a dead member leaves the views after 18 s, and a new leader is elected
 # within the same time (docs/product.md 2).
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
+PASSING |= {"in_between"}
 PATIENCE = 30.0
+
+
+class Planned(NamedTuple):
+    """``began``: when the restart began. ``generation``: that of the nodes that start."""
+
+    look: Look
+    plan: Plan
+    began: str
+    generation: Generation
 
 
 def run(params: Options, session: Session) -> Data:
@@ -66,23 +79,29 @@ def run(params: Options, session: Session) -> Data:
     if want.change == "adopt":
         hosts, want = as_they_run(hosts), replace(want, only=to_adopt(hosts))
     session.disk_lists = disk_lists(hosts, want.replace)
-    look, plan, began = _plan(session, want, hosts, params["since"])
-    plan = with_hosts(plan, look, hosts, params["trial_seconds"], want.replace)
+    look, plan, began, generation = _plan(session, want, hosts, params["since"])
+    plan = with_hosts(plan, look, hosts, params["trial_seconds"])
+    plan = generation.members.for_hosts(plan, look, hosts, want.replace)
     plan = for_adoption(plan, look, hosts) if want.change == "adopt" else plan
     plan, compared = with_comparison(session, look, hosts, plan)
     refusals = [*other_releases(hosts, plan), *plan.refusals]
     refusals += key_refusals(params["key_role"], session)
     refusals += obstacles(hosts, plan) + running_twice(session, look, hosts)
     if want.change != "full_restart":
-        refusals += interrupted(session, look, hosts, params["state_dir"])
+        if not (plan.anew and want.phase):  # else this plan finishes it
+            refusals += interrupted(session, look, hosts, params["state_dir"])
         if plan.steps and look.answering:
             loads = measure(session, look, [v.id for v in look.answering], machines_of(hosts))
             more["capacity"] = told(advice_for(look, loads, params["profile"]), loads)
             if want.change != "add" and not params["allow_overload"]:
                 refusals += too_busy(look, plan, want, loads)
+    warnings = later_releases(hosts, plan)
+    if warnings:
+        more["warnings"] = warnings
     if refusals:
         plan = replace(plan, refusals=tuple(refusals), steps=())
     data = {**_as_data(want, plan, look, began or utc()), **compared}
+    data["generation"] = generation.name
     data["everyone"] = [h["host"] for h in hosts if h["seen"]]
     text = refused(refusals).message if refusals else " ".join(data["summary"])
     result = common_result(session, look, plan=data, slices=slices_per_node(look), msg=text, **more)
@@ -91,27 +110,42 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def _plan(
-    session: Session, want: Want, hosts: Sequence[Host], since: str
-) -> tuple[Look, Plan, str]:
-    """The last look, its plan, and when the restart began. Waits while a refusal may pass."""
-    plans: list[tuple[Look, Plan, str]] = []
+def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Planned:
+    """The last look and its plan. Waits while a refusal may pass."""
+    plans: list[Planned] = []
     dead = want.gone if want.change == "full_restart" else ()
 
     def poll() -> Polled:
         look = without_dead(session, session.look(), dead)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
-        plan = session.generation.members.plan(look, replace(want, restarted_within=within))
+        look, generation = _to_start(session, look, hosts, want.change)
+        crosses = generation is not session.generation
+        plan = generation.members.plan(
+            look, replace(want, restarted_within=within, crosses=crosses)
+        )
         refusals = [*plan.refusals, *silent(hosts, look, plan)]
         if want.change not in ("start", "full_restart") and plan.steps:
             refusals += migrating(session)
-        plans.append((look, replace(plan, refusals=tuple(refusals)), began))
+        plans.append(Planned(look, replace(plan, refusals=tuple(refusals)), began, generation))
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
         return not passing, " ".join(passing)
 
     session.wait(poll, PATIENCE)
     return plans[-1]
+
+
+def _to_start(
+    session: Session, look: Look, hosts: Sequence[Host], verb: str
+) -> tuple[Look, Generation]:
+    """The generation of the nodes that start. If none runs, look and session are of it, too."""
+    is_down = all(view.trouble and view.trouble.kind == "down" for view in look.views)
+    if not is_down and verb not in UPGRADES:
+        return look, session.generation
+    generation = session.generation_named(generation_to_start(hosts, verb, is_down))
+    if is_down:
+        session.generation, look = generation, replace(look, api=generation.api.NAME)
+    return look, generation
 
 
 def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:
@@ -145,7 +179,7 @@ def _as_data(want: Want, plan: Plan, look: Look, began: str) -> Data:
             " give the present time there."
         )
         summary.append(text % (began, began))
-    forms = want.change != "full_restart"
+    forms = want.change != "full_restart" and not plan.anew
     return of_plan(
         {
             "change": want.change,

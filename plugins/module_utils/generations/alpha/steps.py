@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a step needs on the builds of April: its peer list, and what a restart may disturb."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from ...cluster import plan as plans
+from ...cluster.look import Look
+from ...cluster.placement import wanted_numbers
+from ...operations.members.hosts import Host, disk_lists
+from .runbook import runbook
+
+
+@dataclass(frozen=True)
+class Step(plans.Step):
+    """``disk_lists``: the peer list of each member before this step, for an API that shows none.
+
+    ``numbers``: wanted instances and minimum of each slice before the first step.
+    """
+
+    disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
+    numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
+
+
+def with_peer_lists(
+    plan: plans.Plan, look: Look, hosts: Sequence[Host], replaced: str
+) -> plans.Plan:
+    by_id, lists, steps = {h["id"]: h for h in hosts}, disk_lists(hosts, replaced), []
+    for step in plan.steps:
+        listed = [by_id[i] for i in step.peers if i in by_id]
+        if look.api == runbook.NAME:
+            entries = [h["socket"] for h in listed if h["id"] != step.node]
+        else:
+            entries = [h["peer"] for h in listed]
+        more = {"entries": entries, "disk_lists": dict(lists), "numbers": wanted_numbers(look)}
+        steps.append(Step.from_data({**step.as_data(), **more}))
+        if lists:
+            lists[step.node] = list(step.peers)
+    return replace(plan, steps=tuple(steps))

@@ -1,0 +1,41 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Why members of 1.0.0-rc4 are not changed, and which play helps."""
+
+from __future__ import annotations
+
+from ...basics.findings import Finding
+from ...basics.times import utc
+from ...cluster.model import Replacement
+
+SIZES = (3, 5, 7, 9)
+ANEW = "full_restart.yml starts all members anew, with a downtime."
+
+REFUSALS = {
+    "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",
+    "in_between": (
+        "%s runs and is no healthy member: %s. Without a majority a node halts within a minute, and"
+        " site.yml then starts it. If it stays so, stop its service and run site.yml."
+    ),
+    "replacing": (
+        "The cluster replaces %s by %s, and takes no other replacement before that ends, at %s at"
+        " the latest. Run the same play again then. Or " + ANEW
+    ),
+    "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
+    "no_meaning": "%s has no meaning on Aether 1.0.0-rc4: %s",
+}
+
+
+def refusal(code: str, *words: object) -> Finding:
+    return Finding(code, REFUSALS[code] % words)
+
+
+def replacing(record: Replacement) -> Finding:
+    return refusal("replacing", record.old, record.new, utc(record.ends))
+
+
+def never_ends(record: Replacement) -> Finding:
+    why = "its record of %s and %s stays open (%s)"
+    return refusal("cannot_replace", why % (record.old, record.new, record.reason or record.phase))

@@ -1,0 +1,54 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Who has a seat, and which replacement is open (docs/product-rc4.md 4 and 5)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from ...cluster.look import Look
+from ...cluster.model import DRAINING, Processes, Replacement
+from .ids import name_of
+
+DONE, ROLLED_BACK, KEPT_BOTH = "DONE", "ROLLED_BACK", "FAILED_KEPT_BOTH"
+RETIRING = "RETIRING_OLD"
+WAITS_FOR_NODE = ("PROVISIONING", "JOINING", "SWAPPING")
+
+
+class Seats:
+    """``ids``: member -> the id that it answers with. ``seated``: those of them that are healthy
+    voters. ``vacant``: the other voters, in the order in which new nodes take their seats.
+    """
+
+    def __init__(self, look: Look):
+        self.look = look
+        leader = look.view(look.leader or "")
+        self.leaders = (leader and leader.processes) or Processes("")
+        self.voters = self.leaders.voters
+        self.ids = {view.id: view.processes.own for view in look.answering if view.processes}
+        self.seated = {
+            name: node_id
+            for name, node_id in self.ids.items()
+            if node_id in self.voters and node_id in self.leaders.live
+            if look.members[name].healthy and look.members[name].state != DRAINING
+        }
+        self.vacant = sorted(set(self.voters) - set(self.seated.values()), reverse=True)
+        self.records = self.leaders.replacements or ()
+        self.open = next((r for r in self.records if r.phase not in (DONE, ROLLED_BACK)), None)
+
+    def name(self, node_id: str) -> str:
+        return name_of(node_id, self.look.ids)
+
+    def record_of(self, successor: str) -> Replacement | None:
+        return next((record for record in self.records if record.new == successor), None)
+
+    def can_settle(self, record: Replacement) -> bool:
+        """Its new node has died in the seat. ``keep-new`` may end the record, and free the way."""
+        is_swapped = record.new in self.vacant and record.old not in self.voters
+        return record.phase == KEPT_BOTH and is_swapped
+
+    def ids_in_views(self) -> Iterator[str]:
+        for known in filter(None, (view.processes for view in self.look.answering)):
+            yield from (*known.known, *known.voters)
