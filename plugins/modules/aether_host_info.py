@@ -154,6 +154,13 @@ node_id:
   description: The id of the node in the service's unit. Empty without a unit.
   returned: always
   type: str
+last_id:
+  description: The last id that a node of 1.0.0-rc4 has started with on this host. The host never
+    starts with it again. Empty without one.
+  returned: always
+  type: str
+  version_added: 0.5.0
+  sample: n3-7
 foreign:
   description:
     - Paths of the service's unit and of C(aether.toml), if the collection has not written them.

@@ -270,6 +270,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
+from ..module_utils.generations.rc4.ids import name_of
 from ..module_utils.host.belonging import node_id_of
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.process import end
@@ -335,7 +336,7 @@ def check_node(module: Any, service: str, wanted: str) -> None:
     """With a wrong address in the inventory, a healthy member could be stopped instead."""
     unit = properties(module)
     found = node_id_of(unit["ExecStart"])
-    if found not in ("", wanted) and unit["ActiveState"] == "active":
+    if found and wanted not in (found, name_of(found)) and unit["ActiveState"] == "active":
         text = "The service %s on this host runs %s, not %s. No changes were made. Correct the"
         text = text % (service, found, wanted) + " inventory."
         module.fail_json(msg=with_code(text, "other_node"))

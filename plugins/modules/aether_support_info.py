@@ -122,9 +122,11 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.redaction import Redactor, secret_values, split_unit
 from ..module_utils.basics.options import options
-from ..module_utils.host import service, startup
+from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.host import service
 from ..module_utils.host.locking import read
 from ..module_utils.host.machine import existing, free_mb, read_text
+from ..module_utils.host.node_jar import of_jar
 from ..module_utils.host.obstacles import FOLDERS
 from ..module_utils.host.systemd import read_environment
 
@@ -202,7 +204,8 @@ def main() -> None:
     if is_silent and not module.check_mode:
         files["threads.txt"] = thread_dump(module, state["MainPID"])
     wanted = {"node": given["node_id"], "cluster_port": given["cluster_port"]}
-    found = startup.check_start(start, wanted)
+    release = of_jar(start["jar"])
+    found = NODES[api_of(release.generation if release else "")].check_start(start, wanted)
     redactor = Redactor(secrets)
     folders = [given["data_dir"], given["install_dir"], folder, "/var/log", "/tmp", "/"]
     module.exit_json(

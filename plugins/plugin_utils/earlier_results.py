@@ -14,6 +14,7 @@ import time
 from collections.abc import Mapping
 from typing import Any
 
+from ..module_utils.generations.nodes import api_of
 from .steps_left import NO_PLAN, plan_of, steps_left
 
 # Where nodes look for slices: in a new cluster, and in one that an earlier release formed.
@@ -41,7 +42,9 @@ def results_of(
         # A cluster keeps its order: with "local" first, it would not find what was uploaded.
         order = FORMER_ORDER if any(known.get("peers") for known in looks) else NEW_ORDER
         order = next((known["repositories"] for known in looks if known.get("repositories")), order)
-        step = {**step, "api": plan["api"], "group": group, "lock": lock, "repositories": order}
+        # The files of a node are those of the release that it starts with.
+        api = api_of(plan.get("generation", ""), plan["api"])
+        step = {**step, "api": api, "group": group, "lock": lock, "repositories": order}
         if plan["change"] == "adopt":
             runs = hostvars[host]["aether__adoption"]["members"].get(host) or {}
             step.update(adoption=runs, repositories=runs.get("repositories", order))

@@ -35,7 +35,7 @@ def machines(hostvars: Vars, hosts: Sequence[str]) -> list[Data]:
 def preflight_hosts(hostvars: Vars, hosts: Sequence[str], play_hosts: Sequence[str]) -> list[Data]:
     """What role aether_preflight has registered on these hosts, for aether_preflight."""
     known = [HostVariables(hostvars, host) for host in hosts]
-    return [preflight_entry(one, one.host in play_hosts, len(hosts)) for one in known]
+    return [preflight_entry(one, one.host in play_hosts, known) for one in known]
 
 
 def node_service(variables: Variables, step: Mapping[str, Any], lock: Mapping[str, Any]) -> Data:
@@ -44,6 +44,6 @@ def node_service(variables: Variables, step: Mapping[str, Any], lock: Mapping[st
     release, name = (named or "").lower()[:12], variables.get("aether_node_id") or step["node"]
     node = NodeFiles(variables, {**step, "node": name, "lock": lock})
     service, wanted = node.service(), {**node.wanted_start(), "release": release}
-    if service["enabled"]:
+    if "files" in service:
         service["release"] = release
     return {"service": service, "wanted": wanted, "remarks": node.configuration.remarks}

@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
 from pathlib import Path
 from typing import Any
@@ -19,11 +19,16 @@ from ansible.errors import AnsibleError
 from ..module_utils.api.redaction import without_credentials
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.release import refusal
-from ..module_utils.host.node_jar import of_jar
+from ..module_utils.generations.nodes import api_of
+from ..module_utils.generations.rc4.ids import name_of
+from ..module_utils.host.node import Membership
+from ..module_utils.host.node_jar import generation_on, of_jar
+from ..module_utils.operations.members.hosts import UPGRADES
+from . import generations
 from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
 from .plain import plain
-from .variables import HostVariables, of_nodes, refusing, value_of, wrong_variables
+from .variables import HostVariables, as_list, of_nodes, refusing, value_of, wrong_variables
 from .wanted_node import wanted_node
 
 Host = Data
@@ -53,6 +58,8 @@ JAR = ("jar", "jar_url", "jar_sha256")
 def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) -> Data:
     """The arguments of an operation, with what the inventory has for it besides the connection."""
     hosts_for = HOSTS_FOR.get(operation)
+    if operation == "plan_info":
+        hosts_for = partial(for_plan, check=True, change=given.get("change", ""))
     if hosts_for and given.get("hosts") is None:
         return {**given, "hosts": plain(hosts_for(inventory))}
     if operation == "info" and given.get("compare") and given.get("hosts") is None:
@@ -65,28 +72,38 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
     return dict(given)
 
 
-def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
+def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Host]:
     """One dictionary per host of the cluster: its member data (inventory.py), and in ``seen`` the
     result of aether_host_info.
 
     ``seen`` is empty for a host that was not reached, or is not in the play (``in_play`` false).
     ``wanted_release``: the first digits of the checksum of the JAR in the inventory, empty without
-    one. ``installed``: the hosts must have this release already (aether_release). Removed nodes
-    that stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
-    sentences about wrong variables, and ``wanted`` (wanted_node.py).
+    one. ``wanted_jar``, ``wanted_generation``: which Aether that is, empty if unknown.
+    ``installed``: the hosts must have this release already (aether_release). Removed nodes that
+    stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
+    sentences about variables that are wrong for this ``change``, and ``wanted`` (wanted_node.py).
     """
     retired, found = inventory.retired_members(), members_of(inventory.nodes)
+    looks = [node.get("aether__host") or {} for node in inventory.nodes]
+    leaving = as_list(inventory.variable("aether_remove") or [])
+    names = [member["id"] for member in found + retired]
+    to_be = Membership(names, former_size(looks), leaving)
+    of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
     for member in found:
         variables = inventory.variables_of(member["host"])
         seen, installed = variables.get("aether__host") or {}, value_of("aether_release", variables)
         jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
-        errors = wrong_settings(variables, len(found + retired)) if check else []
+        named = generations.of_inventory(variables, looks)
+        starts = of_hosts or named.get("generation") or generation_on(seen)
+        errors = wrong_settings(variables, starts, to_be) if check else []
         if jar["problem"] and not installed:
             errors.append(jar["problem"])
         member.update(
             in_play=variables.host in inventory.play_hosts(),
             seen=seen if "active" in seen else {},
             wanted_release=(installed or jar["sha256"])[:12].lower(),
+            wanted_jar=named,
+            wanted_generation=named.get("generation", ""),
             installed=bool(installed),
             adoption=(variables.get("aether__adoption") or {})
             .get("members", {})
@@ -97,10 +114,16 @@ def for_plan(inventory: Inventory, check: bool = False) -> list[Host]:
         if check and not errors and "digests" in seen:
             member["wanted"] = wanted_node(variables, member["id"], seen)
     for member in retired:
-        member.update(
-            in_play=False, seen={}, wanted_release="", installed=False, retired=True, errors=[]
-        )
+        member.update(in_play=False, seen={}, installed=False, retired=True, errors=[])
+        member.update(wanted_release="", wanted_jar={}, wanted_generation="")
     return found + retired
+
+
+def former_size(looks: Sequence[Mapping[str, Any]]) -> int:
+    """How many members the peer lists have: those of the running nodes, if there are any."""
+    running = [seen for seen in looks if seen.get("active")] or looks
+    addresses = [{p.partition(":")[2] for p in seen.get("peers") or ()} for seen in running]
+    return max(map(len, addresses), default=0)
 
 
 def for_status(inventory: Inventory) -> list[Host]:
@@ -126,13 +149,13 @@ def for_status(inventory: Inventory) -> list[Host]:
     return found + [{**member, **unseen} for member in inventory.retired_members()]
 
 
-def wrong_settings(variables: HostVariables, members_to_be: int) -> list[str]:
+def wrong_settings(variables: HostVariables, generation: str, members: Membership) -> list[str]:
     """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
     if "aether__inventory" not in variables:  # a play without check_inventory.yml
         wrong = wrong_variables([variables], of_nodes())
         if wrong:
             return [sentence + "." for sentence in wrong]
-    return node_findings(variables, members_to_be)
+    return node_findings(variables, api_of(generation, value_of("aether_api", variables)), members)
 
 
 @cache
@@ -199,27 +222,48 @@ def for_preflight(inventory: Inventory) -> list[Host]:
     """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
     hosts = inventory.nodes
     wrong = wrong_members([member_of(host) for host in hosts])
-    found = [preflight_entry(h, h.host in inventory.play_hosts(), len(hosts)) for h in hosts]
+    found = [preflight_entry(h, h.host in inventory.play_hosts(), hosts) for h in hosts]
     for entry in found:
         if entry["host"] in wrong:
             entry["errors"].append("In the inventory, %s." % wrong[entry["host"]])
     return found
 
 
-def preflight_entry(variables: HostVariables, in_play: bool, members_to_be: int) -> Host:
+def preflight_entry(
+    variables: HostVariables, in_play: bool, hosts: Sequence[HostVariables]
+) -> Host:
+    """``hosts``: all of the cluster."""
+    looks = [host.get("aether__host") or host.get("aether__look") or {} for host in hosts]
+    names = [str(host.get("aether_node_id") or host.host) for host in hosts]
+    leaving = as_list(variables.get("aether_remove") or [])
     look = variables.get("aether__look") or {}
     wants = look.get("wants") or wanted(variables)
+    jar = _jar_to_check(wants, variables.get("aether__download") or {})
+    named = jar["release"]["generation"] if "release" in jar else generation_on(look)
+    peers = {"peers": by_names(look["peers"], names)} if "peers" in look else {}
+    # Most changes start a new node with the release of the members.
+    plan = (variables.get("aether__plan") or {}).get("plan") or {}
+    starts = (
+        "" if plan.get("change") in (None, *UPGRADES) else generations.of_hosts(looks)
+    ) or named
     return {
         "host": variables.host,
         "in_play": in_play,
         "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
         "wants": wants,
-        "errors": wrong_settings(variables, members_to_be),
-        "jar": _jar_to_check(wants, variables.get("aether__download") or {}),
-        "facts": look if "clock" in look else None,
+        "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
+        "jar": jar,
+        "facts": {**look, **peers} if "clock" in look else None,
         "probes": (variables.get("aether__probed") or {}).get("probes") or [],
         "databases": variables.get("aether__databases") or {},
     }
+
+
+def by_names(peers: Sequence[str], names: Sequence[str]) -> list[str]:
+    """A peer list with the names of members in the place of the ids of their processes."""
+    entries = [peer.partition(":") for peer in peers]
+    known = [(name_of(first, names), first, rest) for first, _colon, rest in entries]
+    return ["%s:%s" % (name if name in names else first, rest) for name, first, rest in known]
 
 
 def wanted(variables: HostVariables) -> Data:

@@ -18,23 +18,16 @@ from typing import Any
 from ansible.utils.vars import merge_hash
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.host.config_rules import port_findings, secret_findings
-from ..module_utils.host.configuration import OF_VARIABLES, SIZES, configure, databases, values
+from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.host.configuration import OF_VARIABLES, databases
+from ..module_utils.host.node import Membership
 from ..module_utils.host.sections import Database
 from ..module_utils.host.shared_file import with_lines
 from ..module_utils.host.systemd import arguments, environment_lines, plain_value
 from .inventory import SERVICE_OPTIONS, variable_of
-from .units import NODE, UNIT, unit
-from .variables import ROOT, Variables, value_of
+from .units import UNIT, unit
+from .variables import Variables, value_of
 
-BOOTING = ROOT / "plugins/module_utils/host/booting.py"
-RUNBOOK = """\
-# Managed by the collection pragmatica.aether.
-[tls]
-ca_path = "{0}/ca.pem"
-cert_path = "{0}/node.pem"
-key_path = "{0}/node.key"
-"""
 # Of a node that is not changed.
 NO_STEP: Variables = MappingProxyType(
     {"action": "", "node": "n1", "entries": ["n1:h:1"], "endpoints": ()}
@@ -42,14 +35,18 @@ NO_STEP: Variables = MappingProxyType(
 
 
 class NodeFiles:
-    """``step``: of a plan, from earlier_results.py, with what the node starts with."""
+    """``step``: of a plan, from earlier_results.py, with what the node starts with.
+
+    ``kind``: what its generation says about it.
+    """
 
     def __init__(self, variables: Variables, step: Variables = NO_STEP):
         self.variables, self.step = variables, step
-        self.is_v1 = step.get("api", self["api"]) != "runbook"
+        self.kind = NODES[api_of("", step.get("api", self["api"]))]
+        self.node_id = step.get("node_id") or step["node"]
         # The product takes no other numbers in its file.
-        count = len(step["entries"])
-        self.nodes = max([size for size in SIZES if size <= count], default=SIZES[0])
+        count, sizes = len(step["entries"]), self.kind.SIZES
+        self.nodes = max([size for size in sizes if size <= count], default=sizes[0])
         # The node's id and its peers are arguments of the service. The secret of TLS is in the
         # environment, which no reader of the configuration is shown.
         own = {path: value_of(name, variables) for path, name in OF_VARIABLES.items()}
@@ -59,13 +56,11 @@ class NodeFiles:
             own["tls.auto_generate"] = True
         self.wanted = merge_hash(self["config"], self["host_config"])
         self.has_keys = bool(self["api_keys"] or "AETHER_API_KEYS" in self["extra_env"])
-        self.configuration = configure(own, self.wanted, self["app_access"], self.has_keys)
-        self.environment = {**self.configuration.environment, **self["extra_env"]}
-        self.environment.pop("CORE_MAX", None)  # it has no effect, or a bad one
+        self.configuration = self.kind.configuration(self, own)
+        configured = {**self.configuration.environment, **self["extra_env"]}
+        self.environment = self.kind.environment(self, configured)
         self.group = self["user_group"] or step.get("group") or "aether"
         self.unit_path = UNIT % self["service_name"]
-        # The runbook's API is configured by arguments alone, except for certificates.
-        self.has_toml = self.is_v1 or self["tls"]
 
     def __getitem__(self, name: str) -> Any:
         """The variable ``aether_NAME``."""
@@ -83,7 +78,7 @@ class NodeFiles:
             own = [self["data_dir"], self["config_dir"], self.unit_path + ".d", self.unit_path]
             return {**found, "enabled": False, "absent": own if self["purge"] else []}
         fence = self.unit_path + ".d/replaced.conf"
-        found.update(enabled=True, files=self.files(), absent=[fence])
+        found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
         return taking_over(found, self.step["adoption"]) if self.step.get("adoption") else found
 
     def wanted_start(self) -> Data:
@@ -95,37 +90,35 @@ class NodeFiles:
             raise ValueError(" ".join(self.configuration.errors))
         folder, owner = self["config_dir"], {"owner": self["user"], "group": self.group}
         path = folder + "/aether.toml"
-        content = self.configuration.toml if self.is_v1 else RUNBOOK.format(folder)
+        content = self.configuration.toml
         toml = {"path": path, "content": content, "group": self.group, "mode": "0640"}
-        if self.is_v1 and self.configuration.private:  # for the node alone, and without a diff
+        if self.configuration.private:  # for the node alone, and without a diff
             toml = {**secret_file(path, content), **owner}
         secret_lines = node_secrets(self["cluster_secret"], self["api_keys"])
         lines = environment_lines(dict(sorted(self.environment.items())))
-        booting = BOOTING.read_text(encoding="utf-8")
+        programs = self.kind.programs().items()
         return [
             {"path": self.unit_path, "content": self.unit()},
-            {"path": self["install_dir"] + "/booting.py", "content": booting},
+            *({"path": self["install_dir"] + "/" + n, "content": text} for n, text in programs),
             # The Maven repository that the product calls "local".
             {"path": self["data_dir"] + "/repository", "directory": True, "mode": "0750", **owner},
-            *([toml] if self.has_toml else []),
+            *([toml] if content else []),
             # Others may have written lines of their own.
             {**secret_file(folder + "/secrets.env", secret_lines), "shared": True},
             {**secret_file(folder + "/aether.env", lines), "shared": True},
         ]
 
     def unit(self) -> str:
-        node, entries, port = self.step["node"], self.step["entries"], self["management_port"]
-        more = ["--node-id=" + node, "--port=%d" % self["cluster_port"]]
-        if self.has_toml:
+        node, entries = self.node_id, self.step["entries"]
+        more = ["--node-id=" + node, *self.kind.port_arguments(self)]
+        if self.configuration.toml:
             more.insert(0, "--config=%s/aether.toml" % self["config_dir"])
-        if self.is_v1 or port != 8080:
-            more.append("--management-port=%d" % port)
-        # booting.py can ask the management API only if that needs no certificate.
-        asked = zip(self.step["endpoints"], entries) if self.is_v1 and not self["tls"] else ()
+        asked = zip(self.step["endpoints"], entries) if self.kind.can_be_asked(self) else ()
         members = [among_hosts(endpoint, entry.split(":")[1]) for endpoint, entry in asked]
         return unit(
-            NODE,
+            self.kind.UNIT,
             self.variables,
+            at_boot=self.kind.RETURNS,
             node_id=plain_value(node, "aether_node_id"),
             group=plain_value(self.group, "aether_user_group"),
             gc="UseZGC" if self["gc"] == "zgc" else "UseG1GC",
@@ -157,30 +150,19 @@ def taking_over(service: Data, runs: Variables) -> Data:
     return {**service, "files": files, "absent": absent, "replace_foreign": True, **process}
 
 
-def node_findings(variables: Variables, members: int) -> list[str]:
+def node_findings(variables: Variables, api: str, members: Membership) -> list[str]:
     """Why a node could not run with these variables, as sentences without secrets.
 
     They are found on the controller, so that no module and no cache gets the secrets.
-    ``members``: how many the cluster has or gets.
     """
-    node = NodeFiles(variables, {**NO_STEP, "entries": NO_STEP["entries"] * members})
-    files = [node["tls_ca"], node["tls_cert"], node["tls_key"]]
-    found = [*secret_findings(node, node["tls_own_ca"], files)]
-    found += port_findings(node, node.nodes if node.is_v1 else 1)
+    entries = NO_STEP["entries"] * len(members.names)
+    node = NodeFiles(variables, {**NO_STEP, "api": api, "entries": entries})
+    found = list(node.kind.findings(node, members))
     text = (
         "aether_config: %s.password has a character that is not ASCII, and the node could never"
         " sign in to its database. Choose another password."
     )
     found += [text % d.section for d in databases_of(variables) if not d.password.isascii()]
-    # Another number replaces that of the members in every majority (docs/product.md 2).
-    in_file = dict(values(node.wanted)).get("cluster.core_max")
-    core_max = (in_file, node["extra_env"].get("CORE_MAX"))
-    if node.is_v1 and not {str(value or 0) for value in core_max} <= {"0", str(members)}:
-        found.append(
-            "aether_config: cluster.core_max, or CORE_MAX in aether_extra_env, is not the number of"
-            " members (%d), so both sides of a cut network could change the cluster. Remove it."
-            % members
-        )
     try:
         node.files()
     except ValueError as error:
@@ -189,10 +171,11 @@ def node_findings(variables: Variables, members: int) -> list[str]:
 
 
 def databases_of(variables: Variables) -> list[Database]:
-    """Each with the password that the node gets. Empty if the configuration has an error."""
+    """Each with the password that the node gets. Empty if one of them has an error."""
     names = ("aether_config", "aether_host_config", "aether_extra_env", "aether_api")
     config, of_host, environment, api = (value_of(name, variables) for name in names)
-    return databases(merge_hash(config, of_host), environment) if api != "runbook" else []
+    is_read = NODES[api_of("", api)].HAS_CONFIG
+    return databases(merge_hash(config, of_host), environment) if is_read else []
 
 
 def among_hosts(endpoint: str, address: str) -> str:

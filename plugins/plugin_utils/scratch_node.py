@@ -13,7 +13,7 @@ from typing import Any
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.basics.findings import Finding
-from ..module_utils.host.startup import check_start, placeholders
+from ..module_utils.host.startup import placeholders
 from .node_files import NodeFiles
 from .units import HARDENED
 from .variables import Variables
@@ -36,7 +36,7 @@ class ScratchNode:
     def _on_loopback(self, number: int, entry: str) -> str:
         """``entry``: ID:ADDRESS:PORT, or ADDRESS:PORT."""
         *node, _address, port = entry.split(":")
-        port = port if node == [self.name] else str(FIRST_PORT + number)
+        port = port if node == [self.node.node_id] else str(FIRST_PORT + number)
         return ":".join([*node, "127.0.0.1", port])
 
     def options(self) -> Data:
@@ -70,9 +70,9 @@ class ScratchNode:
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
         """``outcome``: what aether_scratch returned for the node."""
         node = self.node
-        wanted = {**node.wanted_start(), "node": self.name, "peers": node.step["entries"]}
+        wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step["entries"]}
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
-        found = check_start(start, {**wanted, "quiet": not node.is_v1})
+        found = node.kind.check_start(start, wanted)
         if outcome["running"] and not outcome["answered"]:
             text = "%s runs, but has not answered on its management port within %g s."
             found.append(Finding("no_answer", text % (self.name, node["ready_timeout"])))

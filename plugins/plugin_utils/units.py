@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The units of a node, of its keeper and of the exporter, as texts."""
+"""The units of the keeper and of the exporter, and what they share with that of a node."""
 
 from __future__ import annotations
 
@@ -13,6 +13,9 @@ from ..module_utils.host.systemd import plain_value
 from .variables import Variables, value_of
 
 UNIT = "/etc/systemd/system/%s.service"
+# No MemoryDenyWriteExecute: it kills the compiler of a JVM. No ProcSubset=pid: a JVM reads
+# /proc/meminfo and /proc/cgroups. No filter of @resources: prlimit is how it learns its limits. No
+# PrivateUsers: a host that forbids user namespaces could not start the node.
 HARDENED = """\
 UMask=0077
 NoNewPrivileges=true
@@ -39,49 +42,6 @@ SystemCallArchitectures=native
 SystemCallFilter=@system-service
 SystemCallFilter=~@privileged
 SystemCallErrorNumber=EPERM
-"""
-# No MemoryDenyWriteExecute: it kills the compiler of a JVM. No ProcSubset=pid: a JVM reads
-# /proc/meminfo and /proc/cgroups. No filter of @resources: prlimit is how it learns its limits. No
-# PrivateUsers: a host that forbids user namespaces could not start the node.
-NODE = """\
-[Unit]
-Description=Aether node {node_id}
-Documentation=https://github.com/pragmaticalabs/pragmatica
-Wants=network-online.target
-After=network-online.target
-# RestartSec spaces the starts. A limit on their number would count those that get a node in sync.
-StartLimitIntervalSec=0
-
-[Service]
-Type=exec
-User={aether_user}
-Group={group}
-WorkingDirectory={aether_data_dir}
-ReadWritePaths={aether_data_dir}
-RuntimeDirectory={aether_service_name}
-Environment=SYNC_RETRY_INTERVAL_MS={aether_sync_interval_ms}
-EnvironmentFile=-{aether_config_dir}/aether.env
-EnvironmentFile=-{aether_config_dir}/secrets.env
-# Waits where a start now would fail or cost the cluster's state; start.env has a shorter interval
-# where one is needed. The file .running, which only a crash of the host leaves behind, tells that
-# the others may not have noticed it yet.
-ExecStartPre=-/usr/bin/python3 -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
-/run/{aether_service_name}.soon{members}
-EnvironmentFile=-/run/{aether_service_name}/start.env
-ExecStart={aether_java} -Xmx{aether_heap} -XX:+{gc} \
--Dmaven.repo.local={aether_data_dir}/repository{java_options} \
--jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
-ExecStartPost=-/bin/sh -c ': > .running'
-# Without an exit code the node had not started yet: what .running says is still true.
-ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
-TimeoutStartSec=infinity
-# The product ends with 143 after SIGTERM.
-SuccessExitStatus=143
-TimeoutStopSec={aether_stop_timeout}
-Restart=on-failure
-RestartSec={restart_sec}
-SyslogIdentifier={aether_service_name}
-LimitNOFILE=65536
 """
 KEEPER = """\
 [Unit]
@@ -141,12 +101,12 @@ TasksMax=256
 INSTALL = "\n[Install]\nWantedBy=multi-user.target\n"
 
 
-def unit(template: str, variables: Variables, **own: str) -> str:
+def unit(template: str, variables: Variables, *, at_boot: bool = True, **own: str) -> str:
     """The unit with the variables that ``template`` names.
 
-    ``own``: what is no variable, as systemd reads it. Raises ValueError for a variable that systemd
-    would change.
+    ``at_boot``: whether it can be enabled. ``own``: what is no variable, as systemd reads it.
+    Raises ValueError for a variable that systemd would change.
     """
     names = {name for _text, name, *_form in Formatter().parse(template) if name} - set(own)
     values = {name: plain_value(value_of(name, variables), name) for name in names}
-    return HEAD + template.format(**own, **values) + HARDENED + INSTALL
+    return HEAD + template.format(**own, **values) + HARDENED + (INSTALL if at_boot else "")

@@ -12,6 +12,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.host.node_jar import generation_on
 from ..module_utils.host.running import digest, text_of, without_secrets
 from .node_files import NO_STEP, NodeFiles
 from .variables import Variables
@@ -25,11 +27,13 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """
     peers = seen["peers"] or NO_STEP["entries"]
+    api = api_of(generation_on(seen), "v1" if peers[0].count(":") == 2 else "runbook")
     step = {
         **NO_STEP,
         "node": node_id,
         "entries": peers,
-        "api": "v1" if peers[0].count(":") == 2 else "runbook",
+        "node_id": "" if NODES[api].RETURNS else seen["node_id"],
+        "api": api,
         "group": seen["default_group"],
         "repositories": seen["repositories"],
     }
@@ -40,6 +44,7 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
         "digests": {path: digest(text) for path, text in texts.items() if path in seen["digests"]},
         "environment": sorted(node.environment),
+        "enabled": node.kind.RETURNS,
         "user": node["user"],
         "group": node.group,
         "repositories": node["repositories"],

@@ -20,7 +20,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import serv
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import start as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.startup import check_start, placeholders
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.startup import check_start
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.startup import placeholders
 from fakes import start_of
 from hypothesis import given, settings
 from hypothesis import strategies as st

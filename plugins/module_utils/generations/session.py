@@ -15,14 +15,15 @@ from ..operations.generation import Generation
 from .alpha import members as alpha_members
 from .alpha.api import v1
 from .alpha.runbook import runbook
+from .nodes import NODES
 from .rc4 import members as rc4_members
 from .rc4.api import rc4
 
 # By the option ``api``. In a tie, the first one is taken.
 GENERATIONS = {
-    v1.NAME: Generation(ALPHA, v1, alpha_members.Members()),
-    runbook.NAME: Generation(ALPHA, runbook, alpha_members.Members()),
-    rc4.NAME: Generation(RC4, rc4, rc4_members.Members()),
+    v1.NAME: Generation(ALPHA, v1, alpha_members.Members(), NODES[v1.NAME]),
+    runbook.NAME: Generation(ALPHA, runbook, alpha_members.Members(), NODES[runbook.NAME]),
+    rc4.NAME: Generation(RC4, rc4, rc4_members.Members(), NODES[rc4.NAME]),
 }
 OF_RELEASES = {ALPHA: v1.NAME, RC4: rc4.NAME}
 

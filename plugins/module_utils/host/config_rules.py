@@ -89,10 +89,13 @@ def port_findings(config: Any, nodes: int) -> Iterator[str]:
         )
 
 
-def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+def secret_findings(
+    config: Any, own_ca: str, files: Sequence[str], only_for_tls: bool = True
+) -> Iterator[str]:
     """Errors in the options for TLS and keys (docs/product.md 7 and 10), without secrets.
 
     ``own_ca``: the folder of a private authority. ``files``: certificates and key of the node.
+    ``only_for_tls``: whether a node runs without the secret, and has no other use for it.
     """
     authority = os.path.expanduser(os.path.join(own_ca, AUTHORITY_KEY)) if own_ca else ""
     keys = open_keys([config["tls_key"], config["client_key"], authority])
@@ -128,7 +131,12 @@ def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[
             " the API v1 the product ignores such files. Remove them: certificates come from"
             " aether_cluster_secret."
         )
-    if bool(tls) != bool(secret):
+    if not (only_for_tls or secret):
+        yield (
+            "aether_cluster_secret is not set, and no node of this release starts without it. Set"
+            " it, from a vault, to %d characters or more." % SHORTEST_SECRET
+        )
+    if only_for_tls and bool(tls) != bool(secret):
         yield (
             "aether_tls: true and aether_cluster_secret need each other, else the nodes run without"
             " TLS. Set both, the secret from a vault, or none."

@@ -112,7 +112,7 @@ class Configuration(NamedTuple):
 
 
 def configure(
-    own: Tree, wanted: Tree, access: str = "api_key", keys: bool = False
+    own: Tree, wanted: Tree, access: str = "api_key", keys: bool = False, instead: Tree = OWN
 ) -> Configuration:
     """The configuration of one node.
 
@@ -120,10 +120,11 @@ def configure(
     :param wanted: the user's ``aether_config``.
     :param access: who may use the application's port: ``api_key``, ``jwt`` or ``public``.
     :param keys: whether the cluster has API keys.
+    :param instead: what ``aether_config`` may not have, as OWN.
     """
     given, errors, remarks = dict(values(wanted)), [], []
     for name, value in given.items():
-        error, without_effect = _error(name, value), NO_EFFECT.match(name)
+        error, without_effect = _error(name, value, instead), NO_EFFECT.match(name)
         if error:
             errors.append("aether_config: %s %s." % (name, error))
         elif without_effect:
@@ -133,7 +134,7 @@ def configure(
     errors += _missing(given, access, keys)
     remarks += ["aether_config: " + d.overruled for d in databases(wanted, {}) if d.overruled]
     if access == "jwt" or access == "public" and keys:
-        own = {**own, "app-http.security_mode": "jwt"}
+        own = {**own, "app-http.security_mode": own.get("app-http.security_mode", "jwt")}
     sections: dict[str, str] = defaultdict(str)
     environment, private = {}, False
     for name, value in {**own, **given}.items():
@@ -175,11 +176,11 @@ def variable(name: str) -> str:
 
 
 def databases(wanted: Tree, environment: Tree) -> list[Database]:
-    """The databases of a configuration, none if it has an error.
+    """The databases of a configuration, none if one of them has an error.
 
     ``environment``: variables of the node, which win over the configuration.
     """
-    given = dict(values(wanted))
+    given = {name: value for name, value in values(wanted) if name.startswith("database")}
     if any(_error(name, value) for name, value in given.items()):
         return []
     found = []
@@ -210,10 +211,10 @@ def _database(section: str, url: str, given: Tree, environment: Tree) -> Databas
 # --- what is wrong
 
 
-def _error(name: str, value: Any) -> str:
+def _error(name: str, value: Any, refused: Tree = OWN) -> str:
     """What is wrong with a value of ``aether_config``. Empty if nothing is."""
     parts = value if isinstance(value, list) else [value]
-    for own, instead in OWN.items():
+    for own, instead in refused.items():
         if (name + ".").startswith(own + "."):
             return "is not possible here. Use %s" % instead
     if not re.fullmatch(r"[A-Za-z0-9_-]+(\.[A-Za-z0-9_-]+)*", name):

@@ -11,7 +11,9 @@ import os
 import re
 import struct
 import zlib
+from collections.abc import Mapping
 from glob import escape, glob
+from typing import Any
 
 from ..basics.errors import Data
 from ..basics.release import APRIL_CANDIDATE, Release, of_version
@@ -47,6 +49,11 @@ def installed(install_dir: str) -> dict[str, Data]:
     folders = [*glob(escape(install_dir) + "/releases/*"), install_dir + "/current"]
     found = {os.path.basename(f): of_jar(f + "/aether-node.jar") for f in folders}
     return {name: release._asdict() for name, release in found.items() if release}
+
+
+def generation_on(seen: Mapping[str, Any]) -> str:
+    """That of the current release, empty if unknown. ``seen``: of aether_host_info."""
+    return str((seen.get("jar_releases") or {}).get("current", {}).get("generation", ""))
 
 
 def _entries(jar: mmap.mmap, name: str) -> dict[str, str]:

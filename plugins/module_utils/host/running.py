@@ -40,6 +40,7 @@ NOT_OURS = (
     " hand. If no node needs such a file, move it away."
 )
 FENCE = "replaced.conf"  # the collection's only drop-in
+USED_IDS = "used-ids"  # in the node's folder: each id that may start only once, and has
 SETTING = re.compile(r"^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$", re.M)
 WORD = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+""")
 VARIABLE = re.compile(r"""["']?([A-Za-z_]\w*)=""")
@@ -59,6 +60,7 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "foreign": foreign(UNIT % service, unit["FragmentPath"], toml),
         "command": without_secrets(command),
         "running_jar": running_jar(pid, command),
+        "last_id": "".join(read_text(given["data_dir"] + "/" + USED_IDS).split()[-1:]),
         "drop_ins": settings,
         "digests": {path: digest(text) for path, text in texts.items()},
         # The unit writes this file when the node starts.

@@ -13,6 +13,7 @@ from ..api.management.api import Api
 from ..basics.errors import Data, Options
 from ..cluster.look import Look
 from ..cluster.plan import Plan, Want
+from ..host.node import Node
 
 if TYPE_CHECKING:
     from .members.hosts import Host
@@ -55,3 +56,4 @@ class Generation(NamedTuple):
     name: str
     api: Api
     members: Members
+    node: Node

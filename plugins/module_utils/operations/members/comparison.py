@@ -109,7 +109,7 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
         # No member can restart alone while most of them are hard to reach.
         is_most = moved >= majority(len(hosts))
         yield Finding("former_addresses" if is_most else "former_address", text, node=node)
-    if not seen["enabled"]:
+    if not seen["enabled"] and (host.get("wanted") or {}).get("enabled", True):
         yield Finding("not_enabled", "the service does not start at boot.", node=node)
     # A restart does not help against a drop-in.
     if not any(finding.code == "overridden" for finding in overriding):

@@ -16,7 +16,6 @@ from typing import Any
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError, explain
 from ...basics.waiting import Polled
-from ...host.startup import check_start
 from ..session import Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
@@ -51,8 +50,7 @@ def verify_start(
                 endpoint, "GET", session.dialect.STATUS, headers={"X-API-Key": ""}
             )
             is_open = answer.status == 200
-    more = {"node": name, "open": is_open, "quiet": not dialect.HAS_LISTS}
-    findings = check_start(start, {**wanted, **more})
+    findings = session.generation.node.check_start(start, {**wanted, "node": name, "open": is_open})
     if findings:
         data = [{"code": f.code, "message": f.sentence, "evidence": f.evidence} for f in findings]
         codes = [finding.code for finding in findings]

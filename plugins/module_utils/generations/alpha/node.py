@@ -1,0 +1,136 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A node of 1.0.0-alpha or the April candidate, and one with the API of the runbook."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+from ...basics.findings import Finding
+from ...host.config_rules import port_findings, secret_findings
+from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
+from ...host.node import Membership, Setup
+from ...host.startup import Facts
+from .startup import check_start
+
+SERVICE = """\
+[Unit]
+Description=Aether node {node_id}
+Documentation=https://github.com/pragmaticalabs/pragmatica
+Wants=network-online.target
+After=network-online.target
+# RestartSec spaces the starts. A limit on their number would count those that get a node in sync.
+StartLimitIntervalSec=0
+
+[Service]
+Type=exec
+User={aether_user}
+Group={group}
+WorkingDirectory={aether_data_dir}
+ReadWritePaths={aether_data_dir}
+RuntimeDirectory={aether_service_name}
+Environment=SYNC_RETRY_INTERVAL_MS={aether_sync_interval_ms}
+EnvironmentFile=-{aether_config_dir}/aether.env
+EnvironmentFile=-{aether_config_dir}/secrets.env
+# Waits where a start now would fail or cost the cluster's state; start.env has a shorter interval
+# where one is needed. The file .running, which only a crash of the host leaves behind, tells that
+# the others may not have noticed it yet.
+ExecStartPre=-/usr/bin/python3 -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
+/run/{aether_service_name}.soon{members}
+EnvironmentFile=-/run/{aether_service_name}/start.env
+ExecStart={aether_java} -Xmx{aether_heap} -XX:+{gc} \
+-Dmaven.repo.local={aether_data_dir}/repository{java_options} \
+-jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
+ExecStartPost=-/bin/sh -c ': > .running'
+# Without an exit code the node had not started yet: what .running says is still true.
+ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
+TimeoutStartSec=infinity
+# The product ends with 143 after SIGTERM.
+SuccessExitStatus=143
+TimeoutStopSec={aether_stop_timeout}
+Restart=on-failure
+RestartSec={restart_sec}
+SyslogIdentifier={aether_service_name}
+LimitNOFILE=65536
+"""
+CERTIFICATES = """\
+[tls]
+ca_path = "{0}/ca.pem"
+cert_path = "{0}/node.pem"
+key_path = "{0}/node.key"
+"""
+
+
+class Node:
+    """See host/node.py."""
+
+    UNIT = SERVICE
+    SIZES: Sequence[int] = SIZES
+    RETURNS = True
+    HAS_CONFIG = True
+
+    def configuration(self, setup: Setup, own: Tree) -> Configuration:
+        return configure(own, setup.wanted, setup["app_access"], setup.has_keys)
+
+    def environment(self, setup: Setup, configured: Tree) -> Tree:
+        """CORE_MAX has no effect, or a bad one."""
+        return {name: value for name, value in configured.items() if name != "CORE_MAX"}
+
+    def port_arguments(self, setup: Setup) -> list[str]:
+        ports = setup["cluster_port"], setup["management_port"]
+        return ["--port=%d" % ports[0], "--management-port=%d" % ports[1]]
+
+    def programs(self) -> Mapping[str, str]:
+        booting = Path(__file__).parents[2] / "host" / "booting.py"
+        return {booting.name: booting.read_text(encoding="utf-8")}
+
+    def can_be_asked(self, setup: Setup) -> bool:
+        """booting.py has no certificate."""
+        return not setup["tls"]
+
+    def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
+        yield from _of_secrets(setup)
+        yield from port_findings(setup, setup.nodes)
+        # Another number replaces that of the members in every majority (docs/product.md 2).
+        in_file, count = dict(values(setup.wanted)).get("cluster.core_max"), len(members.names)
+        core_max = (in_file, setup["extra_env"].get("CORE_MAX"))
+        if not {str(value or 0) for value in core_max} <= {"0", str(count)}:
+            yield (
+                "aether_config: cluster.core_max, or CORE_MAX in aether_extra_env, is not the"
+                " number of members (%d), so both sides of a cut network could change the cluster."
+                " Remove it." % count
+            )
+
+    def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
+        return check_start(start, wanted)
+
+
+class RunbookNode(Node):
+    """It is configured by arguments alone, except for certificates."""
+
+    HAS_CONFIG = False
+
+    def configuration(self, setup: Setup, own: Tree) -> Configuration:
+        toml = HEAD + CERTIFICATES.format(setup["config_dir"]) if setup["tls"] else ""
+        return super().configuration(setup, own)._replace(toml=toml, private=False)
+
+    def port_arguments(self, setup: Setup) -> list[str]:
+        return [a for a in super().port_arguments(setup) if a != "--management-port=8080"]
+
+    def can_be_asked(self, setup: Setup) -> bool:
+        return False
+
+    def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
+        yield from _of_secrets(setup)
+        yield from port_findings(setup, 1)
+
+    def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
+        return check_start(start, {**wanted, "quiet": True})
+
+
+def _of_secrets(setup: Setup) -> Iterator[str]:
+    files = [setup["tls_ca"], setup["tls_cert"], setup["tls_key"]]
+    return secret_findings(setup, setup["tls_own_ca"], files)

@@ -1,0 +1,25 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which kind of node a release is. For the controller and for hosts, so without an API client."""
+
+from __future__ import annotations
+
+from ..basics.release import RC4
+from ..host.node import Node
+from .alpha import node as alpha
+from .rc4 import node as rc4
+
+# By the option ``api``.
+NODES: dict[str, Node] = {"v1": alpha.Node(), "runbook": alpha.RunbookNode(), "rc4": rc4.Node()}
+
+
+def api_of(generation: str, otherwise: str = "auto") -> str:
+    """The API of a release of this generation, which is empty if unknown.
+
+    ``otherwise``: what the cluster speaks, or the inventory says. No JAR shows the runbook's API.
+    """
+    if otherwise == "runbook" or not generation and otherwise in NODES:
+        return otherwise
+    return "rc4" if generation == RC4 else "v1"

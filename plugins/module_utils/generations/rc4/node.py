@@ -1,0 +1,179 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A node of 1.0.0-rc4: its files, and why it does not start (docs/product-rc4.md 2, 3 and 7)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+
+from ...basics.findings import Finding
+from ...host import startup
+from ...host.config_rules import port_findings, secret_findings
+from ...host.configuration import OWN, Configuration, Tree, configure, values
+from ...host.node import Membership, Setup
+from ...host.running import USED_IDS
+from ...host.startup import Facts
+from .ids import name_of
+
+SERVICE = """\
+[Unit]
+Description=Aether node {node_id}
+Documentation=https://github.com/pragmaticalabs/pragmatica
+Wants=network-online.target
+After=network-online.target
+
+[Service]
+Type=exec
+User={aether_user}
+Group={group}
+WorkingDirectory={aether_data_dir}
+ReadWritePaths={aether_data_dir}
+EnvironmentFile=-{aether_config_dir}/aether.env
+EnvironmentFile=-{aether_config_dir}/secrets.env
+# An id lives as long as one process. So only a play starts this service, with a fresh one.
+ExecStartPre=/bin/sh {aether_install_dir}/note-id.sh {node_id}
+ExecStart={aether_java} -Xmx{aether_heap} -XX:+{gc} -XX:+ExitOnOutOfMemoryError \
+-Dmaven.repo.local={aether_data_dir}/repository \
+-Daether.storage.defaultRoot={aether_data_dir}/storage{java_options} \
+-jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
+ExecStartPost=-/bin/sh -c ': > .running'
+ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
+SuccessExitStatus=143
+TimeoutStopSec={aether_stop_timeout}
+Restart=no
+SyslogIdentifier={aether_service_name}
+LimitNOFILE=65536
+"""
+NOTE_ID = rf"""# Runs in the node's folder before it starts. $1: its id.
+set -e
+touch {USED_IDS}
+if grep -qxF -e "$1" {USED_IDS}; then
+    echo "The id $1 was used before. The play site starts this member with a fresh one."
+    exit 1
+fi
+# Each id leaves a folder behind, which no later process reads. The last one stays, for people.
+sed '$d' {USED_IDS} | while read -r id; do
+    folder="storage/stream-segments/$id"
+    if [ -n "$id" ] && [ -d "$folder" ]; then rm -rf "$folder" || true; fi
+done
+echo "$1" >> {USED_IDS}
+sync {USED_IDS} .
+"""
+
+NAME, LABEL = "AETHER_CLUSTER_NAME", re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
+JWKS_URL = re.compile(r"https://.+|http://(localhost|127\.[\d.]+|\[::1\])([:/].*)?")
+# Section or key of aether_config -> what to use instead.
+INSTEAD = {
+    **{name: text for name, text in OWN.items() if name != "backup"},
+    "dht.replication.target_rf": "no such key: it ends the node at its start in this release",
+    "management.security_mode": "aether_api_keys",
+    "storage": "aether_data_dir: the node can write nowhere else",
+}
+FRESH = "Run site, which starts the member with a fresh id."
+# Text in the journal of a process that has ended -> what to do. The first match counts.
+CAUSES = {
+    "was used before": FRESH,
+    "was refused by the cluster": FRESH,
+    "refusing to start: config file": "Correct aether_config.",
+    "FATAL: " + NAME: "Correct aether_cluster_name.",
+    "No cluster secret configured": "Set aether_cluster_secret.",
+    "is not writable": "Let aether_user write to the folder storage in aether_data_dir.",
+    "Refusing to start: JVM": "Install a newer Java, or add that option to aether_java_options.",
+    "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
+    "reason=COMMANDED": "The cluster has drained it. " + FRESH,
+    "Node did not stop within": FRESH,
+    "OutOfMemoryError": "Raise aether_heap.",
+    "FATAL": "Correct what this error names.",
+    **startup.CAUSES,
+}
+# If the journal has none of them.
+EXIT_CODES = {
+    2: "It was drained, or had no majority for too long. Run site.",
+    65: CAUSES["refusing to start: config file"],
+    78: "The cluster knows its id from another process. " + FRESH,
+}
+
+
+class Node:
+    """See host/node.py."""
+
+    UNIT = SERVICE
+    SIZES: Sequence[int] = (3, 5, 7, 9)
+    RETURNS = False
+    HAS_CONFIG = True
+
+    def configuration(self, setup: Setup, own: Tree) -> Configuration:
+        """The product wants keys unless it is told otherwise.
+
+        Only late builds are known to read ``management.security_mode``. So the check of each start
+        asks the node without a key.
+        """
+        access, keys = setup["app_access"], setup.has_keys
+        mode = {"public": "none", "jwt": "jwt"}.get(access, "api-key") if keys else "none"
+        own = {**own, "app-http.security_mode": mode}
+        if keys and mode == "none":
+            own = {**own, "management.security_mode": "api-key"}
+        return configure(own, setup.wanted, access, keys, INSTEAD)
+
+    def environment(self, setup: Setup, configured: Tree) -> Tree:
+        return {NAME: _cluster_name(setup), **configured}
+
+    def port_arguments(self, setup: Setup) -> list[str]:
+        ports = setup["cluster_port"], setup["management_port"]
+        return ["--port=%d" % ports[0], "--management-port=%d" % ports[1]]
+
+    def programs(self) -> Mapping[str, str]:
+        return {"note-id.sh": NOTE_ID}
+
+    def can_be_asked(self, setup: Setup) -> bool:
+        return False
+
+    def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
+        files = [setup["tls_ca"], setup["tls_cert"], setup["tls_key"]]
+        yield from secret_findings(setup, setup["tls_own_ca"], files, only_for_tls=False)
+        yield from port_findings(setup, setup.nodes)
+        yield from _of_names(setup, members.names)
+        given, count = dict(values(setup.wanted)), len({*members.names} - {*members.leaving})
+        url = given.get("app-http.jwks_url")
+        if url and not JWKS_URL.fullmatch(str(url)):
+            yield "aether_config: app-http.jwks_url is wrong. Use https: this release needs it."
+        if given.get("backup.enabled") and members.before not in (0, count):
+            yield (
+                "aether_config has [backup], which brings back the former number of members (%d),"
+                " and the cluster is to have %d. Remove the section for this change."
+                % (members.before, count)
+            )
+
+    def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
+        found = [
+            *startup.of_placeholders(start, wanted),
+            *startup.of_release(start, wanted),
+            *startup.of_keys(wanted),
+            *startup.of_gossip(start, wanted),
+        ]
+        remedy = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
+        return startup.in_order(start, found, startup.ended(start, wanted["node"], CAUSES, remedy))
+
+
+def _cluster_name(setup: Setup) -> str:
+    """The name of a group often has a '_', which the product refuses."""
+    of_group = setup["group"].lower().replace("_", "-")
+    return str(setup["extra_env"].get(NAME) or setup["cluster_name"] or of_group)
+
+
+def _of_names(setup: Setup, names: Sequence[str]) -> Iterator[str]:
+    if not LABEL.fullmatch(_cluster_name(setup)):
+        yield (
+            "The cluster's name is '%s', which 1.0.0-rc4 refuses. Set aether_cluster_name to at"
+            " most 63 lower-case letters, digits and '-', with a letter first and no '-' last."
+            % _cluster_name(setup)
+        )
+    for name in names:
+        if name_of(name) != name and name_of(name) in names:
+            yield (
+                "The member %s has a name that a process of %s may get as its id. Set another"
+                " aether_node_id for one of them." % (name, name_of(name))
+            )
