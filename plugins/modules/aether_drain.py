@@ -19,6 +19,12 @@ description:
     are as before, and the task fails with the reason for each slice.
   - Before the first write, the task writes to a file in O(intent_path) how to undo the drain. The
     next run finishes or undoes an interrupted drain, and reports that in RV(abandoned).
+  - B(On Aether 1.0.0-rc4 a drain cannot be undone.) It ends the node's process, and does not wait
+    for its slices to run elsewhere. The play C(site) starts the member again, under a fresh id.
+    The drain is refused while the cluster could not take the member back. V(active),
+    O(hold=false) and O(make_room=true) are refused there, V(settled) does nothing, and O(allow)
+    overrides only V(only_instance) and V(unhealthy). This is built from the sources of rc4, and not
+    yet run on a real node.
 options:
   name:
     description: The id of the node. Required unless O(state=settled).
@@ -65,7 +71,7 @@ options:
   timeout:
     description:
       - Seconds to wait in each step. By default 30, and with V(drained) 5 more for each slice on
-        the node.
+        the node. On 1.0.0-rc4, 60.
     type: float
   intent_path:
     description:

@@ -13,9 +13,12 @@ description:
   - Directly before a restart or a stop, the task checks with every member that the cluster survives it. If not, the task is refused.
   - After a start, the task waits until the node is in sync. A node can be ready and out of sync. Then it is restarted until it is in sync.
   - If a member does not get in sync with a new configuration or release, it gets the former ones back. A new node is stopped again.
+  - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,
+    and waits until the cluster has closed the replacement. Nothing is undone there. If the replacement stays open, the last step of a plan warns,
+    and any other fails. This is built from the sources of rc4, and not yet run on a real node.
 options:
   name:
-    description: The id of the node.
+    description: The id of the node. On 1.0.0-rc4 its name in the inventory, without the number of its process.
     type: str
   state:
     description:
@@ -29,7 +32,7 @@ options:
   timeout:
     description:
       - Seconds to wait after each start.
-      - By default 60 for a member in sync, 30 for V(absent) and 20 for V(connected).
+      - By default 60 for a member in sync, 30 for V(absent) and 20 for V(connected). On 1.0.0-rc4, a node that was started has 120 to get its seat.
     type: float
   earlier:
     description: For O(state=connected), the members that were started before.
@@ -46,7 +49,7 @@ options:
     type: dict
     default: {}
   attempts:
-    description: How often to restart a node that comes up out of sync.
+    description: How often to restart a node that comes up out of sync. Has no effect on 1.0.0-rc4.
     type: int
     default: 8
   artifacts:

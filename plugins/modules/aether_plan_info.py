@@ -14,6 +14,8 @@ description:
     and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
   - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_step) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
+  - On Aether 1.0.0-rc4, V(start), V(replace) and V(restart) replace one member after the other, each under a fresh id. V(add), V(remove), V(upgrade)
+    and V(full_restart) form the cluster anew, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
 options:
   change:
     description:
@@ -212,6 +214,8 @@ plan:
     - C(summary), the plan as numbered sentences; C(notes); C(refusals), each with C(code), C(sentence) and the C(option) that overrides it.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
+    - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,
+      each step has the C(node_id) that its node starts with.
   returned: always
   type: dict
   sample:

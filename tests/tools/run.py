@@ -112,6 +112,8 @@ def main(argv: List[str]) -> int:
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
     os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1")
     os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default core costs a third of the processor time
+    if options.all:
+        os.environ.setdefault("AETHER_SEQUENCES", "1000")  # tests/unit/test_sequences_of_rc4.py
     results = []
     for number, part in enumerate(chosen, 1):
         print("\n=== %d/%d %s: %s" % (number, len(chosen), part.name, part.what), flush=True)

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ...basics.errors import AetherError, Data, Options
+from ...basics.errors import Data, Options
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Want
 from ...operations.members.hosts import Host
 from ...operations.session import Session
+from . import drain
+from .node_change import NodeChange
 from .planner import Step, plan_members
-
-CANNOT = "Members of 1.0.0-rc4 cannot be changed."
 
 
 class Members:
@@ -37,10 +37,10 @@ class Members:
         return replace(plan, steps=tuple(steps))
 
     def change(self, params: Options, session: Session) -> Data:
-        raise AetherError("cannot", CANNOT)
+        return NodeChange(params, session).run()
 
     def drain(self, params: Options, session: Session) -> Data:
-        raise AetherError("cannot", CANNOT)
+        return drain.run(params, session)
 
     def stuck(self, look: Look) -> str | None:
         return None

@@ -27,7 +27,7 @@ from ...cluster.refusals import (
 )
 from ...cluster.situation import Situation
 from .ids import fresh_number, id_of, number_of
-from .refusals import SIZES, never_ends, refusal, replacing
+from .refusals import NO_REQUEST, SIZES, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
 
 UNPROVEN = (
@@ -42,9 +42,13 @@ FORMING = ("start", "upgrade", "add", "remove", "full_restart")
 
 @dataclass(frozen=True)
 class Step(plans.Step):
-    """``ids``: of the processes in its peer list, in the order of ``peers``."""
+    """``ids``: of the processes in its peer list, in the order of ``peers``.
+
+    ``has_started``: an earlier run has started ``node_id``, so this step only waits for it.
+    """
 
     ids: tuple[str, ...] = ()
+    has_started: bool = False
 
 
 def plan_members(look: Look, want: Want) -> Plan:
@@ -115,11 +119,11 @@ class Planner:
     def refuse_options(self) -> None:
         found = wrong_names(self.cluster)
         if self.want.keep_lists or self.look.retired:
-            instead = "a cluster forms only when all its members run. Leave that out."
+            instead = "A cluster forms only when all its members run. Leave that out."
             found.append(refusal("no_meaning", "aether_keep_lists, or a retired node,", instead))
         if self.want.change == "adopt":
             instead = (
-                "stop the nodes that were installed by hand, and form a cluster with site.yml."
+                "Stop the nodes that were installed by hand, and form a cluster with site.yml."
             )
             found.append(refusal("no_meaning", "adopt", instead))
         refuse(found)
@@ -202,7 +206,7 @@ class Planner:
         self.refuse_other_size()
         seatless = [n for n in self.staying if n not in seats.seated or self.is_to_fence(n)]
         present = [name for name in seatless if name not in cluster.left_out]
-        self.refuse_living(present)
+        refuse([f for n in present if not self.is_to_fence(n) for f in seats.still_running(n)])
         seat_of = {seats.name(voter): voter for voter in seats.voters}
         present.sort(key=lambda name: seat_of.get(name, ""), reverse=True)
         chosen = (want.only or self.staying) if want.change == "restart" else ()
@@ -233,15 +237,6 @@ class Planner:
             why = "the inventory has %d hosts for its %d seats" % (len(self.staying), len(names))
             refuse([refusal("cannot_replace", why)])
 
-    def refuse_living(self, seatless: Sequence[str]) -> None:
-        """A voter that runs may be healthy again in a moment, and one that is heard is not dead."""
-        seats, members = self.seats, self.look.members
-        heard = {seats.name(voter) for voter in seats.vacant if voter in seats.leaders.live}
-        for name in (name for name in seatless if not self.is_to_fence(name)):
-            if seats.ids.get(name) in seats.voters:
-                refuse([refusal("in_between", name, members[name].trouble or "it ends")])
-        refuse(still_alive=[n for n in seatless if n in heard and not self.is_to_fence(n)])
-
     def replacements(self, seatless: list[str], restarts: list[str]) -> list[Step]:
         names = [*seatless, *restarts]
         if not names:
@@ -261,6 +256,7 @@ class Planner:
                     self.reason(name, node_id, name in restarts),
                     node_id=node_id,
                     ids=tuple(live[peer] for peer in peers),
+                    has_started=self.seats.ids.get(name) == node_id,
                 )
             )
         return steps
@@ -269,7 +265,7 @@ class Planner:
         """The member that an open record waits for -> its id. No request names another one."""
         seats, record = self.seats, self.seats.open
         if seats.leaders.replacements is None:
-            refuse([refusal("cannot_replace", "its release has no request for that")])
+            refuse([refusal("cannot_replace", NO_REQUEST)])
         if record and record.phase == KEPT_BOTH and not seats.can_settle(record):
             refuse([never_ends(record)])
         if not record or record.phase not in WAITS_FOR_NODE or record.new in seats.voters:
@@ -279,7 +275,7 @@ class Planner:
         is_spent = record.new in seats.ids_in_views() or max(noted, default=-1) >= number_of(
             record.new
         )
-        can_start = not is_spent and seats.vacant[:1] in ([], [record.old])
+        can_start = not is_spent and seats.dead[:1] in ([], [record.old])
         if name not in names or not (can_start or seats.ids.get(name) == record.new):
             refuse([replacing(record)])
         return {name: record.new}

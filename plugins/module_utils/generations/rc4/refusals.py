@@ -12,6 +12,7 @@ from ...cluster.model import Replacement
 
 SIZES = (3, 5, 7, 9)
 ANEW = "full_restart.yml starts all members anew, with a downtime."
+NO_REQUEST = "its release has no request for that"
 
 REFUSALS = {
     "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",
@@ -24,7 +25,12 @@ REFUSALS = {
         " the latest. Run the same play again then. Or " + ANEW
     ),
     "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
-    "no_meaning": "%s has no meaning on Aether 1.0.0-rc4: %s",
+    "vacant_seat": (
+        "The voter %s is not healthy, and a new node would take its seat. Run site.yml, and then"
+        " the same play again."
+    ),
+    "outdated_plan": "The plan is out of date: %s. Run the play again.",
+    "no_meaning": "%s has no meaning on Aether 1.0.0-rc4. %s",
 }
 
 

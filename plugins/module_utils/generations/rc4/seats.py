@@ -8,9 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.model import DRAINING, Processes, Replacement
+from ...cluster.refusals import found
 from .ids import name_of
+from .refusals import refusal
 
 DONE, ROLLED_BACK, KEPT_BOTH = "DONE", "ROLLED_BACK", "FAILED_KEPT_BOTH"
 RETIRING = "RETIRING_OLD"
@@ -19,7 +22,8 @@ WAITS_FOR_NODE = ("PROVISIONING", "JOINING", "SWAPPING")
 
 class Seats:
     """``ids``: member -> the id that it answers with. ``seated``: those of them that are healthy
-    voters. ``vacant``: the other voters, in the order in which new nodes take their seats.
+    voters. ``vacant``: the other voters. ``dead``: those of them that the leader does not hear, in
+    the order in which new nodes take their seats.
     """
 
     def __init__(self, look: Look):
@@ -34,7 +38,8 @@ class Seats:
             if node_id in self.voters and node_id in self.leaders.live
             if look.members[name].healthy and look.members[name].state != DRAINING
         }
-        self.vacant = sorted(set(self.voters) - set(self.seated.values()), reverse=True)
+        self.vacant = sorted(set(self.voters) - set(self.seated.values()))
+        self.dead = sorted(set(self.voters) - set(self.leaders.live), reverse=True)
         self.records = self.leaders.replacements or ()
         self.open = next((r for r in self.records if r.phase not in (DONE, ROLLED_BACK)), None)
 
@@ -46,8 +51,21 @@ class Seats:
 
     def can_settle(self, record: Replacement) -> bool:
         """Its new node has died in the seat. ``keep-new`` may end the record, and free the way."""
-        is_swapped = record.new in self.vacant and record.old not in self.voters
+        is_swapped = record.new in self.dead and record.old not in self.voters
         return record.phase == KEPT_BOTH and is_swapped
+
+    def may_never_end(self, record: Replacement) -> bool:
+        """All has happened that the record waits for, or its new node has taken another seat."""
+        if record.phase == RETIRING:  # a provider must confirm the end of a founding member
+            return record.old in self.leaders.dead or record.old not in self.leaders.known
+        return record.new in self.voters and record.old in self.voters
+
+    def still_running(self, name: str) -> list[Finding]:
+        """A voter that runs may be healthy again in a moment, and one that is heard is not dead."""
+        if self.ids.get(name) in self.voters:
+            return [refusal("in_between", name, self.look.members[name].trouble or "it ends")]
+        heard = {self.name(voter) for voter in self.voters if voter not in self.dead}
+        return found(still_alive=[name] if name in heard else ())
 
     def ids_in_views(self) -> Iterator[str]:
         for known in filter(None, (view.processes for view in self.look.answering)):

@@ -18,6 +18,7 @@ from ...basics.times import utc
 from ...basics.waiting import Polled
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
+from ...cluster.model import View
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...host.config_rules import KEY_ROLES
@@ -60,7 +61,7 @@ ARGUMENT_SPEC: Data = {
 # Refusals that often pass: a dead member leaves the views after 18 s, and a new leader is elected
 # within the same time (docs/product.md 2).
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
-PASSING |= {"in_between"}
+PASSING |= {"in_between", "replacing"}
 PATIENCE = 30.0
 
 
@@ -124,7 +125,11 @@ def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Pl
         plan = generation.members.plan(
             look, replace(want, restarted_within=within, crosses=crosses)
         )
-        refusals = [*plan.refusals, *silent(hosts, look, plan)]
+        # A node that has ended during this wait does not run, whatever its host has shown before.
+        ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
+        stays_down = not generation.members.RESTARTS_HELP
+        running = [host for host in hosts if not (stays_down and host["id"] in ended)]
+        refusals = [*plan.refusals, *silent(running, look, plan)]
         if want.change not in ("start", "full_restart") and plan.steps:
             refusals += migrating(session)
         plans.append(Planned(look, replace(plan, refusals=tuple(refusals)), began, generation))
@@ -139,13 +144,17 @@ def _to_start(
     session: Session, look: Look, hosts: Sequence[Host], verb: str
 ) -> tuple[Look, Generation]:
     """The generation of the nodes that start. If none runs, look and session are of it, too."""
-    is_down = all(view.trouble and view.trouble.kind == "down" for view in look.views)
+    is_down = all(map(_is_down, look.views))
     if not is_down and verb not in UPGRADES:
         return look, session.generation
     generation = session.generation_named(generation_to_start(hosts, verb, is_down))
     if is_down:
         session.generation, look = generation, replace(look, api=generation.api.NAME)
     return look, generation
+
+
+def _is_down(view: View) -> bool:
+    return view.trouble is not None and view.trouble.kind == "down"
 
 
 def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:

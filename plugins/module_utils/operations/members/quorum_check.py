@@ -53,10 +53,11 @@ def run(params: Options, session: Session) -> Data:
     # On a busy machine, the last look may have come too late for all answers.
     look = looks[-1] if looks[-1].answering else looks[-2:][0]
     text, restart = waited.last, list[str]()
+    restarts_help = session.generation.members.RESTARTS_HELP
     if waited.met and params["settle_timeout"]:
         text += " " + make_whole(session, params["settle_timeout"])
         idle = {node for _artifact, node in session.entries.not_running(OLD_AFTER)}
-        restart = sorted(idle.union(not_activated(session.last)))
+        restart = sorted(idle.union(not_activated(session.last))) if restarts_help else []
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
         return result
@@ -68,7 +69,7 @@ def run(params: Options, session: Session) -> Data:
         what += " (asked for %.0f s)" % waited.seconds
     unstable = "The requirement was met, but not for %g s without interruption."
     why = explain(reasons) or with_code(unstable % params["stable_for"], "not_stable")
-    unled = [m.id for m in look.members.values() if m.ready and not m.healthy]
+    unled = [m.id for m in look.members.values() if restarts_help and m.ready and not m.healthy]
     oldest = next(filter(None, map(session.generation.members.stuck, reversed(looks))), None)
     raise AetherError(
         "quorum",
