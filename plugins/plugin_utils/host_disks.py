@@ -41,7 +41,7 @@ def jar_folder_of(variables: Variables) -> str:
 class HostDisks:
     """``folders``: id of each node of the inventory -> the folder of its JARs.
 
-    ``service``: the systemd unit of the nodes.
+    ``service``: the systemd unit of the nodes. ``application_ports``: by the id of each node.
     """
 
     def __init__(self, action: Any, inventory: Inventory):
@@ -56,6 +56,11 @@ class HostDisks:
     @cached_property
     def service(self) -> str:
         return str(value_of("aether_service_name", self._inventory.nodes[0]))
+
+    @cached_property
+    def application_ports(self) -> dict[str, int]:
+        ports = (value_of("aether_app_http_port", variables) for variables in self._inventory.nodes)
+        return dict(zip(self._hosts, ports))
 
     @cached_property
     def folders(self) -> dict[str, JarFolder]:

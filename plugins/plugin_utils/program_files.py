@@ -96,7 +96,8 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "port": of("keeper_port"),
         "options": options_of(cluster, of("api")),
     }
-    secret = of("cluster_secret") if of("tls") else ""
+    # Without a key of its own, the keeper may need the one that follows from the secret.
+    secret = of("cluster_secret") if of("tls") or not of("keeper_api_key") else ""
     prepare = "%s -I %s/keeper/make_folder.py" % (of("keeper_python"), program)
     folders = unit_lines(folder, service, prepare)
     if copy.startswith("/"):

@@ -24,7 +24,7 @@ class LocalDisks:
     service, journal = "aether", b""
 
     def __init__(self, folder, nodes):
-        self.folders, self.down = {}, set()
+        self.folders, self.down, self.application_ports = {}, set(), {}
         for node in nodes:
             data = folder / "hosts" / node
             data.mkdir(parents=True, exist_ok=True)

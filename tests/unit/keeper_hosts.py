@@ -25,8 +25,8 @@ TOML = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % (SHOP, CART)
 QUICK = {
     "aether.api.client.FIRST_BACK_OFF": 0.03,
     "aether.operations.session.SECOND_LOOK": 0.05,
-    "aether.saving.keeping.PATIENCE": 0.0,
-    "keeper.lost_parts.SLICES_START": 2.0,
+    "aether.generations.alpha.upkeep.PATIENCE": 0.0,
+    "keeper.host.SLICES_START": 2.0,
     "aether_keeper.LOOK_EVERY": 0.0,
     "aether_keeper.LOOK_SOON": 0.0,
 }
@@ -131,7 +131,7 @@ class Hosts:
 
     def ending(self):
         """The nodes that their keepers restart now."""
-        return [node for node, keeper in self.keepers.items() if keeper.node.restarts]
+        return [node for node, keeper in self.keepers.items() if keeper.host.restarts]
 
     def obey(self, node):
         """What the service does when the keeper has ended."""

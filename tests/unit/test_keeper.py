@@ -157,14 +157,14 @@ def test_a_cluster_that_does_not_answer_is_no_trouble_of_the_keeper(hosts, monke
 
     def round_of(error):
         def run():
-            keeper.node.restarts = True  # ends the loop
+            keeper.host.restarts = True  # ends the loop
             if error is None:
                 return real()
             raise error
 
         monkeypatch.setattr(keeper, "round", run)
         monkeypatch.setattr("aether_keeper.own_files", lambda _path: [])
-        keeper.node.restarts = False
+        keeper.host.restarts = False
         keeper.run("", [])
         return report(keeper.host)["trouble"]
 
@@ -194,7 +194,7 @@ def test_a_cluster_that_was_emptied_on_purpose_stays_empty(hosts):
 
 
 def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkeypatch):
-    monkeypatch.setattr("keeper.lost_parts.FIRST", 0.2)
+    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.2)
     cluster = hosts.cluster
     for node in cluster.ids:
         cluster.set(node, slice_fail="cart:2")
@@ -208,7 +208,7 @@ def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkey
 
 def test_a_slice_that_lacks_an_instance_for_good_gets_it_back(hosts, monkeypatch):
     """The leader took a failed start for lasting."""
-    monkeypatch.setattr("keeper.lost_parts.FIRST", 0.2)
+    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.2)
     cluster, leader = hosts.cluster, hosts.cluster.nodes["n1"]
     (node,) = {i["nodeId"] for i in cluster.get("n1", "/api/slices")["slices"][0]["instances"][1:]}
     leader.duties.slices.failing.never.add(CART)
@@ -237,7 +237,7 @@ def test_an_older_version_that_the_autoscaler_starts_is_replaced(
     def wanted():
         return [s["artifact"] for s in hosts.cluster.get("n2", "/api/slices").get("slices", [])]
 
-    monkeypatch.setattr("keeper.lost_parts.FIRST", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.0)
     other = CART.replace("1.0.0", version)
     hosts.cluster.autoscale("n1", other, 3)
     for _round in range(3):

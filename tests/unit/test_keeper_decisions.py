@@ -80,7 +80,7 @@ def first_restart(me, uptimes, tmp_path, monkeypatch):
     ``uptimes``: of the members that are out of sync, None for one that does not answer.
     """
     from aether.cluster.symptoms import Member
-    from keeper import own_node
+    from aether.generations.alpha import own_node
 
     members = {i: Member(i, True, True, True, i not in uptimes, True) for i in "abcde"}
     look = SimpleNamespace(members=members, uptimes={i: u for i, u in uptimes.items() if u})

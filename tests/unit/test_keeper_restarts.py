@@ -67,7 +67,7 @@ def test_a_member_that_never_gets_ready_restarts_and_holds_up_nothing(made, monk
     keeper = hosts.keepers.pop("n3")
     hosts.rounds_until(lambda: hosts.running() == {CART}, "the slice to run")
     hosts.keepers["n3"] = keeper
-    monkeypatch.setattr("keeper.own_node.NEVER_READY", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.NEVER_READY", 0.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts.rounds_until(hosts.ending, "a restart")
     assert hosts.ending() == ["n3"]
@@ -76,7 +76,7 @@ def test_a_member_that_never_gets_ready_restarts_and_holds_up_nothing(made, monk
 @pytest.fixture
 def left_over(made, monkeypatch):
     """Makes hosts of which only the third has not lost power."""
-    monkeypatch.setattr("keeper.own_node.ALONE", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.ALONE", 0.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
 
     def make(**of_cluster):
@@ -129,7 +129,7 @@ def cut_apart(hosts):
 
 def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
     """They may stay apart after a failure of the network, although all of them answer."""
-    monkeypatch.setattr("keeper.own_node.STUCK", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 0.0)
     hosts = made()
     cluster = hosts.cluster
     cut_apart(hosts)
@@ -139,9 +139,9 @@ def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
 
 def test_a_new_cluster_that_finds_no_majority_forms_anew_soon(made, monkeypatch):
     """Also a keeper that looks a moment later restarts its node, when the others have stopped."""
-    monkeypatch.setattr("keeper.own_node.STUCK", 1e9)
-    monkeypatch.setattr("keeper.own_node.FORMED", 1.0)
-    monkeypatch.setattr("keeper.own_node.ran_on", lambda *_given: [])
+    monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 1e9)
+    monkeypatch.setattr("aether.generations.alpha.own_node.FORMED", 1.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.ran_on", lambda *_given: [])
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts = made()
     cluster = hosts.cluster
@@ -220,7 +220,7 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     hosts = with_liar("n1", {"/api/node/slices": {"slices": []}})
     hosts.fill()
     assert hosts.ending() == []
-    monkeypatch.setattr("keeper.own_node.OLD_AFTER", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts.rounds_until(hosts.ending, "a restart")
     away = (hosts.folder / "n1" / "restart-node").read_text(encoding="utf-8")
@@ -232,7 +232,7 @@ def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_l
 
     The others are healthy, and what they show is saved and comes back.
     """
-    settings = ["keeper.own_node.STUCK", "aether.cluster.entries.OLD_AFTER"]
+    settings = ["aether.generations.alpha.own_node.STUCK", "aether.cluster.entries.OLD_AFTER"]
     for name in (*settings, "aether_keeper.LOOK_EVERY", "aether_keeper.LOOK_SOON"):
         monkeypatch.setattr(name, 0.0)
     slices = {"artifact": CART, "targetInstances": 1, "minInstances": 1, "version": "1.0.0"}

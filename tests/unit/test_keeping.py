@@ -15,6 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints im
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.upkeep import (
+    Upkeep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keepers, keeping
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keeping import (
     NOTHING,
@@ -174,7 +177,7 @@ def test_who_ran_on_is_told_by_keepers_and_else_by_uptimes():
 def test_nothing_is_put_back_while_a_node_starts():
     def forming(*views):
         seen = cluster(*views, ids=MEMBERS)
-        return keeping.still_forming(seen)
+        return Upkeep.still_forming(seen)
 
     well = [member(i, MEMBERS, uptime=5) for i in MEMBERS]
     assert forming(*well) == ""

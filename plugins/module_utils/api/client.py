@@ -31,6 +31,7 @@ from typing import Any, Callable
 from weakref import WeakSet
 
 from ..basics.errors import AetherError, Data
+from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
 from .tls import tls_context, tls_trouble
@@ -125,7 +126,10 @@ class Client:
         if any(endpoint.url.startswith("https:") for endpoint in self.endpoints):
             self._verify = tls_context(**tls)
             self.own_files = tuple(filter(None, (tls.get("ca_path"), tls.get("client_cert"))))
-        self._cleaner = Cleaner([api_key, tls.get("cluster_secret") or ""])
+        secret = tls.get("cluster_secret") or ""
+        self._admin_key = admin_key(secret) if secret and not api_key else ""
+        self._may_use_admin_key = False
+        self._cleaner = Cleaner([api_key, secret, self._admin_key])
         self._headers = {"Accept": "application/json", "Accept-Encoding": "identity"}
         if api_key:
             if not (api_key.isascii() and api_key.isprintable()):
@@ -141,6 +145,17 @@ class Client:
     def close(self) -> None:
         for connection in self._connections.values():
             connection.close()
+
+    def allow_admin_key(self) -> None:
+        """For a release that has the key: it is sent from the first time that a node demands one.
+
+        Only if the user has given the cluster's secret, and no key.
+        """
+        self._may_use_admin_key = bool(self._admin_key)
+
+    @property
+    def sends_admin_key(self) -> bool:
+        return self._headers.get("X-API-Key") == self._admin_key
 
     def within(self, requests: float = 1.0) -> contextlib.AbstractContextManager[Deadline]:
         """All requests of this thread together take no longer than ``requests`` single ones."""
@@ -231,6 +246,22 @@ class Client:
 
         ``headers``: beside the usual ones. Raises EndpointTrouble if there is no answer.
         """
+        may_add_key = self._may_use_admin_key and not self.sends_admin_key and not headers
+        answer = self._send(endpoint, method, path, body, headers, most)
+        if answer.status != 401 or not may_add_key:
+            return answer
+        self._headers = {**self._headers, "X-API-Key": self._admin_key}
+        return self._send(endpoint, method, path, body, headers, most)
+
+    def _send(
+        self,
+        endpoint: Endpoint,
+        method: str,
+        path: str,
+        body: Any,
+        headers: Mapping[str, str] | None,
+        most: int,
+    ) -> Answer:
         url, begun = endpoint.url, time.monotonic()
         self._down.discard(url)
         content: Data = {"json": body}

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, cast
+from typing import Any, Callable, cast
 
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
@@ -20,6 +20,7 @@ OVERRIDES = (
     " Set the security of routes in the slice itself."
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
+INSTANCES = re.compile(r"""(?m)^\s*["']?instances\b""")
 COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
 
 
@@ -57,6 +58,26 @@ class Document:
     dependencies: frozenset[str] = frozenset()
 
 
+@dataclass(frozen=True)
+class Floor:
+    """The fewest ``instances`` that a release takes for a slice, and the lowest ``minimum``.
+
+    A blueprint that names no instances gets that number.
+    """
+
+    instances: int = 1
+    minimum: int = 1
+
+    def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[str]:
+        if instances < self.instances:
+            text = "%s has instances = %d, and Aether from 1.0.0-rc4 on needs %d or more."
+            return [text % (artifact, instances, self.instances)]
+        if minimum and minimum < self.minimum:
+            text = "%s has minAvailable = %d, and Aether from 1.0.0-rc4 on needs %d or more."
+            return [text % (artifact, minimum, self.minimum)]
+        return []
+
+
 def coordinate_findings(text: Any, where: str) -> list[str]:
     """Whether it is no ``group:artifact:version``."""
     if isinstance(text, str) and is_artifact(text):
@@ -68,12 +89,17 @@ def coordinate_findings(text: Any, where: str) -> list[str]:
     return [rule % (where, text)]
 
 
-def from_toml(text: str) -> tuple[Blueprint | None, list[str], list[str]]:
-    """(blueprint, findings, remarks). The blueprint is None when there are findings."""
+def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str], list[str]]:
+    """(blueprint, findings, remarks). The blueprint is None when there are findings.
+
+    ``instances``: of a slice that names none. More than one is written into the text, so that
+    whoever reads that later finds the same.
+    """
     if toml is None:
         why = "this Python has no TOML reader. Install the library 'tomli'."
         return None, ["The blueprint cannot be read: " + why], []
     text = COORDINATES.sub(lambda found: found[1] + as_node_writes(found[2]), plain(text))
+    text = _with_instances(text, instances) if instances > 1 else text
     try:
         document = toml.loads(text)
     except (toml.TOMLDecodeError, RecursionError) as error:
@@ -91,6 +117,15 @@ def from_toml(text: str) -> tuple[Blueprint | None, list[str], list[str]]:
     more = bool(unknown or set(document) - {"id", "version", "slices"})
     blueprint = None if findings else Blueprint(document["id"], slices, text, more)
     return blueprint, findings, remarks
+
+
+def _with_instances(text: str, count: int) -> str:
+    tables = re.split(r"(?m)^(?=[ \t]*\[)", text)
+    for number, table in enumerate(tables):
+        head, _, rest = table.partition("\n")
+        if head.lstrip().startswith("[[slices]]") and not INSTANCES.search(rest):
+            tables[number] = "%s\ninstances = %d\n%s" % (head, count, rest)
+    return "".join(tables)
 
 
 def from_data(
@@ -145,3 +180,11 @@ def to_toml(blueprint: Blueprint) -> str:
         lines += ["", "[[slices]]", 'artifact = "%s"' % entry.artifact]
         lines += ["instances = %d" % entry.instances, "minAvailable = %d" % entry.minimum]
     return "\n".join(lines) + "\n"
+
+
+def read_for(
+    text: str, floor: Callable[[], Floor]
+) -> tuple[Blueprint | None, list[str], list[str]]:
+    """As ``from_toml``. The cluster is asked for its ``floor`` only if the result depends on it."""
+    is_complete = _with_instances(text, 1) == text
+    return from_toml(text, 1 if is_complete else floor().instances)

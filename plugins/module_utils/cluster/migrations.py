@@ -19,11 +19,15 @@ REPEATED = "R"  # such files run again when they have changed
 
 
 class Schema(NamedTuple):
-    """``version``: of the last migration that was sent. ``status``: such as COMPLETED."""
+    """``version``: of the last migration that was sent. ``status``: such as COMPLETED.
+
+    ``holds``: the blueprint whose slices cannot start, because the migration has failed.
+    """
 
     version: int
     last: str
     status: str
+    holds: str = ""
 
 
 def pending(
@@ -50,10 +54,24 @@ def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
         " would stop the application. Wait until it is over. If it hangs, the play migrations"
         " repairs it."
     )
-    return [
+    unfinished = [
         Finding("migrating", text % (schema.last, section))
         for section, schema in sorted(told.items())
         if schema.status in UNFINISHED
+    ]
+    return [*unfinished, *holding(told)]
+
+
+def holding(told: Mapping[str, Schema]) -> list[Finding]:
+    """Failed migrations that keep slices from starting (docs/product-rc4.md 9)."""
+    text = (
+        "The migration %s of %s has failed, and no instance of %s can start until it is repaired."
+        " Release a corrected one, or repair it with the play migrations."
+    )
+    return [
+        Finding("migrating", text % (schema.last, section, schema.holds))
+        for section, schema in sorted(told.items())
+        if schema.holds
     ]
 
 

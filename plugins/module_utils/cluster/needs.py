@@ -70,6 +70,8 @@ class MemberSettings(NamedTuple):
     ``sections``: of its configuration, such as database.stock. ``access``: who may use the
     application's port: ``open``, ``api_key``, ``jwt``, or ``public`` (jwt without signing keys).
     ``missed``: sections that it looked for before they existed. It never looks again.
+    ``is_own``: False if the member shows the leader's configuration. ``has_limits``: whether it can
+    only make KINDS, and gives a slice no values while it starts.
     """
 
     member: str
@@ -77,6 +79,8 @@ class MemberSettings(NamedTuple):
     access: str
     port: int
     missed: frozenset[str] = frozenset()
+    is_own: bool = True
+    has_limits: bool = True
 
 
 MIXED = (  # aether_app_access: public would open the others
@@ -157,11 +161,12 @@ def _without_resources(
     manifests: Sequence[Manifest], members: Sequence[MemberSettings]
 ) -> Iterator[Finding]:
     needed = sorted((m.artifact, *r) for m in manifests for r in m.resources)
+    has_limits = all(member.has_limits for member in members)
     for artifact, kind, section in needed:
-        if kind not in KINDS:
+        if kind not in KINDS and has_limits:
             text = "%s needs the resource %s, which this release of Aether cannot make."
             yield Finding("no_factory", text % (artifact, kind))
-        elif kind != VALUES:
+        elif kind in KINDS and kind != VALUES:
             about = "%s needs the section %s of the configuration, " % (artifact, section)
             lacking = ", ".join(m.member for m in members if section not in m.sections)
             late = ", ".join(m.member for m in members if section in m.sections & m.missed)
@@ -178,7 +183,7 @@ def _without_resources(
             )
             yield Finding("no_subscriber", text % (artifact, section))
     for manifest in manifests:
-        if manifest.needs_values:
+        if manifest.needs_values and has_limits:
             text = (
                 "%s needs values of the configuration that are not optional, and this release of"
                 " Aether gives a slice none while it starts. Make them optional: Option<String>."

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Sequence
+from typing import Any
 
 from ..basics.names import base, version_of
 from .blueprints import Blueprint, Document, from_toml
@@ -31,6 +32,29 @@ def running_version(
         key=lambda d: (d.id == blueprint.id, len(names & set(map(base, d.slices)))),
         default=None,
     )
+
+
+def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[str, str]:
+    """Blueprints whose slices another version of their id has taken over -> that one.
+
+    For a release that does that (docs/product-rc4.md 9). ``running``: slices with instances.
+    """
+
+    def rank(document: Document) -> tuple[bool, Any]:
+        return set(document.slices) <= set(running), version_of(document.id)
+
+    def has_taken(new: Document, old: Document) -> bool:
+        shared = set(map(base, new.slices)) & set(map(base, old.slices))
+        runs_on = set(old.slices).intersection(running).difference(new.slices)
+        return base(new.id) == base(old.id) and bool(shared) and not runs_on
+
+    ranked = sorted(documents, key=rank)
+    return {
+        old.id: new.id
+        for number, old in enumerate(ranked, 1)
+        for new in ranked[number:]
+        if has_taken(new, old)
+    }
 
 
 def former_versions(documents: Sequence[Document], running: Iterable[str]) -> dict[str, str]:

@@ -19,7 +19,6 @@ from typing import Any, NamedTuple
 from ..basics.times import seconds_of, utc
 from ..cluster.failures import Event
 from ..cluster.look import Look
-from ..cluster.membership import unseen_by
 from .difference import difference
 from .state import State, Thresholds, digest
 from .versions import Keepers, Version
@@ -30,8 +29,6 @@ SAVE, RESTORE, WAIT, NOTHING = "save", "restore", "wait", "nothing"
 
 # Seconds by which uptimes may differ from the time between two looks. A restart takes longer.
 INACCURACY = 3.0
-# Seconds to wait for the remaining members after a cluster has formed.
-PATIENCE = 30.0
 # Seconds without any change, after which the next keeper restores the state.
 TURN = 120.0
 
@@ -176,19 +173,6 @@ def decide(
 
 def healthy_uptimes(look: Look) -> dict[str, float]:
     return {member: look.uptimes[member] for member in look.healthy}
-
-
-def still_forming(look: Look) -> str:
-    """Why the keeper must not write to the cluster yet, else empty.
-
-    A write would leave a node that is starting out of sync (docs/product.md 2). A slice may hang
-    on a node that lacks a connection (docs/product.md 5).
-    """
-    missing = [i for i in look.ids if not look.members[i].in_sync or unseen_by(look, i)]
-    youngest = min(look.uptimes.values(), default=0)
-    if missing and youngest < PATIENCE:  # later, they only get in sync by a restart
-        return "%s may still get in sync." % ", ".join(missing)
-    return ""
 
 
 def outdated(versions: Iterable[Version], keep: int) -> list[Version]:

@@ -8,7 +8,7 @@
 
 ``Keeper.tend`` has all that it does, in this order. Each job has a file in ``keeper``. Role
 aether_keeper copies module_utils beside this file, as ``aether``. ``saving/keeping.py`` decides
-when to save and to restore.
+when to save and to restore, and ``generations/upkeep.py`` what else a keeper does.
 """
 
 from __future__ import annotations
@@ -29,9 +29,7 @@ from aether.operations.session import Session
 from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT
 from keeper.host import Host, log
-from keeper.lost_parts import LostParts
 from keeper.other_site import OtherSite
-from keeper.own_node import OwnNode
 from keeper.report import Server
 from keeper.saved_state import SavedState
 
@@ -51,9 +49,7 @@ class Keeper:
 
     def __init__(self, config: Any):
         self.host = Host(config)
-        self.node = OwnNode(self.host)
-        self.lost_parts = LostParts(self.host)
-        self.saved_state = SavedState(self.host, self.lost_parts)
+        self.saved_state = SavedState(self.host)
         self.other_site = OtherSite(self.host)
         self._glanced: str | None = None  # what the own node showed when all was well
         self._looked = self._read = float("-inf")
@@ -63,7 +59,7 @@ class Keeper:
 
         Then systemd starts the keeper again. ``files``: see own_files, from before the start.
         """
-        while not self.node.restarts and own_files(config_path) == files:
+        while not self.host.restarts and own_files(config_path) == files:
             try:
                 self.round()
                 self.host.has_trouble = False
@@ -74,7 +70,7 @@ class Keeper:
                 self.host.close()  # the members may have another API now
                 if kind == "incomplete":
                     self.host.shelf.forget()  # a file is damaged
-            time.sleep(0 if self.node.restarts else INTERVAL)
+            time.sleep(0 if self.host.restarts else INTERVAL)
 
     def round(self) -> bool:
         """Ask the own node whether anything has changed. Only then ask all members.
@@ -95,30 +91,23 @@ class Keeper:
         look = session.look()
         self._looked = now
         if not self.tend(session, look, has_changed):
+            if not look.answering:
+                self.host.close()  # the members may come back with another API
             return False
         self._glanced = glance
         return True
 
     def tend(self, session: Session, look: Look, has_changed: bool) -> bool:
         """Do all that the cluster needs now. Returns whether the state is saved."""
-        self.host.check_release(look)
-        if self.node.restart_if_writes_hang(session, look):
-            return False
-        if not look.holds("majority"):
-            self.node.behind_since = None
-            self.node.regain_majority(session, look)
-            return False
-        self.node.due = None
-        if self.node.restart_if_out_of_sync(look):
+        upkeep = self.host.upkeep_for(session, look)
+        if not upkeep.before_saving(session, look):
             return False
         if has_changed or self._must_read(look):
             if not self.saved_state.follow(session, look):
                 return False
             self._read = self._looked
         self.saved_state.confirm(look)
-        self.lost_parts.upload_artifacts(look)
-        self.node.restart_if_slices_are_lost(session, look)
-        self.lost_parts.try_again(session, look)
+        upkeep.after_saving(session, look)
         self.other_site.send(look)
         return True
 

@@ -35,6 +35,7 @@ aether__keeper_options:
   - aether_cluster_secret
   - aether_config_dir
   - aether_data_dir
+  - aether_install_dir
   - aether_java_options
   - aether_keeper_api_key
   - aether_keeper_dir

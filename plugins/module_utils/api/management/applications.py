@@ -57,7 +57,10 @@ class Applications(Events):
         """Section of a database -> its last migration. Raises EndpointTrouble."""
         return {
             e.text("datasource"): Schema(
-                e.whole("currentVersion") or 0, e.text("lastMigration"), e.text("status")
+                e.whole("currentVersion") or 0,
+                e.text("lastMigration"),
+                e.text("status"),
+                self._held_by(e),
             )
             for e in read(client, endpoint, self.SCHEMA + "/status").objects("datasources")
         }
@@ -73,6 +76,10 @@ class Applications(Events):
     def baseline(self, section: str, version: int) -> Write:
         """The write that declares the migrations of a database done, up to a version."""
         return "POST", "%s/baseline/%s?version=%d" % (self.SCHEMA, section, version), {}
+
+    def _held_by(self, schema: Fields) -> str:
+        """The blueprint whose slices cannot start, because this migration has failed."""
+        return ""
 
     def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         """Sections that a slice did not find on this member since it started."""

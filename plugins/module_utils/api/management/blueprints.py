@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 
 from ...basics.errors import Data
 from ...basics.names import base
-from ...cluster.blueprints import Document
+from ...cluster.blueprints import Document, Floor
 from ..client import Client, Endpoint, Write, refusal
 from ..reading import (
     COUNT,
@@ -33,6 +33,10 @@ class Blueprints:
     SLICES: str
     SCALE: str
     DEPLOYMENTS: str
+    FLOOR = Floor()
+    NEEDS_STAND_IN = True  # a new version leaves a gap in which requests fail
+    LOSES_RACES = True  # with itself, so that a blueprint has to be applied again
+    TAKES_OVER = False  # a new version of a blueprint's id gets the slices of the former one
 
     def scale(self, artifact: str, instances: int) -> Write:
         return "POST", self.SCALE, {"artifact": artifact, "instances": instances}
@@ -81,6 +85,10 @@ class Blueprints:
 
     def blueprints(self, client: Client, endpoint: Endpoint) -> Entries:
         return self._present(client, endpoint, self._sizes(client, endpoint))
+
+    def former_ids(self, client: Client, endpoint: Endpoint, identity: str) -> list[str]:
+        """Blueprints whose slices this one has taken over. Other reads leave them out."""
+        return []
 
     def documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
         """These blueprints, without those that were deleted just now. Raises EndpointTrouble."""

@@ -24,6 +24,7 @@ RECENT = 1800
 
 class Events:
     EVENTS: str
+    HAS_ONE_LOG = False  # else each member has only its own events
 
     def events(self, client: Client, endpoint: Endpoint) -> Entries:
         return [event.plain for event in self._events(client, endpoint)]

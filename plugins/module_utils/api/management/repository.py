@@ -19,6 +19,7 @@ from ..reading import (
 
 class Repository:
     CONFIG: str
+    CAN_OVERWRITE = True  # an upload. Where it cannot, no version may be a SNAPSHOT
 
     def repositories(self, client: Client, endpoint: Endpoint) -> list[str]:
         """Where the member looks for artifacts (``local``, ``builtin``). Empty if not shown.

@@ -25,6 +25,15 @@ class Settings:
     LEVELS: str
     CONFIG: str
     NODE_CONFIG: str  # overrides for one node
+    HAS_NODE_OVERRIDES = True  # they last, and can be read
+
+    def change_nothing(self) -> Write:
+        """The members must agree on it like on any other write."""
+        return self.remove_threshold("aether.none")
+
+    def has_backup(self, client: Client, endpoint: Endpoint) -> bool:
+        """Whether the product itself restores the state of a cluster that forms anew."""
+        return False
 
     def may(self, client: Client, endpoint: Endpoint, role: str) -> str:
         """The member's error if the API key does not have ``role`` (``OPERATOR`` or ``ADMIN``),

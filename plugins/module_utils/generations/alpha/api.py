@@ -120,12 +120,6 @@ class V1(Api):
         """Any member accepts it (docs/product.md 5)."""
         return "POST", "/api/node/drain/" + node, None
 
-    def change_nothing(
-        self,
-    ) -> Write:
-        """The members must agree on it like on any other write."""
-        return self.remove_threshold("aether.none")
-
     def make_it_send(self, client: Client, endpoint: Endpoint) -> None:
         """Make a member send about 100 KB to the others: it asks them for a long name.
 

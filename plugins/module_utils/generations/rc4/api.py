@@ -14,9 +14,9 @@ from dataclasses import replace
 from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble, Write
-from ...api.management.api import Api
 from ...api.reading import (
     ARTIFACT,
+    FLAG,
     MOST_NODES,
     NODE,
     NUMBER,
@@ -29,6 +29,7 @@ from ...api.reading import (
 from ...basics.errors import Data
 from ...basics.times import seconds_of, utc
 from ...cluster.model import DRAINING, ON_DUTY, Processes, Replacement, View
+from .applications import Applications
 from .ids import name_of
 
 FORMING = "GENESIS_PENDING"
@@ -38,7 +39,7 @@ SECONDS = len("2026-01-31T12:00:00")
 COUNTER_BITS = 16  # of an event's time, below the milliseconds
 
 
-class Rc4(Api):
+class Rc4(Applications):
     NAME = "rc4"
     CAN_ACTIVATE = False
     STATUS = "/api/v1/nodes/status"
@@ -69,12 +70,16 @@ class Rc4(Api):
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
         """Without its own id in the path, a node forwards the request to the leader."""
+        client.allow_admin_key()
         live = read(client, endpoint, "/health/live", accept=(200, 503), **options)
         return read(client, endpoint, below(path, live.node("nodeId")), **options)
 
     def _view(self, client: Client, endpoint: Endpoint) -> View:
         """Only a process with a seat is ready, and only such processes count as its peers."""
-        status = self._status(client, endpoint)
+        try:
+            status = self._status(client, endpoint)
+        except EndpointTrouble as error:
+            return self._before_its_key(client, endpoint, error)
         known = self._processes(client, endpoint, status)
         seated = set(known.voters).intersection(known.live)
         leader, runtime = status.text("leader", "none"), status.text("runtimeState")
@@ -106,6 +111,17 @@ class Rc4(Api):
             if error.trouble.kind != "error":
                 raise
             return view  # it names a leader, and does not reach it
+
+    def _before_its_key(self, client: Client, endpoint: Endpoint, error: EndpointTrouble) -> View:
+        """A node knows the key from the secret only once it is in a cluster. Raises ``error``."""
+        if error.trouble.kind != "unauthorized" or not client.sends_admin_key:
+            raise error
+        live = read(client, endpoint, "/health/live", accept=(200, 503))
+        if live.get("ready", FLAG):
+            raise error
+        own = live.node("nodeId")
+        known = Processes(own, live=(own,), known=(own,))
+        return View(endpoint.url, endpoint.name, _name(client, own), processes=known)
 
     def _processes(self, client: Client, endpoint: Endpoint, status: Fields) -> Processes:
         own, voting = status.node("nodeId"), status.inner("voterReconfiguration")

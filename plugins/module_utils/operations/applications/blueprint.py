@@ -28,7 +28,7 @@ from ...cluster.blueprints import (
     coordinate_findings,
     count_findings,
     from_data,
-    from_toml,
+    read_for,
 )
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Layout, Look
@@ -98,7 +98,7 @@ def run(params: Options, session: Session) -> Data:
     ``overruled``, ``write_failed``, ``no_member_answers``, ``cannot``.
     """
     params = {**params, **{n: as_node_writes(params[n]) for n in ("artifact", "id") if params[n]}}
-    blueprint, remarks = read_options(params)
+    blueprint, remarks = read_options(params, session)
     lack = "does not accept whole blueprints. Scale each slice with 'artifact'."
     session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
     if params["validate_only"]:
@@ -114,7 +114,7 @@ def run(params: Options, session: Session) -> Data:
         return change.make()
 
 
-def read_options(params: Options) -> tuple[Blueprint | None, list[str]]:
+def read_options(params: Options, session: Session) -> tuple[Blueprint | None, list[str]]:
     """(the blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
     names = ("artifact", "instances", "id", "slices", "src", "content")
     given = {name for name in names if params[name] is not None}
@@ -137,7 +137,7 @@ def read_options(params: Options) -> tuple[Blueprint | None, list[str]]:
         found = coordinate_findings(params["id"] + version, "id")
     else:
         text = read_text(params["src"]) if "src" in given else params["content"]
-        blueprint, found, remarks = from_toml(text)
+        blueprint, found, remarks = read_for(text, lambda: session.dialect.FLOOR)
     if found:
         raise bad_input(found)
     return blueprint, remarks
@@ -264,12 +264,21 @@ class Change:
             return self.planned_deletion()
         if params.get("is_undo") and not params["allow_downtime"]:
             allowed.append("stay")
-        return plan_apply(seen, self.documents, self.blueprint, allowed)
+        documents = [d for d in self.documents if not self.takes_over(d)]
+        return plan_apply(seen, documents, self.blueprint, allowed)
+
+    def takes_over(self, other: Document) -> bool:
+        """A former version shows again when the product has removed its successor."""
+        is_version = other.id != self.id and base(other.id) == base(self.id)
+        runs = set(other.slices).intersection(self.seen.targets)
+        return self.session.dialect.TAKES_OVER and is_version and not runs
 
     def prepare(self) -> list[Finding]:
         """Make the plan. Returns all reasons against it, none without a difference."""
         session, new = self.session, self.blueprint
         plan = self.plan = self.planned()
+        if self.below_floor():
+            return self.below_floor()
         # A blueprint whose slices stay the same may differ in the rest of its file.
         if new and self.own and plan.wanted and not plan.changes:
             kept = kept_file(session, self.own) or Blueprint("", ())
@@ -287,6 +296,18 @@ class Change:
             found += errors
             self.remarks += warnings
         return found
+
+    def below_floor(self) -> list[Finding]:
+        """Numbers of instances that this release of Aether does not take."""
+        floor, params = self.session.dialect.FLOOR, self.params
+        found = (
+            floor.findings(params["artifact"], params["instances"]) if params["artifact"] else []
+        )
+        for entry in (
+            self.blueprint.slices if self.blueprint and params["state"] != "absent" else ()
+        ):
+            found += floor.findings(entry.artifact, entry.instances, entry.minimum)
+        return [Finding("few_instances", sentence) for sentence in found]
 
     def planned_deletion(self) -> SlicePlan:
         """The id may have no version. A blueprint that the product has removed is deleted as well.
@@ -368,7 +389,11 @@ class Change:
             raise
 
     def delete(self, why: str) -> None:
-        self.write(self.session.dialect.delete(self.id), why)
+        session, dialect = self.session, self.session.dialect
+        former = ask(session, dialect.former_ids, self.id) if dialect.TAKES_OVER else []
+        for identity in former:  # first, because it would show again without its successor
+            write_through(session, dialect.delete(identity), "a former version", lambda: False)
+        self.write(dialect.delete(self.id), why)
         self.documents = [d for d in self.documents if d.id != self.id]
 
     def wait_until_active(self, watch: Watch) -> None:

@@ -76,7 +76,7 @@ def released(release: Release, check: Check) -> str:
     check.begin_change(runs=former == current)
     if former.blueprint:
         record.write({**record.data, "text": former.blueprint.text, "counts": dict(former.counts)})
-    if params["stand_in"]:
+    if params["stand_in"] and session.dialect.NEEDS_STAND_IN:
         stand_in.start(release, former)
     try:
         apply(release)

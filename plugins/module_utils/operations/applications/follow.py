@@ -61,7 +61,7 @@ class Watch:
     def __post_init__(self) -> None:
         # When every slice starts anyway, it costs little to start them once more.
         runs = [a for a, count in self.plan.before.items() if count and self.plan.wanted[a]]
-        self.may_start_anew = self.plan.applies and not runs
+        self.may_start_anew = self.plan.applies and not runs and self.session.dialect.LOSES_RACES
         self.tries, self._minimum = 0, Lasting()
         self.begin_try()
 
@@ -77,7 +77,7 @@ class Watch:
 
     @property
     def may_try_again(self) -> bool:
-        return bool(self.identity) and self.tries < MOST_TRIES
+        return bool(self.identity) and self.session.dialect.LOSES_RACES and self.tries < MOST_TRIES
 
     def is_enough(self, look: Look) -> bool:
         return self.accepts_minimum and has_minimum(look, self.plan)

@@ -25,7 +25,7 @@ from ...cluster.look import Look
 from ...host.jar_folder import JarFolder, checksums_in, dependencies_in, path_of
 from ...host.slice_jar import UnfitJar, read_dependencies, read_slice
 from ..session import Session
-from ..through import able, ask, ask_members, write_through
+from ..through import able, ask, ask_members, refused, write_through
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 512 * 2**20
@@ -156,6 +156,8 @@ class Jars:
         """
         sha1, is_sent = sha1_of(data), not self.session.check_mode
         known = self.checksums([artifact])[artifact]
+        if self.not_taken(artifact, sha1, known):
+            raise refused(self.not_taken(artifact, sha1, known))
         late = [place for place, content in known.items() if content != sha1]
         nodes = [place for place in late if place != CLUSTER]
         for node in nodes:
@@ -212,6 +214,19 @@ class Jars:
             )
             found.append(Finding("too_large", text % (artifact, size >> 20)))
         return found
+
+    def not_taken(self, artifact: str, sha1: str, known: Mapping[str, str]) -> list[Finding]:
+        """Why the cluster's own repository would refuse a JAR. ``known``: its ``checksums``."""
+        if CLUSTER not in known or self.session.dialect.CAN_OVERWRITE:
+            return []
+        if _plain(artifact).endswith("-SNAPSHOT"):
+            why = "takes no SNAPSHOT"
+        elif known[CLUSTER] not in ("", sha1):
+            why = "has other content under this version, and cannot overwrite it"
+        else:
+            return []
+        text = "%s cannot be uploaded: the cluster's own repository %s. Give it another version."
+        return [Finding("other_content", text % (artifact, why))]
 
     def _run(
         self, scripts: Mapping[str, str], data: bytes = b"", **patience: float

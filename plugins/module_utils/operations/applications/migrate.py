@@ -64,7 +64,8 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
             if failing[section].has_lasted(schema.status == FAILED, FAILED_FOR):
                 reason = why_failed(session, section).rstrip(".")
                 text = "%s has failed: %s" % (schema.last, reason)
-                raise AetherError("not_migrated", advice % text)
+                held = " Until then no instance of %s can start." % schema.holds
+                raise AetherError("not_migrated", advice % text + (schema.holds and held))
         words = ["%s %s" % (section, schema.status.lower()) for section, schema in found.items()]
         return all(schema.status == COMPLETED for schema in found.values()), ", ".join(words)
 

@@ -18,9 +18,9 @@ from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.options import with_defaults
 from ...basics.text_files import read_text
-from ...cluster.blueprints import Blueprint, from_toml
-from ...cluster.migrations import pending, still_migrating
-from ...cluster.needs import Manifest, Resource, newer_libraries, refusals_of
+from ...cluster.blueprints import Blueprint, read_for
+from ...cluster.migrations import Schema, pending, still_migrating
+from ...cluster.needs import Manifest, MemberSettings, Resource, newer_libraries, refusals_of
 from ...cluster.succession import running_version, with_id
 from ...host.slice_jar import (
     UnfitJar,
@@ -64,7 +64,7 @@ class Release(Change):
             "stable_for": 0.0 if params["check_path"] else params["min_healthy_time"],
         }
         try:
-            blueprint, remarks = self._read_files(params)
+            blueprint, remarks = self._read_files(params, session)
             lack = "does not accept whole blueprints. Use scale_slices."
             session.require(session.dialect.CAN_APPLY, lack)
             super().__init__(with_defaults(ARGUMENT_SPEC, **options), session, blueprint, remarks)
@@ -83,7 +83,7 @@ class Release(Change):
         if self.refusals:
             raise refused(self.refusals)
 
-    def _read_files(self, params: Options) -> tuple[Blueprint, list[str]]:
+    def _read_files(self, params: Options, session: Session) -> tuple[Blueprint, list[str]]:
         """(blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
         source, path, folders = Path(params["src"]), params["check_path"], params["jars"] or ()
         found = ["jars: %s is no directory." % f for f in folders if not Path(f).is_dir()]
@@ -94,7 +94,7 @@ class Release(Change):
             raise bad_input(found)
         self.jar = read_blueprint(source) if source.suffix == ".jar" else None
         text = self.jar.text if self.jar else read_text(str(source))
-        blueprint, found, remarks = from_toml(text)
+        blueprint, found, remarks = read_for(text, lambda: session.dialect.FLOOR)
         if blueprint is None:
             raise bad_input(found)
         self.files: dict[str, Path] = {}
@@ -118,6 +118,8 @@ class Release(Change):
             raise AetherError("bad_input", str(error)) from error
         names = {base(s.artifact) for s in self.blueprint.slices}
         versions = [d for d in self.documents if base(d.id) == base(self.id) and d.id != self.id]
+        if self.session.dialect.TAKES_OVER:  # those that it shows have slices that run
+            versions = []
         self.leftovers = [d.id for d in versions if names & set(map(base, d.slices))]
         self.documents = [
             replace(d, slices={}) if d.id in self.leftovers else d for d in self.documents
@@ -148,6 +150,7 @@ class Release(Change):
             if not there:  # it may run, and be lost
                 self.copies[artifact] = path
                 self.refusals += self.jars.refusals(artifact, len(data))
+                self.refusals += self.jars.not_taken(artifact, sha1_of(data), known)
             elif not is_same_code(data, there):
                 text = (
                     "%s runs with other code than its JAR in %s has, and a running slice never"
@@ -193,7 +196,7 @@ class Release(Change):
         settings = client.ask_all(
             lambda member: session.dialect.member_settings(client, member), members
         )
-        self.applications = [at_port(e, s.port) for e, s in zip(members, settings)]
+        self.applications = [at_port(e, self._port_of(s)) for e, s in zip(members, settings)]
         told, served = (
             ask(session, session.dialect.schemas),
             ask(session, session.dialect.served_routes),
@@ -208,4 +211,16 @@ class Release(Change):
         found = refusals_of([*self.manifests, own], settings, served, others)
         is_open = self.params["allow_closed_routes"]
         self.refusals += [f for f in found if not (f.option and is_open)]
-        self.refusals += still_migrating(told)
+        self.refusals += still_migrating({n: s for n, s in told.items() if self._waits_for(n, s)})
+
+    def _waits_for(self, section: str, schema: Schema) -> bool:
+        """A failed migration only holds its own application, and this release may correct it."""
+        is_held = base(schema.holds) == base(self.id) and section not in self.migrations
+        return is_held or not schema.holds
+
+    def _port_of(self, settings: MemberSettings) -> int:
+        """Of the application. The leader's counts for all, unless the inventory has several."""
+        disks = self.session.disks
+        ports = disks.application_ports if disks and not settings.is_own else {}
+        has_several = len(set(ports.values())) > 1
+        return int(ports.get(settings.member, settings.port)) if has_several else settings.port

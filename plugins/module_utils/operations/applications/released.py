@@ -74,8 +74,9 @@ def former_blueprint(
     known, kept = numbers or wanted_numbers(session.last), kept_file(session, document)
     own = {a: known.get(a, [n, 0]) for a, n in sorted(document.slices.items())}
     if kept is None or not kept.more:
+        lowest = session.dialect.FLOOR.minimum
         in_file = {s.artifact: s.minimum for s in kept.slices} if kept else {}
-        minimums = {a: least or in_file.get(a, 1) for a, (_n, least) in own.items()}
+        minimums = {a: least or in_file.get(a, lowest) for a, (_n, least) in own.items()}
         slices = [Slice(a, n, max(1, min(n, minimums[a]))) for a, (n, _least) in own.items()]
         kept = made_of(document.id, slices)
     return Former(kept, {a: n for a, (n, _least) in own.items()})

@@ -42,7 +42,7 @@ def start(release: Release, former: Former) -> None:
 def stop(session: Session, former: Former) -> None:
     """Remove the copy. Old entries of its instances may stay for a while (docs/product.md 5)."""
     try:
-        if former.blueprint:
+        if former.blueprint and session.dialect.NEEDS_STAND_IN:
             identity = renamed(former.blueprint.id, SUFFIX)
             once_more(session, id=identity, state="absent", timeout=GONE_WITHIN)
     except AetherError as error:

@@ -33,6 +33,11 @@ VALID = re.compile(r"(config [\w$][\w.$:-]*=.+|logging [\w$][\w.$:-]*=(%s|None))
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, and those of set_for_all."""
     wanted, dialect, node = _wanted(params, session), session.dialect, params["node"] or ""
+    lack = (
+        "keeps an override for one node only as long as its process, and does not show it. Put it"
+        " into aether_config of that host, and run rolling_restart."
+    )
+    session.require(not node or dialect.HAS_NODE_OVERRIDES, lack)
 
     def read(client: Client, member: Endpoint) -> Shown:
         config = dialect.overrides(client, member)

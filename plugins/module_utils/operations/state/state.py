@@ -16,7 +16,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
-from ...api.client import Write
+from ...api.client import EndpointTrouble, Write
 from ...api.management.settings import OWN_NOTE
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
@@ -31,12 +31,13 @@ from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
-from ...saving.state import summary
+from ...saving.state import State, summary
 from ..applications.jars import Jars
 from ..session import Session
-from ..through import failing_with, key_refusals, refused, write_through
+from ..through import able, failing_with, key_refusals, refused, write_through
 from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
+from .restorable import lost_overrides, too_few_instances
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -72,7 +73,7 @@ def run(params: Options, session: Session) -> Data:
 
 
 def save(path: str, params: Options, session: Session) -> Data:
-    files = _read_files(params["blueprint_files"])
+    files = _read_files(params["blueprint_files"], session.dialect.FLOOR.instances)
     before = saved.read(path) if os.path.isdir(path) else None
     now = Gathered(session, session.look(), params["source"], before)
     now.find_removed()
@@ -109,12 +110,12 @@ def save(path: str, params: Options, session: Session) -> Data:
     return done
 
 
-def _read_files(paths: Sequence[str]) -> list[Blueprint]:
+def _read_files(paths: Sequence[str], instances: int) -> list[Blueprint]:
     """The blueprints that the user gives. Raises AetherError with all findings."""
     given, findings = [], []
     for path in paths:
         try:
-            blueprint, wrong, _remarks = from_toml(read_text(path))
+            blueprint, wrong, _remarks = from_toml(read_text(path), instances)
         except AetherError as error:
             blueprint, wrong = None, [error.message]
         findings += ["'%s': %s" % (path, sentence) for sentence in wrong]
@@ -150,6 +151,7 @@ class Restore:
     """``saved``: the state to restore. ``now``: that of the cluster. ``done``: what was sent.
 
     ``replaces``: whether newer state of the cluster is replaced. That needs ``overwrite``.
+    ``of_nodes``: overrides for single nodes that this release of Aether cannot keep.
     """
 
     def __init__(self, path: str, params: Options, session: Session):
@@ -157,7 +159,8 @@ class Restore:
         found = saved.read(path)
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
-        self.saved = replace(found, left_out=lost)
+        self.of_nodes = sorted(lost_overrides(found.state, session.dialect))
+        self.saved = replace(found, left_out=(*lost, *self.of_nodes))
         self.replaces = not params["keep_newer"]
         self.done: list[str] = []
         self.applied: set[str] = set()  # slices
@@ -171,6 +174,7 @@ class Restore:
 
     def carry_out(self) -> str:
         """Returns what was done, as sentences."""
+        self.wait_for_backup()
         steps, path = self.plan(), self.saved.path
         for step in steps:
             self.send(step)
@@ -196,9 +200,40 @@ class Restore:
             text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
         # The first release also named notes of the product, which it writes again by itself.
         lost = [name for name in self.saved.left_out if not name.startswith(OWN_NOTE)]
+        lost = [name for name in lost if name not in self.of_nodes]
         if lost:
             text += " Not restored, because it was not saved: %s." % ", ".join(lost)
+        if self.of_nodes:
+            own = " Not restored, because it is for one node: %s. Put it into its aether_config."
+            text += own % ", ".join(self.of_nodes)
         return text
+
+    def wait_for_backup(self) -> None:
+        """With ``[backup]`` the product restores first, and takes no writes until then.
+
+        What it has restored stays, unless the user overwrites it (docs/product-rc4.md 3).
+        """
+        session = self.session
+        if not session.ask_witness(session.dialect.has_backup):
+            return
+        self.replaces = self.replaces and self.params["overwrite"]
+        if session.check_mode:
+            return
+
+        def takes_writes() -> Polled:
+            leader = session.endpoint_of(able(session)[0])
+            try:
+                session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
+            except EndpointTrouble as error:
+                if error.trouble.kind != "unauthorized":  # the plan refuses such a key
+                    return False, "the product restores its backup (%s)" % error
+            return True, "the product has restored its backup"
+
+        waited = session.wait(takes_writes, self.params["timeout"])
+        if not waited.met:
+            text = "Nothing is restored yet: after %.0f s, %s. Run this again, and it continues."
+            raise AetherError("not_settled", text % (waited.seconds, waited.last), left=[])
+        self.compare(session.look())
 
     def result(self, text: str = "") -> Data:
         return self.now.result(
@@ -231,6 +266,7 @@ class Restore:
                 steps.insert(0, Step("override", key, value, why))
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
+        refusals += too_few_instances(self._to_apply(steps), self.session.dialect)
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
             text = "The API hides the value of %s. Give it in aether_overrides."
@@ -239,6 +275,11 @@ class Restore:
         if refusals:
             raise refused(refusals)
         return steps
+
+    def _to_apply(self, steps: Sequence[Step]) -> State:
+        """The saved state with only the blueprints that these steps apply."""
+        blueprints = tuple(step.value for step in steps if step.kind == "blueprint")
+        return replace(self.saved.state, blueprints=blueprints)
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""

@@ -7,31 +7,34 @@
 from __future__ import annotations
 
 import os
-import sys
 import time
+from contextlib import suppress
 from typing import Any
 
+from aether.api.client import EndpointTrouble
 from aether.api.endpoints import parse_endpoints
 from aether.basics.errors import AetherError
+from aether.basics.options import with_defaults
 from aether.basics.release import refusal
 from aether.cluster.look import Look
-from aether.generations.session import Session
+from aether.generations.session import Session as AnySession
+from aether.generations.upkeep import Upkeeps
 from aether.host.booting import is_locked
 from aether.host.jar_folder import JarFolder
 from aether.host.node_jar import of_jar
+from aether.operations.applications.jars import upload_through
+from aether.operations.session import Session
+from aether.operations.state import state
+from aether.operations.state.upkeep import RENEWAL, Upkeep, log
+from aether.saving import saved
 from aether.saving.keepers import ask_keepers
-from aether.saving.keeping import still_forming
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
 
 from .own_disk import OwnDisk
 
-# Seconds until the connection is renewed: its client certificate is only valid for an hour.
-RENEWAL = 600.0
-
-
-def log(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
+# Seconds to wait for the slices. After that, the keeper goes on, and looks again.
+SLICES_START = 20.0
 
 
 class Host:
@@ -39,13 +42,16 @@ class Host:
 
     ``me``: the id of the own node. ``shelf``: the states that are saved here. ``ignored``: a member
     that is not asked for a while. ``has_trouble``: whether something keeps this keeper from saving
-    the state. ``cannot_copy``: whether the last copy to another site failed.
+    the state. ``cannot_copy``: whether the last copy to another site failed. ``restarts``:
+    whether the keeper has to end now, so that its service restarts the node.
     """
 
     def __init__(self, config: Any):
         self.config, self.me = config, config.member
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
-        self.has_trouble = self.cannot_copy = False
+        self.has_trouble = self.cannot_copy = self.restarts = False
+        self._upkeeps = Upkeeps(self)
+        self._upkeep: Upkeep | None = None
         self.ignored = self._said = ""
         self._session: Session | None = None
         self._opened = float("-inf")
@@ -70,7 +76,7 @@ class Host:
         """A new session, for a ``with`` statement."""
         options = self.config.options
         known = [e for e in options["endpoints"] if not e.startswith("%s=" % self.ignored)]
-        return Session({**options, "endpoints": known}, check_mode=check_mode, watches=True)
+        return AnySession({**options, "endpoints": known}, check_mode=check_mode, watches=True)
 
     def ignore(self, member: str) -> None:
         """Go on without this member. With an empty text, all are asked again."""
@@ -82,15 +88,18 @@ class Host:
             self._session.client.close()
         self._session = None
 
-    def check_release(self, look: Look) -> None:
-        """Raise AetherError if the own node has a release that the collection cannot operate.
+    def upkeep_for(self, session: Session, look: Look) -> Upkeep:
+        """Raises AetherError if the own node has a release that the collection cannot operate.
 
         The JAR shows that also while the node is down, and the keeper might start it.
         """
         said = [r.sentence for r in look.reasons if (r.code, r.node) == ("release", self.me)]
-        why = refusal("%s has" % self.me, of_jar(self.config.jar)) or "".join(said)
+        own = of_jar(self.config.jar)
+        why = refusal("%s has" % self.me, own) or "".join(said)
         if why:
             raise AetherError("release", "%s The keeper leaves it alone." % why)
+        self._upkeep = self._upkeeps.of(session.dialect, own)
+        return self._upkeep
 
     def run_of_node(self) -> str:
         """A text that changes with each start of the own node: systemd's id of that start."""
@@ -113,8 +122,35 @@ class Host:
     def why_wait(self, look: Look) -> str:
         """Why the keeper must not change the cluster now, else empty."""
         is_changed = is_locked(self.config.lock)
-        return still_forming(look) or ("A play changes the cluster." if is_changed else "")
+        forming = self._upkeep.still_forming(look) if self._upkeep else ""
+        return forming or ("A play changes the cluster." if is_changed else "")
 
     def may_change(self, look: Look) -> bool:
         """Whether the keeper may restart its node or apply something now."""
         return self.config.restore and not self.why_wait(look)
+
+    def restore(self, path: str) -> None:
+        """Send what the cluster lacks of a saved state.
+
+        A node may be starting: still_forming has waited long enough.
+        """
+        options = with_defaults(
+            state.ARGUMENT_SPEC,
+            path=path,
+            keep_newer=True,
+            allow_starting=True,
+            timeout=SLICES_START,
+        )
+        with self.connect() as session:
+            self._share_jars(session, saved.read(path))
+            log(state.run(options, session)["msg"])
+
+    def _share_jars(self, session: Session, copy: saved.Saved) -> None:
+        """Upload the JARs if a host lacks this state, and so may lack them on its disk."""
+        reports = self.other_keepers().values() if copy.jars else ()
+        if all(copy.version.digest in {v.digest for v in r.versions} for r in reports):
+            return
+        session.look()
+        for artifact, path in copy.jars.items():
+            with suppress(EndpointTrouble):  # the restore says what is missing
+                upload_through(session, self.me, artifact, path.read_bytes())

@@ -18,7 +18,6 @@ from aether.saving.shelf import clock
 from aether.saving.state import digest
 
 from .host import Host, log
-from .lost_parts import LostParts
 
 
 class SavedState:
@@ -27,8 +26,8 @@ class SavedState:
     ``is_final``: whether the whole state need not be read again before something changes.
     """
 
-    def __init__(self, host: Host, lost_parts: LostParts):
-        self.host, self.shelf, self.lost_parts = host, host.shelf, lost_parts
+    def __init__(self, host: Host):
+        self.host, self.shelf = host, host.shelf
         self.is_shared = self.is_final = False
         self._shown = "", 0.0  # checksum of what the cluster shows, and since when
 
@@ -65,7 +64,7 @@ class SavedState:
                 why = "%s %s" % (keeping.FORMED_ANEW, wait)
             elif files:
                 self.host.say(why)
-                self.lost_parts.restore(files.path)
+                self.host.restore(files.path)
                 return False
         self.host.say(why)
         if action == keeping.SAVE:

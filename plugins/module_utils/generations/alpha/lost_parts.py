@@ -2,64 +2,30 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Puts back what the cluster has lost of its state."""
+"""A keeper puts back what the cluster has lost of its state."""
 
 from __future__ import annotations
 
 import time
-from contextlib import suppress
 
-from aether.api.client import EndpointTrouble
-from aether.basics.options import with_defaults
-from aether.cluster.look import Look
-from aether.cluster.placement import given_up, wanted_numbers
-from aether.generations.alpha.missing_instances import apply_again, downgraded, start_missing
-from aether.operations.applications.jars import upload_through
-from aether.operations.session import Session
-from aether.operations.state import state
-from aether.operations.through import key_refusals
-from aether.saving import saved
+from ...cluster.look import Look
+from ...cluster.placement import given_up, wanted_numbers
+from ...operations.applications.jars import upload_through
+from ...operations.session import Session
+from ...operations.state.upkeep import KeeperHost, log
+from ...operations.through import key_refusals
+from .missing_instances import apply_again, downgraded, start_missing
 
-from .host import Host, log
-
-# Seconds to wait for the slices. After that, the keeper goes on, and looks again.
-SLICES_START = 20.0
 # Seconds until lost parts are applied again: first, and at most.
 FIRST, LONGEST = 20.0, 600.0
 
 
 class LostParts:
-    def __init__(self, host: Host):
+    def __init__(self, host: KeeperHost):
         self.host = host
         self._lacks: set[str] = set()
         self._pause = self._next = 0.0
         self._uploaded = float("-inf")  # when all artifacts were in the repository
-
-    def restore(self, path: str) -> None:
-        """Send what the cluster lacks of a saved state.
-
-        A node may be starting: still_forming has waited long enough.
-        """
-        options = with_defaults(
-            state.ARGUMENT_SPEC,
-            path=path,
-            keep_newer=True,
-            allow_starting=True,
-            timeout=SLICES_START,
-        )
-        with self.host.connect() as session:
-            self._share_jars(session, saved.read(path))
-            log(state.run(options, session)["msg"])
-
-    def _share_jars(self, session: Session, copy: saved.Saved) -> None:
-        """Upload the JARs if a host lacks this state, and so may lack them on its disk."""
-        reports = self.host.other_keepers().values() if copy.jars else ()
-        if all(copy.version.digest in {v.digest for v in r.versions} for r in reports):
-            return
-        session.look()
-        for artifact, path in copy.jars.items():
-            with suppress(EndpointTrouble):  # the restore says what is missing
-                upload_through(session, self.host.me, artifact, path.read_bytes())
 
     def upload_artifacts(self, look: Look) -> None:
         """Upload the saved artifacts through the own node, once after each of its starts.
@@ -98,7 +64,7 @@ class LostParts:
             return  # another keeper does it
         log("%s does not run as wanted. The keeper applies it again." % ", ".join(sorted(lacks)))
         if removed:
-            self.restore(copy.path)
+            self.host.restore(copy.path)
         with self.host.connect() as writing:
             writing.last = look
             for sentence in start_missing(writing, look) + apply_again(writing, numbers, replaced):

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Restarts the own node when that helps the cluster."""
+"""A keeper restarts its own node when that helps the cluster."""
 
 from __future__ import annotations
 
@@ -10,17 +10,16 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
-from aether.api.client import EndpointTrouble
-from aether.cluster.entries import OLD_AFTER
-from aether.cluster.look import Look
-from aether.cluster.model import Trouble, View
-from aether.generations.alpha.api import v1
-from aether.host.booting import is_locked
-from aether.operations.session import Session
-from aether.saving.keeping import ran_on
-from aether.saving.shelf import clock
-
-from .host import RENEWAL, Host, log
+from ...api.client import EndpointTrouble
+from ...cluster.entries import OLD_AFTER
+from ...cluster.look import Look
+from ...cluster.model import Trouble, View
+from ...host.booting import is_locked
+from ...operations.session import Session
+from ...operations.state.upkeep import RENEWAL, KeeperHost, log
+from ...saving.keeping import ran_on
+from ...saving.shelf import clock
+from .api import v1
 
 # When the keeper ends and this file exists, its service restarts the node.
 RESTART_NODE = "restart-node"
@@ -35,15 +34,13 @@ TURN = 60.0  # seconds in which another keeper notices that its node is out of s
 
 
 class OwnNode:
-    """``restarts``: whether the keeper has to end now, so that its service restarts the node.
+    """``due``: when it acts if there is no majority until then, and whether the node is left over.
 
-    ``due``: when it acts if there is no majority until then, and whether the node is left over.
     ``behind_since``: since when it may restart a node that is out of sync.
     """
 
-    def __init__(self, host: Host):
+    def __init__(self, host: KeeperHost):
         self.host = host
-        self.restarts = False
         self.due: tuple[float, bool] | None = None
         self.behind_since: float | None = None
         self._wrote = float("-inf")  # when the cluster last accepted a write
@@ -52,7 +49,7 @@ class OwnNode:
         """``away``: seconds until it starts again."""
         log("%s The keeper restarts %s." % (why, self.host.me))
         Path(self.host.config.folder, RESTART_NODE).write_text("%d\n" % away, encoding="utf-8")
-        self.restarts = True
+        self.host.restarts = True
 
     def restart_if_writes_hang(self, session: Session, look: Look) -> bool:
         """After the start of a member, all may wait for a vote that is never sent again.

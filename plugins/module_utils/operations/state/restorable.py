@@ -1,0 +1,40 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What would a release of Aether refuse of a state? It can be asked before any node stops."""
+
+from __future__ import annotations
+
+from ...api.management.api import Api
+from ...basics.findings import Finding
+from ...saving.agreement import node_of
+from ...saving.state import State
+
+
+def not_restorable(state: State, api: Api) -> list[Finding]:
+    """Refusals for all that a cluster with ``api`` would not take of ``state``."""
+    text = (
+        "The configuration override %s is only for %s, and would end with its next process. Put it"
+        " into aether_config of that host, and remove it with aether_settings."
+    )
+    lost = [node_of(name) for name in sorted(lost_overrides(state, api))]
+    own = [Finding("node_override", text % (key, node)) for node, key in lost]
+    return [*too_few_instances(state, api), *own]
+
+
+def too_few_instances(state: State, api: Api) -> list[Finding]:
+    text = "%s Release the blueprint %s with more, and save the state again."
+    found = []
+    for blueprint in state.blueprints:
+        for part in blueprint.slices:
+            now = (state.counts or {}).get(part.artifact) or part.instances
+            fewest = max(1, min(now, part.instances))
+            wrong = api.FLOOR.findings(part.artifact, fewest, part.own_minimum)
+            found += [Finding("few_instances", text % (why, blueprint.id)) for why in wrong]
+    return found
+
+
+def lost_overrides(state: State, api: Api) -> set[str]:
+    """Configuration overrides for single nodes, where the release keeps none."""
+    return set() if api.HAS_NODE_OVERRIDES else {k for k in state.overrides if node_of(k)[0]}

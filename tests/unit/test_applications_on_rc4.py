@@ -1,0 +1,233 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Releases, saved states and keepers on a simulated cluster of 1.0.0-rc4."""
+
+import zipfile
+from pathlib import Path
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import MAIN_CLASS
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    application,
+    artifact,
+    blueprint,
+    check,
+    deploy,
+    follow,
+    migrate,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
+    settings,
+    state,
+    threshold,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.restorable import (
+    not_restorable,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
+from disks import LocalDisks, run
+from fakes import run as run_without_disks
+from keeper_hosts import Hosts, keeper_program
+from simnode.testing import SimCluster
+from simrc4 import world
+from simrc4.testing import Cluster
+from slice_jars import blueprint_jar, slice_jar
+
+SHOP = 'id = "org.example:shop:%s"\n\n[[slices]]\nartifact = "org.example:cart:%s"\n'
+CART = "org.example:cart:1.0.0"
+MANIFEST = "Main-Class: %s\nImplementation-Version: 1.0.0-rc4\n" % MAIN_CLASS
+OPEN = 'security_mode = "none"\n'
+QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch):
+    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
+    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.3)
+    monkeypatch.setattr(migrate, "FAILED_FOR", 0.2)
+
+
+class Members(Cluster):
+    """Three nodes, each of which reads its JARs in a folder of its own."""
+
+    ids = ("n1", "n2", "n3")
+
+    def __init__(self, folder, toml=OPEN, **switches):
+        super().__init__(**switches)
+        self.folder, self.toml, self.formed = folder, toml, 0
+        self.hosts = LocalDisks(folder, self.ids)
+        self.hosts.application_ports = {i: self.ports(i)[3] for i in self.ids}
+
+    def start(self, host, command, environ, **switches):
+        own = "-Dmaven.repo.local=" + self.hosts.folders[host].path
+        return super().start(host, [own, *command[1:]], environ, **switches)
+
+    def start_all(self):
+        """Forms anew: the names stay, the ids do not."""
+        self.kill(*self.running)
+        self.formed += 1
+        self.form(3, self.formed, toml=self.toml)
+        return self
+
+    def task(self, operation, **given):
+        """With nothing but the cluster's secret."""
+        given = {"cluster_secret": world.SECRET, "read_timeout": 3.0, **given}
+        return run(operation, self, self.hosts, folder=str(self.folder), **given)
+
+    def refusal(self, operation, **given):
+        with pytest.raises(AetherError) as error:
+            self.task(operation, **given)
+        return error.value
+
+    def build(self, version, more="", *migrations):
+        """The options of aether_deploy for this version."""
+        routes, text = [("GET", "/cart/count", "public")], SHOP % (version, version) + more
+        slice_jar(
+            self.folder / ("cart-%s.jar" % version), "org.example:cart:" + version, (), routes
+        )
+        file = self.folder / ("shop.jar" if migrations else "shop.toml")
+        blueprint_jar(file, text, *migrations) if migrations else file.write_text(text)
+        return {"src": str(file), "check_path": "/cart/count", **QUICK}
+
+    def serving(self):
+        return {
+            self.request(i, "GET", "/cart/count", application=True).body.get("from")
+            for i in self.ids
+        }
+
+    def blueprints(self):
+        return sorted(b["id"] for b in self.get("n1", "/blueprints").get("blueprints", []))
+
+
+def codes(error):
+    return [refusal["code"] for refusal in error.data["refusals"]]
+
+
+def test_releases_and_the_way_back(tmp_path):
+    with Members(tmp_path, slice_fail="1.2.0", app_errors="1.3.0").start_all() as cluster:
+        assert cluster.task(deploy, **cluster.build("1.0.0"))["release"]["slices"] == {CART: 3}
+        second = cluster.task(deploy, **cluster.build("1.1.0"))
+        assert "-former" not in str([action["path"] for action in second["actions"]])
+        assert not cluster.task(deploy, **cluster.build("1.1.0"))["changed"]
+        for version, kind in (("1.2.0", "failed"), ("1.3.0", "bad_version")):
+            error = cluster.refusal(deploy, **cluster.build(version))
+            assert (error.kind, error.data["rolled_back"]) == (kind, True)
+            assert cluster.serving() == {"org.example:cart:1.1.0"}
+
+
+def test_what_rc4_does_not_take_is_refused_before_it_is_sent(tmp_path):
+    with Members(tmp_path, OPEN + '[slice]\nrepositories = ["builtin"]\n').start_all() as cluster:
+        for more in ("instances = 2\n", "minAvailable = 1\n"):
+            assert codes(cluster.refusal(deploy, **cluster.build("1.0.0", more))) == [
+                "few_instances"
+            ]
+        assert codes(cluster.refusal(blueprint, artifact=CART, instances=2)) == ["few_instances"]
+        assert not cluster.blueprints() and not list(tmp_path.glob("hosts/**/*.jar"))
+        assert "aether_config" in cluster.refusal(settings, config={"a": "b"}, node="n1").message
+        jar = {"artifact": CART, "src": str(tmp_path / "cart-1.0.0.jar"), "overwrite": True}
+        assert cluster.task(artifact, **jar)["changed"]
+        with zipfile.ZipFile(jar["src"], "a") as changed:
+            changed.writestr("more", "")
+        for name in (CART, CART + "-SNAPSHOT"):
+            assert codes(cluster.refusal(artifact, **{**jar, "artifact": name})) == [
+                "other_content"
+            ]
+
+
+def test_a_version_that_another_tool_has_applied_takes_over(tmp_path):
+    with Members(tmp_path, artifacts="org.example").start_all() as cluster:
+        for version in ("1.0.0", "1.1.0"):
+            cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % (version, version))
+            cluster.advance(5)
+        found = cluster.task(state, state="saved", path=str(tmp_path / "s"), allow=["blueprint"])
+        assert [b["id"] for b in found["state"]["blueprints"]] == ["org.example:shop:1.1.0"]
+        cluster.task(blueprint, id="org.example:shop", state="absent", stable_for=0.0)
+        assert cluster.blueprints() == []
+
+
+def test_a_failed_migration_holds_its_application_until_it_is_corrected(tmp_path):
+    toml = OPEN + '[database]\nname = "shop"\n'
+    with Members(tmp_path, toml, bad_migration="bad").start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0"))
+        error = cluster.refusal(deploy, **cluster.build("1.1.0", "", "V001__bad.sql"))
+        assert error.kind == "not_migrated" and "no instance of" in error.message
+        assert cluster.serving() == {CART}
+        assert cluster.task(application)["databases"][0]["status"] == "failed"
+        assert codes(cluster.refusal(deploy, **cluster.build("1.2.0"))) == ["migrating"]
+        cluster.task(deploy, **cluster.build("1.3.0", "", "V001__good.sql"))
+        assert cluster.serving() == {"org.example:cart:1.3.0"}
+
+
+def test_a_state_is_put_back_on_a_cluster_that_has_formed_anew(tmp_path):
+    """Its nodes demand a key. The product's own backup has another threshold, which stays."""
+    path = str(tmp_path / "state")
+    with Members(tmp_path, "[backup]\nenabled = true\n").start_all() as cluster:
+        cluster.task(
+            deploy, **{**cluster.build("1.0.0"), "check_path": None}, allow_closed_routes=True
+        )
+        cluster.task(threshold, metric="cpu.usage", warning=0.5, critical=0.6)
+        cluster.task(settings, config={"greeting": "hello"}, logging={"org": "DEBUG"})
+        cluster.task(state, state="saved", path=path)
+        for jar in tmp_path.glob("hosts/**/*.jar"):
+            jar.unlink()
+        cluster.start_all().task(threshold, metric="cpu.usage", warning=0.1, critical=0.2)
+        found = cluster.task(state, path=path)["state"]
+        assert cluster.serving() == {CART} and "greeting" in found["overrides"]
+        assert (found["levels"], found["thresholds"]["cpu.usage"]["warning"]) == (
+            {"org": "DEBUG"},
+            0.1,
+        )
+
+
+def test_a_state_of_april_opens_on_rc4(tmp_path):
+    with SimCluster(3) as april:
+        april.start_all()
+        april.post("n1", "/api/config", {"key": "zone", "value": "b", "nodeId": "n2"})
+        for count in (2, 3):
+            text = SHOP % ("1.0.0", "1.0.0") + "instances = %d\n" % count
+            run_without_disks(blueprint, april, content=text, stable_for=0.0)
+            path = str(tmp_path / str(count))
+            run_without_disks(state, april, state="saved", path=path, allow=["blueprint"])
+    two = saved.read(str(tmp_path / "2")).state
+    assert [f.code for f in not_restorable(two, rc4)] == ["few_instances", "node_override"]
+    assert not_restorable(two, v1) == []
+    with Members(tmp_path, artifacts="org.example").start_all() as cluster:
+        assert codes(cluster.refusal(state, path=str(tmp_path / "2"))) == ["few_instances"]
+        slice_jar(tmp_path / "cart.jar", CART)
+        cluster.task(artifact, artifact=CART, src=str(tmp_path / "cart.jar"))
+        assert "for one node: node/n2/zone" in cluster.task(state, path=path)["msg"]
+        assert cluster.blueprints() == ["org.example:shop:1.0.0"]
+
+
+def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
+    cluster = Members(tmp_path, artifacts="org.example")
+    with (
+        keeper_program(tmp_path / "program") as program,
+        Hosts(program, tmp_path, cluster) as hosts,
+    ):
+        monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
+        monkeypatch.setattr("aether_keeper.LOOK_SOON", 0.0)
+        monkeypatch.setattr("aether.operations.session.SECOND_LOOK", 0.05)
+        monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 0.0)
+        monkeypatch.setattr("aether.generations.alpha.own_node.ALONE", 0.0)
+        for keeper in hosts.keepers.values():
+            with zipfile.ZipFile(Path(keeper.host.config.jar), "w") as jar:
+                jar.writestr("META-INF/MANIFEST.MF", MANIFEST)
+        cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.0.0"))
+        cluster.advance(5)
+        hosts.settle()
+        cluster.kill(*cluster.ids)
+        for _round in range(3):
+            assert not any(hosts.round())
+        assert hosts.ending() == []
+        cluster.start_all()
+        hosts.restarted(*cluster.ids)
+        hosts.settle()
+        assert cluster.blueprints() == ["org.example:shop:1.0.0"]
