@@ -124,3 +124,13 @@ def test_a_file_with_the_name_of_another_slice(tmp_path):
     found, problems = find_jars([CART], [tmp_path])
     assert found == {}
     assert "is the slice org.example:cart:1.0.0." in problems[0]
+
+
+def test_a_slice_of_alpha_names_its_factory_only_among_its_classes(tmp_path):
+    path = tmp_path / "cart.jar"
+    text = "impl.classes=a.%s,a.%sFactory\nroute.0.method=GET\nroute.0.path=/%s\n"
+    with zipfile.ZipFile(path, "w") as jar:
+        jar.writestr("META-INF/MANIFEST.MF", HEAD % (CART, "a.CartFactory"))
+        for name in ("BigCart", "Cart"):
+            jar.writestr("META-INF/slice/%s.manifest" % name, text % (name, name, name))
+    assert read_slice(path).routes == (Route("GET", "/Cart", "public"),)

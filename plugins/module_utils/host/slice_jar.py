@@ -106,7 +106,11 @@ def read_slice(jar: Jar) -> Manifest:
             raise UnfitJar("is no slice: its manifest has no Slice-Artifact")
         factory = about.get("Slice-Class", "")
         texts = (_text(archive, name) for name in filter(SLICE.fullmatch, archive.namelist()))
-        text = next((t for t in texts if "slice.factory=%s\n" % factory in t), "")
+        # 1.0.0-alpha has the factory only among the classes of the slice.
+        named = re.compile(
+            r"(?m)^(slice\.factory=|impl\.classes=(.*,)?)%s(,|$)" % re.escape(factory)
+        )
+        text = next(filter(named.search, texts), "")
         code = factory.replace(".", "/") + ".class"
         routes = [
             Route(e["method"], e["path"], e.get("security", "public"))
