@@ -101,9 +101,12 @@ class Gathered:
         """The saved JARs that the cluster's repository need not have: the disks have them."""
         if self.session.disks or not before.artifacts or not self.told:
             return set(before.artifacts)
-        if Jars(self.session, self.look).places[:1] == ["local"]:
-            return set(before.artifacts)
-        return {a for a, (_sha1, size) in before.artifacts.items() if size >= LARGEST_UPLOAD}
+        large = {a for a, (_sha1, size) in before.artifacts.items() if size >= LARGEST_UPLOAD}
+        if Jars(self.session, self.look).places[:1] != ["local"]:
+            return large
+        # This task cannot see the disks, so only slices that run prove that they have a JAR.
+        to_start = set(before.names()) - set(self.state.names())
+        return large | (set(before.artifacts) - to_start)
 
     def find_jars(self, previous: Saved | None = None) -> None:
         """Add the JARs on the hosts' disks to the state. A host that is out of reach is left out.
