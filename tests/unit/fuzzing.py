@@ -110,7 +110,7 @@ class Run:
         endpoints = ["%s=http://%s:8080" % (member, member) for member in MEMBERS]
         given = parameters(operation, endpoints=endpoints, api_key=KEY, api="v1", **options)
         make_session = functools.partial(
-            session.Session, transport=httpx.MockTransport(self._answer)
+            run_operation.Session, transport=httpx.MockTransport(self._answer)
         )
         patches = (
             (run_operation, "Session", make_session),

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import dead_nodes
 from builders import cluster, gone, member
 
@@ -26,9 +27,9 @@ def test_a_node_is_dead_when_its_heap_stands_still_and_that_of_others_does_not(m
         def told(*_given):
             return [{"node": node, "heap_used": used} for node, used in answers.pop(0).items()]
 
-        monkeypatch.setattr(dead_nodes, "metrics", told)
+        monkeypatch.setattr(v1, "metrics", told)
         seen = dead_nodes.without_dead(
-            SimpleNamespace(client=None, endpoint_of=str), look, FIVE[3:]
+            SimpleNamespace(client=None, dialect=v1, endpoint_of=str), look, FIVE[3:]
         )
         return sorted(seen.views[0].peers)
 

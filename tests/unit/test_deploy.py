@@ -25,9 +25,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     follow,
     migrate,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    release as planning,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from disks import LocalDisks, run, start
 from simnode.testing import SimCluster
@@ -225,7 +222,7 @@ def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeyp
     with members(tmp_path) as cluster:
         assert failure(cluster, tmp_path, "1.0.0").kind == "refused"
         release(cluster, tmp_path, "1.0.0", allow_closed_routes=True)
-        monkeypatch.setattr(planning, "served_routes", lambda *_asked: [])
+        monkeypatch.setattr(v1, "served_routes", lambda *_asked: [])
         assert release(cluster, tmp_path, "1.1.0", stand_in=False)["changed"]
 
 

@@ -10,13 +10,12 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    drain,
-    node_change,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
     hosts,
     node,
     quorum_check,
@@ -122,7 +121,7 @@ def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, tro
     def silent(_client, _member):
         raise EndpointTrouble(trouble, "It does not answer.")
 
-    monkeypatch.setattr(hosts, "schemas", silent)
+    monkeypatch.setattr(v1, "schemas", silent)
     with Session(parameters(node, endpoints=three.endpoint_list())) as session:
         session.observe()
         assert [finding.code for finding in hosts.migrating(session)] == codes

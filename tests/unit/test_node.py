@@ -9,6 +9,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import missing_instances
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.membership import why_no_member
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import lost_majority
@@ -279,7 +280,7 @@ def test_an_instance_that_the_product_has_given_up_starts_once(three, monkeypatc
 def test_no_member_restarts_while_a_database_migrates(three, monkeypatch):
     """That would stop the whole application."""
     told = {"database": Schema(1, "V002__index.sql", "MIGRATING")}
-    monkeypatch.setattr(hosts, "schemas", lambda *_given: told)
+    monkeypatch.setattr(v1, "schemas", lambda *_given: told)
     monkeypatch.setattr(node_change, "GATE_TIMEOUT", 0.2)
     n2 = Host(three, "n2")
     error = refused(three, name="n2", state="restarted", on_host=n2)

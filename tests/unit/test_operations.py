@@ -179,4 +179,4 @@ def test_the_api_is_told_once_not_once_for_each_member(three):
         session.client.probe = lambda endpoint, method, path, *rest, **more: asked.append(path) or send(endpoint, method, path, *rest, **more)
         session.observe()
         session.observe()
-    assert asked.count("/health") == len(three.ids)
+    assert asked.count("/health/live") == len(three.ids)

@@ -14,6 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection i
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.answers import Answered
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import Load
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
 from simnode.testing import SimCluster
@@ -70,7 +71,7 @@ def test_a_path_that_cannot_be_asked_fails_the_trial(on_trial, monkeypatch):
     def silent(_client, _member):
         raise EndpointTrouble("down", "it does not answer")
 
-    monkeypatch.setattr(trial, "member_settings", silent)
+    monkeypatch.setattr(v1, "member_settings", silent)
     with pytest.raises(AetherError, match="n2 has given no answer to /cart/count"):
         on_trial("/cart/count")
 

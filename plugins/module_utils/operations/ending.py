@@ -13,7 +13,6 @@ from __future__ import annotations
 import os
 import select
 import signal
-import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -21,6 +20,7 @@ from glob import glob
 
 from ..host.machine import read_text
 
+STDOUT = 1
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT)
 LOOK_EVERY = 0.05  # seconds
 
@@ -66,7 +66,7 @@ def end_on_signals() -> None:
 def end_with_reader() -> None:
     """In a module on a host: end when nobody reads its output, as the connection is closed."""
     output = select.poll()
-    output.register(sys.stdout, 0)  # errors and hang-ups are always reported
+    output.register(STDOUT, 0)  # errors and hang-ups are always reported
 
     def watch() -> None:
         if output.poll()[0][1] & (select.POLLERR | select.POLLHUP):
