@@ -28,6 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from fakes import parameters
 from simrc4.world import World
 
+RC4 = {"name": "1.0.0-rc4", "generation": "rc4", "is_later": False}
 STATES = {"join": "started", "stop": "stopped"}
 
 
@@ -115,6 +116,7 @@ class Site:
         unit, seen = self.units.get(name, {}), {"active": name in self.world.running}
         seen.update(enabled=False, last_id=unit.get("starts_as", ""))
         seen.update(peers=unit.get("entries", []), release=unit.get("release", ""))
+        seen["jar_releases"] = {seen["release"]: RC4, "current": RC4} if unit else {}
         return {
             "id": name,
             "host": name,

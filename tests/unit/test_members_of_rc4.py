@@ -263,6 +263,16 @@ def test_no_member_stops_without_answers(formed):
     assert codes(failure(site.step, first)) == ["no_majority"] and site.touched == []
 
 
+def test_an_id_that_an_earlier_run_has_started_never_starts_again(formed):
+    site = formed()
+    site.reboot("n3")
+    site.cut("n3")
+    failure(site.play)
+    (step,) = site.plan()["steps"]
+    site.reboot("n3")
+    assert failure(site.step, step).kind == "not_present" and site.touched == ["n3"]
+
+
 def test_a_reservation_that_expires_soon_stops_no_member(formed):
     site = formed()
     site.world.request("n1", "POST", "/api/v1/nodes/replace/n2-1", {"replacement": "n2-7"})

@@ -191,9 +191,7 @@ class NodeChange:
         elif self.observe().ids.get(self.name) != step.node_id and not step.has_started:
             self.provide_jars()
             old = self.wait_for_turn()
-            with finished_first():
-                self.reserve(old)
-                self.on_host("restarted")
+            self.swap(old)
         if session.check_mode:
             return "%s would start as %s." % (self.name, step.node_id)
         try:
@@ -207,6 +205,17 @@ class NodeChange:
         if seconds and step.action == "restart":
             self.try_out(seconds)
         return text
+
+    @finished_first()
+    def swap(self, old: str) -> None:
+        """Successor and member have the same ports, so one ends before the other starts."""
+        self.reserve(old)
+        try:
+            self.on_host("restarted")
+        except AetherError as error:
+            text = "%s. %s stays reserved for ten minutes. The same play goes on with it."
+            error.message = text % (error.message.rstrip("."), self.step.node_id)
+            raise
 
     def provide_jars(self) -> None:
         at_stake = [self.name] if self.name in self.seats.seated else []

@@ -27,7 +27,8 @@ from ...cluster.refusals import (
 )
 from ...cluster.situation import Situation
 from .ids import fresh_number, id_of, number_of
-from .refusals import NO_REQUEST, SIZES, never_ends, refusal, replacing
+from .node import Node
+from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
 
 UNPROVEN = (
@@ -100,7 +101,9 @@ class Planner:
             return self.one_by_one()
         if not (self.has_majority or want.recover or self.is_unfinished or want.crosses):
             self.refuse_while_halting()
-        refuse(no_cluster=want.change not in FORMING)
+        if want.change not in FORMING:
+            why = self.look.why_not("majority") if self.look.answering else ""
+            refuse(no_majority=why, no_cluster=not why)
         self.refuse_wrong_nodes()
         return self.anew()
 
@@ -147,7 +150,7 @@ class Planner:
 
     def anew(self) -> Plan:
         want, names = self.want, self.staying
-        if len(names) not in SIZES:
+        if len(names) not in Node.SIZES:
             refuse([refusal("member_count", len(names))])
         is_whole = set(self.seats.seated) == set(names) and not self.seats.vacant
         is_done = want.phase == "formed" or bool(want.remove and not self.is_unfinished)

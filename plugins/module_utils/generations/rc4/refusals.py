@@ -10,7 +10,6 @@ from ...basics.findings import Finding
 from ...basics.times import utc
 from ...cluster.model import Replacement
 
-SIZES = (3, 5, 7, 9)
 ANEW = "full_restart.yml starts all members anew, with a downtime."
 NO_REQUEST = "its release has no request for that"
 

@@ -117,6 +117,8 @@ def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Pl
     dead = want.gone if want.change == "full_restart" else ()
 
     def poll() -> Polled:
+        if plans and not plans[-1].look.answering:  # nodes that were starting show it only now
+            session.generation = session.recognise()
         look = without_dead(session, session.look(), dead)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
