@@ -162,6 +162,12 @@ failure:
   returned: on failure
   type: dict
   sample: {kind: not_met, conditions: [settled, majority], last: [settled is false]}
+node_ids:
+  description: For each member that answers, the id of its node. On 1.0.0-rc4 each process has another one.
+  returned: always
+  type: dict
+  version_added: 0.5.0
+  sample: {n1: n1-4, n2: n2-5, n3: n3-7}
 release:
   description:
     - The release of Aether that the members run. Empty if none of them shows it.

@@ -46,6 +46,24 @@ GROUPS = {
             " nothing. Start the members that are down.",
         ),
         (
+            "AetherClusterHalted",
+            "critical",
+            "20s",
+            "aether_cluster_halted == 1",
+            "{{ $labels.cluster }} has halted",
+            "No node runs, and none starts by itself. The play site forms the cluster anew, and"
+            " puts the saved state back.",
+        ),
+        (
+            "AetherMemberEnded",
+            "critical",
+            "2m",
+            "aether_member_ended == 1 and on (cluster) aether_cluster_halted == 0",
+            "{{ $labels.node }} of {{ $labels.cluster }} does not come back by itself",
+            "Its host has rebooted, or its process has ended. The play site brings it back under a"
+            " fresh id.",
+        ),
+        (
             "AetherNoMargin",
             "warning",
             "3m",
@@ -199,8 +217,8 @@ GROUPS = {
             CPU_OF_ALL + " > $aether_monitoring_cpu_warning",
             "The nodes of {{ $labels.cluster }} use {{ $value | humanizePercentage }} of their"
             " processors: add nodes",
-            "This is the mean of all nodes over the window. Add nodes first. If there are 15"
-            " already, use larger hosts.",
+            "This is the mean of all nodes over the window. Add nodes first. If the cluster can"
+            " have no more, use larger hosts.",
         ),
         (
             "AetherScaleIn",
@@ -221,7 +239,7 @@ GROUPS = {
             " aether_cluster_on_duty_members",
             "{{ $labels.artifact }} wants {{ $value }} instances, but {{ $labels.cluster }} has"
             " fewer nodes on duty",
-            "Each node runs one instance of a slice. Add nodes, or put drained nodes back on duty.",
+            "Each node runs one instance of a slice. Add nodes, or want fewer instances.",
         ),
     ),
     "aether-exporter": (

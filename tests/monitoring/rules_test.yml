@@ -60,6 +60,18 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 6m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: 'count(ALERTS{alertname="AetherStateNotSaved",alertstate="firing"})', eval_time: 11m, exp_samples: [{labels: '{}', value: 2}]}
 
+  - name: A host of rc4 reboots, and later the cluster halts
+    interval: 15s
+    input_series:
+      - {series: 'aether_member_ended{cluster="shop",node="n3"}', values: '0 1+0x30'}
+      - {series: 'aether_cluster_halted{cluster="shop"}', values: '0+0x15 1+0x15'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherMemberEnded",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMemberEnded",alertstate="firing"})', eval_time: 3m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherClusterHalted",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherClusterHalted",alertstate="firing"})', eval_time: 5m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherMemberEnded",alertstate="firing"})', eval_time: 5m, exp_samples: []}
+
   - name: No leader since second 15; a new one after a minute
     interval: 15s
     input_series:

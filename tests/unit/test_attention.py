@@ -14,6 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import s
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.changes import (
     plan_changes,
 )
@@ -46,7 +47,9 @@ def of(everyone, ids=None, **differs):
 
 
 def to_fix(observation, slices=(), keepers=None, workers=()):
-    return attention.needs_attention(observation, slices, (), keepers, workers)
+    return attention.needs_attention(
+        observation, advice.of_members(observation, workers), slices, (), keepers
+    )
 
 
 def of_slices(observation, old_entries=()):
@@ -208,8 +211,8 @@ def test_each_command_stands_once_below_what_it_fixes():
 def test_every_finding_of_quorum_has_its_play():
     written = set(symptoms.SYMPTOMS)
     remarks = {"state_evidence_none", "would_not_survive", "lost_majority"}
-    assert written - remarks <= set(attention.PLAYS) and not remarks & set(attention.PLAYS)
+    assert written - remarks <= set(advice.PLAYS) and not remarks & set(advice.PLAYS)
     root = Path(__file__).resolve().parents[2]
     assert all(
-        (root / "playbooks" / (play + ".yml")).exists() for play in attention.PLAYS.values() if play
+        (root / "playbooks" / (play + ".yml")).exists() for play in advice.PLAYS.values() if play
     )

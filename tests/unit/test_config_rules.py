@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     config_check,
 )
@@ -28,7 +29,8 @@ GOOD = {"node_id": "n1", "peers": PEERS, "heap": "512m", "gc": "zgc", "content":
 
 
 def errors(**differs):
-    return " ".join(config_check.check(parameters(config_check, **{**GOOD, **differs})))
+    given = parameters(config_check, **{**GOOD, **differs})
+    return " ".join(config_check.check(given, Session.api_named(given["api"]).HAS_IDS))
 
 
 def test_a_good_configuration_has_no_errors():

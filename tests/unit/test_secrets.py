@@ -14,6 +14,7 @@ from ansible.plugins.loader import connection_loader
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.config_rules import SHORTEST_SECRET, secret_findings
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_preflight
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed
@@ -88,7 +89,7 @@ def test_a_key_that_is_open_to_others_is_found_by_preflight_and_before_a_configu
     assert any("%s has a private key, and other users" % key in sentence for sentence in entry["errors"])
     options = {name.replace("aether_", "").replace("tls_own_ca", "own_ca"): value for name, value in given.items()}
     with pytest.raises(AetherError, match="has a private key, and other users"):
-        config_check.run(parameters(config_check, node_id="n1", peers=["10.0.0.2:8090"], api="runbook", **options), None)
+        config_check.run(parameters(config_check, node_id="n1", peers=["10.0.0.2:8090"], api="runbook", **options), Session)
 
 
 def test_a_key_in_a_variable_is_not_taken_for_a_path():

@@ -45,18 +45,24 @@ REASONS = (
 
 
 def advise(
-    loads: Sequence[Load], profile: str, wanted: Mapping[str, int], degraded: str
+    loads: Sequence[Load],
+    profile: str,
+    wanted: Mapping[str, int],
+    degraded: str,
+    sizes: tuple[int, int] = (1, MOST),
 ) -> dict[str, Any]:
     """The result ``advice`` of aether_capacity_info. ``loads``: one for every member.
 
     ``profile``: aether_profile, or empty. ``wanted``: artifact -> instances. ``degraded``: why the
     cluster is not healthy, else empty. Then no scaling is advised, nor if no member was measured.
+    ``sizes``: the fewest and the most members that the release runs with.
     """
-    now, least = len(loads), 1 if profile == DEVELOPMENT else SMALLEST
+    now, (fewest, most) = len(loads), sizes
+    least = fewest if profile == DEVELOPMENT else SMALLEST
 
     def fitting(count: int) -> int:
         """The next odd number that a cluster may have."""
-        return min(max(count + 1 - count % 2, least), MOST)
+        return min(max(count + 1 - count % 2, least), most)
 
     measured = [load for load in loads if not load.trouble]
     count, total = len(measured), round(sum(load.cpu or 0.0 for load in measured), 9)
@@ -71,15 +77,15 @@ def advise(
         "latency": now + (rise > 0),
     }
     # Larger hosts do not help slices that want more instances than there are nodes.
-    is_largest = max(wants.values()) > max(now, MOST)
+    is_largest = max(wants.values()) > max(now, most)
     wants["slices"] = max(wanted.values(), default=0)
     holds = {code: nodes > now for code, nodes in wants.items()}
-    more, fewer = fitting(max(wants.values())), min(now - 1 - now % 2, MOST)
+    more, fewer = fitting(max(wants.values())), min(now - 1 - now % 2, most)
     can_shrink = (
         not any(holds.values())
         and count == now
         and fewer >= max(least, needed, wants["slices"])
-        and (now > MOST or carried[now] < 0.3)
+        and (now > most or carried[now] < 0.3)
         and heap / fewer < 0.8
     )
     findings = [finding for load in loads for finding in _of_member(load, profile, now)]
@@ -110,7 +116,7 @@ def advise(
         "nodes": nodes,
         "cpu": round(carried[count], 4) if measured else None,
         "carried": [{"nodes": k, "cpu": round(cpu, 4)} for k, cpu in carried.items()],
-        "formula": formula % (total, needed, least, MOST, fitting(needed)) if measured else "",
+        "formula": formula % (total, needed, least, most, fitting(needed)) if measured else "",
         "findings": [f.as_data("code", "level", "node", "sentence") for f in findings],
         "sentence": SENTENCES[action] % {"now": now, "nodes": nodes},
     }

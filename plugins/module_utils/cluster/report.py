@@ -43,12 +43,20 @@ def status_table(look: Look) -> list[str]:
                 some([short(artifact) for artifact in slices[node]]) or "-",
             ]
         )
+    if any(view.processes for view in look.answering):
+        ids_now = [node_id(look.view(node) or View("")) or "-" for node in look.members]
+        rows = [[row[0], own, *row[1:]] for row, own in zip(rows, ["NODE ID", *ids_now])]
     majority = "" if look.holds("majority") else " (NO MAJORITY)"
     counts = look.have, len(look.members), look.needed, look.can_lose, majority
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
     if all(view.has_leader for view in look.answering):
         total += "; leader %s" % (look.leader or "none")
     return [*columns(rows), "", total]
+
+
+def node_id(view: View) -> str | None:
+    """The id that the member's process has. None if it does not answer."""
+    return view.processes.own if view.processes else view.node_id
 
 
 def certificate_line(certificates: Iterable[Mapping[str, Any]]) -> str:

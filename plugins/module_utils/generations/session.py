@@ -7,23 +7,28 @@
 from __future__ import annotations
 
 from ..api.client import Endpoint, EndpointTrouble
+from ..api.management.api import Api
 from ..api.node_release import shown_by
 from ..basics.errors import AetherError
 from ..basics.release import ALPHA, RC4
 from ..operations import session
 from ..operations.generation import Generation
+from .alpha import advice as alpha_advice
 from .alpha import members as alpha_members
 from .alpha.api import v1
 from .alpha.runbook import runbook
 from .nodes import NODES
+from .rc4 import advice as rc4_advice
 from .rc4 import members as rc4_members
 from .rc4.api import rc4
 
 # By the option ``api``. In a tie, the first one is taken.
 GENERATIONS = {
-    v1.NAME: Generation(ALPHA, v1, alpha_members.Members(), NODES[v1.NAME]),
-    runbook.NAME: Generation(ALPHA, runbook, alpha_members.Members(), NODES[runbook.NAME]),
-    rc4.NAME: Generation(RC4, rc4, rc4_members.Members(), NODES[rc4.NAME]),
+    v1.NAME: Generation(ALPHA, v1, alpha_members.Members(), alpha_advice.Advice(), NODES[v1.NAME]),
+    runbook.NAME: Generation(
+        ALPHA, runbook, alpha_members.Members(), alpha_advice.Advice(), NODES[runbook.NAME]
+    ),
+    rc4.NAME: Generation(RC4, rc4, rc4_members.Members(), rc4_advice.Advice(), NODES[rc4.NAME]),
 }
 OF_RELEASES = {ALPHA: v1.NAME, RC4: rc4.NAME}
 
@@ -52,6 +57,10 @@ class Session(session.Session):
     def generation_named(self, name: str) -> Generation:
         is_other = name in OF_RELEASES and name != self.generation.name
         return GENERATIONS[OF_RELEASES[name]] if is_other else self.generation
+
+    @staticmethod
+    def api_named(name: str) -> Api:
+        return GENERATIONS.get(name, GENERATIONS[v1.NAME]).api
 
     def _dialect_of(self, endpoint: Endpoint) -> str | None:
         """Empty for an unknown dialect, None if the endpoint does not show one.

@@ -18,6 +18,7 @@ from ..host.node import Node
 if TYPE_CHECKING:
     from .members.hosts import Host
     from .session import Session
+    from .status.attention import Advice
 
 
 class Members(Protocol):
@@ -56,4 +57,5 @@ class Generation(NamedTuple):
     name: str
     api: Api
     members: Members
+    advice: Advice
     node: Node

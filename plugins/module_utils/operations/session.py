@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -116,6 +116,18 @@ class Session(ABC):
     @abstractmethod
     def generation_named(self, name: str) -> Generation:
         """For nodes that do not run yet. That of the members, if ``name`` is theirs or unknown."""
+
+    @staticmethod
+    @abstractmethod
+    def api_named(name: str) -> Api:
+        """By the option ``api``. For ``auto``, the one that counts while nobody answers."""
+
+    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Generation:
+        """``of_hosts``: the generations of the JARs on the hosts. They count if nobody answers."""
+        names = [name for name in of_hosts if name]
+        if look.answering or not names:
+            return self.generation
+        return self.generation_named(max(sorted(names), key=names.count))
 
     @cached_property
     def generation(self) -> Generation:

@@ -21,6 +21,7 @@ FORM = {
     "cluster": str,
     "versions": ([{}],),
     "run": (str,),
+    "generation": (str,),
     "damaged": ([str],),
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
@@ -70,6 +71,7 @@ def report_from(data: Any) -> Report | None:
         bool(data.get("trouble")),
         bool(data.get("short_interval")),
         is_old="versions" not in data,
+        generation=data.get("generation") or "",
     )
 
 

@@ -68,6 +68,7 @@ class Report:
     ``confirmed``: seconds since members in sync showed its newest state.
     ``short_interval``: did the node start with a shorter sync interval than usual (booting.py)?
     ``is_old``: it is one of the first keepers, which may leave the restore to another one.
+    ``generation``: of the node's JAR on its host, as basics/release.py calls it. Empty if unknown.
     """
 
     versions: tuple[Version, ...] = ()
@@ -79,6 +80,7 @@ class Report:
     trouble: bool = False
     short_interval: bool = False
     is_old: bool = False
+    generation: str = ""
 
     @property
     def version(self) -> Version | None:

@@ -10,7 +10,7 @@ import re
 from collections.abc import Collection, Mapping
 from typing import Any
 
-from ...cluster.migrations import Schema
+from ...cluster.migrations import FAILED, Schema
 from ...cluster.needs import MemberSettings, Route
 from ..client import Client, Endpoint, Write
 from ..reading import (
@@ -30,6 +30,7 @@ class Applications(Events):
     CONFIG: str
     ROUTES: str
     SCHEMA: str
+    HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
         """What the node at this endpoint says itself."""
@@ -79,7 +80,8 @@ class Applications(Events):
 
     def _held_by(self, schema: Fields) -> str:
         """The blueprint whose slices cannot start, because this migration has failed."""
-        return ""
+        is_held = self.HOLDS_SLICES and schema.text("status") == FAILED
+        return schema.sentence("owningBlueprint") if is_held else ""
 
     def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         """Sections that a slice did not find on this member since it started."""

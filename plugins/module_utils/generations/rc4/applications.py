@@ -18,7 +18,6 @@ from ...api.reading import Fields, read
 from ...basics.names import base
 from ...cluster.blueprints import Floor
 from ...cluster.failures import Event
-from ...cluster.migrations import FAILED
 from ...cluster.needs import MemberSettings
 from ...cluster.succession import superseded
 
@@ -28,7 +27,7 @@ ANY_NODE = "a-member"
 class Applications(Api):
     FLOOR = Floor(instances=3, minimum=2)
     CAN_OVERWRITE = HAS_NODE_OVERRIDES = LOSES_RACES = NEEDS_STAND_IN = False
-    HAS_ONE_LOG = TAKES_OVER = True
+    HAS_ONE_LOG = HOLDS_SLICES = TAKES_OVER = True
 
     def has_backup(self, client: Client, endpoint: Endpoint) -> bool:
         shown = read(client, endpoint, self.CONFIG).plain.get("backup.enabled")
@@ -68,9 +67,6 @@ class Applications(Api):
         slices = read(client, endpoint, self.SLICES).objects("slices")
         running = {entry.artifact("artifact") for entry in slices}
         return superseded(self.documents(client, endpoint, versions), running)
-
-    def _held_by(self, schema: Fields) -> str:
-        return schema.sentence("owningBlueprint") if schema.text("status") == FAILED else ""
 
     def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         """The log also has the failures of former processes, so it does not tell."""

@@ -18,6 +18,7 @@ from ...basics.options import options
 from ...basics.text_files import toml
 from ...host.config_rules import list_findings, peer_findings, port_findings, secret_findings
 from ...host.configuration import SIZES, broken_rule, values
+from ..session import Session
 
 KEY_SPEC = {
     "key": {"required": True, "no_log": True},
@@ -45,9 +46,10 @@ ARGUMENT_SPEC: Data = {
 NEEDS_CLUSTER = False
 
 
-def run(params: Options, _session: object) -> Data:
+def run(params: Options, sessions: type[Session]) -> Data:
     """Raises AetherError (``bad_config``) with all findings at once."""
-    findings, node = list(check(params)), params["node_id"]
+    has_ids = sessions.api_named(params["api"]).HAS_IDS
+    findings, node = list(check(params, has_ids)), params["node_id"]
     if findings:
         text = "The configuration of %s is refused, nothing was written. %s"
         raise AetherError("bad_config", text % (node, " ".join(findings)), findings=findings)
@@ -55,9 +57,10 @@ def run(params: Options, _session: object) -> Data:
     return {"changed": False, "msg": text, "findings": []}
 
 
-def check(config: Mapping[str, Any]) -> Iterator[str]:
+def check(config: Mapping[str, Any], has_ids: bool) -> Iterator[str]:
+    """``has_ids``: else the members show no peer lists, and a peer is only its address."""
     node, peers = config["node_id"], config["peers"]
-    if config["api"] == "runbook":  # its members show no peer lists
+    if not has_ids:
         yield from peer_findings(config["socket"], peers, has_ids=False)
     else:
         yield from peer_findings(node, peers)

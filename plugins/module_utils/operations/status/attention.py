@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any, NamedTuple, Protocol
 
 from ...cluster.failures import Event
 from ...cluster.look import Look
@@ -17,31 +17,8 @@ from ...saving.keepers import Report
 
 START, RESTART = "site", "rolling_restart"
 APPLY, RELEASE = "scale_slices -e blueprint=FILE", "deploy -e blueprint=FILE"
-# Code of symptoms.py -> play that fixes it. Empty: the sentence says what to do.
-PLAYS = {
-    "down": START,
-    "hanging": START,
-    "not_ready": START,
-    "no_state": START,
-    "no_quorum": START,
-    "no_leader": RESTART,
-    "dead_leader": RESTART,
-    "two_leaders": RESTART,
-    "split_views": RESTART,
-    "lists_differ": RESTART,
-    "not_on_duty": RESTART,
-    "unauthorized": "",
-    "tls": "",
-    "not_aether": "",
-    "release": "",
-    "foreign": "",
-    "wrong_id": "",
-    "runs_twice": "",
-}
-WORKER = (
-    "%s is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
-    " says. Take core_max out of aether_config, and CORE_MAX out of aether_extra_env."
-)
+STAYS = "The cluster does not fix this by itself."
+UNEXPLAINED = "If it stays so, the journals in a support bundle say why."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
 
 
@@ -55,67 +32,48 @@ class ToFix(NamedTuple):
     play: str = ""
 
 
-def _about(*rows: tuple[Sequence[str], str, str]) -> list[ToFix]:
+class Advice(Protocol):
+    """What helps a cluster of one generation.
+
+    ``REPAIRS``: whether keepers and site start slices that the cluster has given up. ``SIZES``: the
+    fewest and the most members. ``hosts_up``: members whose hosts answer, with or without a node.
+    """
+
+    REPAIRS: bool
+    SIZES: tuple[int, int]
+
+    def of_members(
+        self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
+    ) -> list[ToFix]:
+        """``workers``: nodes of the inventory that the product made workers."""
+
+    def of_changes(self, look: Look) -> list[ToFix]:
+        """Changes of members that the cluster has begun, and not ended."""
+
+    def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
+        """Member -> whether only a play brings it back. Empty where nodes start by themselves."""
+
+    def is_halted(self, look: Look) -> bool | None:
+        """Whether every process has ended. None where nodes start by themselves."""
+
+
+def about(*rows: tuple[Sequence[str], str, str]) -> list[ToFix]:
     """One entry for each row with nodes: (nodes, sentence about them, play)."""
     return [ToFix(text % ", ".join(nodes), play) for nodes, text, play in rows if nodes]
 
 
 def needs_attention(
     look: Look,
+    members: Sequence[ToFix],
     slices: Sequence[ToFix],
     certificates: Sequence[Mapping[str, Any]],
     keepers: Mapping[str, Report] | None,
-    workers: Sequence[str],
 ) -> list[ToFix]:
-    """The most urgent first. ``keepers``: what they answer, None if they were not asked.
-
-    ``workers``: nodes of the inventory that the product made workers.
-    """
-    found = of_members(look, workers)
+    """The most urgent first. ``keepers``: what they answer, None if they were not asked."""
     if not look.holds("majority"):  # until it is back, no member may restart
-        return found
+        return list(members)
     of_saving = [] if keepers is None else of_keepers(keepers, look)
-    return [*(found or slices), *of_certificates(certificates), *of_saving]
-
-
-def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
-    """At most one entry for each member: the first finding, because it causes the others."""
-    lists = [view.core_nodes for view in look.answering if view.core_nodes]
-    new = [i for i in look.ids if any(i not in peers for peers in lists)]
-    removed = sorted(frozenset().union(*lists) - look.listed)
-    about_lists = _about(
-        (
-            [i for i in new if i not in workers],
-            "%s is in the inventory, and not in every peer list. If a removal was interrupted, run"
-            " remove_node again.",
-            "add_node",
-        ),
-        (
-            removed,
-            "%s is in the peer lists, and not in the inventory. Put its host back into the"
-            " inventory, and remove the member.",
-            "remove_node -e aether_remove=%s" % ",".join(removed),
-        ),
-    )
-    causes: dict[str | None, ToFix] = {
-        node: ToFix(WORKER % node, "add_node" if node in new else START) for node in workers
-    }
-    for reason in look.reasons:
-        of_lists = reason.code == "lists_differ" and (about_lists or workers)
-        if reason.code in PLAYS and reason.node not in new and not of_lists:
-            causes.setdefault(reason.node, ToFix(reason.sentence, PLAYS[reason.code]))
-    if look.holds("majority"):
-        return [*causes.values(), *about_lists]
-    # Only members that are down count: the problems of the others result from that.
-    down = [m.id for m in look.members.values() if m.id in causes and not m.answers]
-    found = [causes[i] for i in down]
-    found = found or [entry._replace(play=entry.play and START) for entry in causes.values()]
-    can_recover = len(down) < len(look.members) and all(entry.play for entry in found)
-    if can_recover and not look.quorate:  # else a new leader is elected within half a minute
-        text = "If the majority is lost for good, recover what is left."
-        options = " -e aether_remove=%s -e aether_remove_dead=true" % ",".join(down)
-        found.append(ToFix(text, "recover" + (options if down else "")))
-    return found
+    return [*(members or slices), *of_certificates(certificates), *of_saving]
 
 
 def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
@@ -129,7 +87,7 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     if look.reliable and not any(view.evidence for view in look.reliable):
         text = "The cluster lost its state. The keepers of %s restore it when all are healthy."
         play = ""
-    return _about(
+    return about(
         (
             [node for node in members if node not in reports],
             "No keeper answers on the host of %s. Install the keepers, and open their port for this"
@@ -167,17 +125,19 @@ def of_slices(
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
+    repairs: bool = True,
 ) -> list[ToFix]:
     """What helps slices that do not run as wanted.
 
     ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
     ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
-    (failures.py). ``saved``: keepers have the former blueprint.
+    (failures.py). ``saved``: keepers have the former blueprint. ``repairs``: see Advice.
     """
     found = []
     for blueprint, event in sorted(removed.items()):
         how = "Apply it again." if event.is_race else "Apply a version that starts."
-        how = "The keepers apply the saved one again." if saved else how
+        if saved:
+            how = "The keepers apply the saved one again." if repairs else "Restore the saved one."
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
         found.append(ToFix(text, "restore_state" if saved else APPLY))
@@ -190,7 +150,7 @@ def of_slices(
                 event, play = failed[artifact], APPLY
                 why = "It does not start on %s (%s)." % (event.node, event.reason)
             elif artifact in given_up(look) or not_activated(look):
-                play, why = START, "The cluster does not fix this by itself."
+                play, why = (START, STAYS) if repairs else ("support_bundle", UNEXPLAINED)
             elif wanted > room:
                 play = "scale_slices -e artifact=%s -e instances=%d" % (artifact, room)
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."

@@ -18,6 +18,7 @@ from ...basics.options import options
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
 from ...cluster.load import Load, Machine, in_window
 from ...cluster.look import Look
+from ...cluster.refusals import MOST
 from ...cluster.report import columns
 from ...cluster.sizing import PROFILES
 from ..session import Session, common_result
@@ -44,7 +45,7 @@ def run(params: Options, session: Session) -> Data:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
     look = session.look()
     loads = measure(session, look, look.ids, machines_of(params["hosts"]), window)
-    advice = advice_for(look, loads, params["profile"])
+    advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES)
     result = common_result(session, look, **told(advice, loads))
     if advice["cpu"] is None:
         why = " ".join("%s: %s" % (load.node, load.trouble) for load in loads)
@@ -61,8 +62,10 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def advice_for(look: Look, loads: Sequence[Load], profile: str | None) -> Data:
-    return advise(loads, profile or "", look.layout.targets, look.why_not("majority"))
+def advice_for(
+    look: Look, loads: Sequence[Load], profile: str | None, sizes: tuple[int, int] = (1, MOST)
+) -> Data:
+    return advise(loads, profile or "", look.layout.targets, look.why_not("majority"), sizes)
 
 
 def told(advice: Mapping[str, Any], loads: Sequence[Load]) -> Data:

@@ -22,8 +22,9 @@ from ...basics.query import Query
 from ...basics.waiting import Polled, Waited
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.look import Look
+from ...cluster.migrations import holding
 from ...cluster.placement import not_activated, unsettled
-from ...cluster.report import certificate_line, slices_per_node, status_table
+from ...cluster.report import certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import ask_keepers, sentence
 from ..members.comparison import Comparison, compare
@@ -101,7 +102,7 @@ def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
     """
     ids = [view.id for view in look.answering]
     shown = session.client.ask_all(lambda i: of_node(session.client, session.endpoint_of(i)), ids)
-    jars = {h["id"]: h["seen"].get("jar_releases", {}).get("current") or {} for h in hosts}
+    jars = {h["id"]: _jar_of(h) for h in hosts}
     names = set()
     for node, release in zip(ids, shown):
         if release:
@@ -109,6 +110,17 @@ def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
             is_same = release == OF_APRIL and jar.get("generation") == release.generation
             names.add(jar["name"] if is_same else release.name)
     return "; ".join(sorted(names))
+
+
+def _jar_of(host: Data) -> Data:
+    """Which release the node of a host starts with. Empty if that was not seen."""
+    return host["seen"].get("jar_releases", {}).get("current") or {}
+
+
+def _held(session: Session) -> list[ToFix]:
+    """Failed migrations, where they keep slices from starting."""
+    told = session.ask_witness(session.dialect.schemas) if session.dialect.HOLDS_SLICES else None
+    return [ToFix(finding.sentence, "migrations") for finding in holding(told or {})]
 
 
 def _result(
@@ -128,17 +140,23 @@ def _result(
         for member, r in (keepers or {}).items()
         if r.version
     }
+    jars = [_jar_of(host).get("generation", "") for host in params["hosts"]]
+    jars += [report.generation for report in (keepers or {}).values()]
+    advice = session.generation_also_if_down(look, jars).advice
+    hosts_up = {*(keepers or ()), *(host["id"] for host in params["hosts"] if _jar_of(host))}
     events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
-    slices = of_slices(look, session.entries.notes, removed, not_started(events), bool(saved))
+    notes, failed = session.entries.notes, not_started(events)
+    slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice.REPAIRS)
     with suppress(AetherError):  # the table shows a member that does not answer
         slices += [
             ToFix(sentence, RELEASE)
             for sentence in session.generation.members.downgraded(session).values()
         ]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
-    to_fix = needs_attention(look, slices, certificates, keepers, sorted(workers))
-    to_fix = with_hosts(to_fix, compared, look)
+    members = advice.of_members(look, sorted(workers), hosts_up)
+    to_fix = needs_attention(look, members, slices, certificates, keepers)
+    to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     left_out = not_compared(params["hosts"], bool(session.disks)) if params["compare"] else []
     release = _release(session, look, params["hosts"])
     return common_result(
@@ -156,6 +174,7 @@ def _result(
         ],
         attention=[entry._asdict() for entry in to_fix],
         release=release,
+        node_ids={view.id: node_id(view) for view in look.answering},
         keepers=saved,
         slices=slices_per_node(look),
         slice_table=slice_table(look),

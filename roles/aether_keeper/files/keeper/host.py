@@ -43,7 +43,8 @@ class Host:
     ``me``: the id of the own node. ``shelf``: the states that are saved here. ``ignored``: a member
     that is not asked for a while. ``has_trouble``: whether something keeps this keeper from saving
     the state. ``cannot_copy``: whether the last copy to another site failed. ``restarts``:
-    whether the keeper has to end now, so that its service restarts the node.
+    whether the keeper has to end now, so that its service restarts the node. ``generation``:
+    of the node's JAR.
     """
 
     def __init__(self, config: Any):
@@ -52,7 +53,7 @@ class Host:
         self.has_trouble = self.cannot_copy = self.restarts = False
         self._upkeeps = Upkeeps(self)
         self._upkeep: Upkeep | None = None
-        self.ignored = self._said = ""
+        self.ignored = self.generation = self._said = ""
         self._session: Session | None = None
         self._opened = float("-inf")
 
@@ -95,6 +96,7 @@ class Host:
         """
         said = [r.sentence for r in look.reasons if (r.code, r.node) == ("release", self.me)]
         own = of_jar(self.config.jar)
+        self.generation = own.generation if own else ""
         why = refusal("%s has" % self.me, own) or "".join(said)
         if why:
             raise AetherError("release", "%s The keeper leaves it alone." % why)

@@ -28,6 +28,7 @@ def report(host: Host) -> dict[str, Any]:
         "damaged": sorted(found.damaged),
         "cluster": found.cluster,
         "member": host.me,
+        "generation": host.generation,
         "confirmed_seconds_ago": found.confirmed,
         "trouble": host.has_trouble or host.cannot_copy,
         # What booting.py has noted about the start of the node.

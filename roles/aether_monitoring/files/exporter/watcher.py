@@ -50,6 +50,7 @@ class Watcher:
         self._observations = self._failures = 0
         self._last_success: float | None = None
         self._leaderless_since: float | None = None
+        self._generation = ""  # of the members that answered last
         self._logged: dict[str, str] = {}
         self._connect()
 
@@ -120,9 +121,8 @@ class Watcher:
                 try:
                     load = dialect.read_load(client, endpoint)
                     certificate = dialect.certificate(client, endpoint)
-                    events.extend(
-                        dialect.slice_events(client, endpoint) if dialect.SHOWS_STATE else ()
-                    )
+                    if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
+                        events.extend(dialect.slice_events(client, endpoint))
                 except EndpointTrouble as error:
                     trouble = error.trouble
                 samples.extend(of_answer(view, time.monotonic() - start, load, certificate))
@@ -145,9 +145,16 @@ class Watcher:
             samples.append(("aether_cluster_leaderless_since_timestamp_seconds", since))
         for path in client.own_files:
             samples += of_certificate(by_hand(times_of(path)), file=path)
+        reports = keepers.result() if keepers else {}
         if keepers:
-            samples += of_keepers(look.ids, keepers.result())
-        return samples
+            samples += of_keepers(look.ids, reports)
+        if look.answering:
+            self._generation = session.generation.name
+        known = [report.generation for report in reports.values() if report.generation]
+        advice = session.generation_also_if_down(look, known or [self._generation]).advice
+        ended = advice.ended(look, reports)
+        samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
+        return [*samples, ("aether_cluster_halted", advice.is_halted(look))]
 
     def _report(self, troubles: Mapping[str, str]) -> None:
         """Log new errors, and members that answer again."""
