@@ -74,6 +74,7 @@ options:
     description:
       - The secret from which the nodes of a cluster with TLS derive their certificate authority. It replaces O(ca_path), O(client_cert) and O(client_key).
       - A client certificate that lives for an hour is made from it, in memory. Needs the Python library cryptography where the task runs.
+      - Without O(api_key), a node of 1.0.0-rc4 that demands a key gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
   validate_certs:

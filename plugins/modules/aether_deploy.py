@@ -68,7 +68,7 @@ options:
   stand_in:
     description:
       - Let a copy of the former version serve while the new one replaces it, so that hardly any
-        request fails. It needs memory for both versions.
+        request fails. It needs memory for both versions. There is no copy on 1.0.0-rc4.
       - Slices that also do something without requests, such as scheduled tasks, get no copy. Nor do
         slices that call others which are replaced, too. There is none either unless every slice of
         the cluster has an instance on every member.

@@ -54,6 +54,7 @@ argument_specs:
         type: str
         description: >-
           The API key of the keeper; by default that of the plays. The role VIEWER is enough to save the state, ADMIN is needed to restore it.
+          Without a key, the keeper gets the cluster's secret, from which the admin key of 1.0.0-rc4 follows.
       aether_keeper_python:
         type: path
         default: /usr/bin/python3

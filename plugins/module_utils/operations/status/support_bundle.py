@@ -17,7 +17,7 @@ from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
-from ..members.hosts import disk_lists, silent, wanted
+from ..members.hosts import disk_lists, generation_to_start, silent, wanted
 from ..session import Session, common_result
 from .document import SUBSETS, gather
 
@@ -59,9 +59,11 @@ def left_to_do(params: Options, session: Session, look: Look) -> list[str]:
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
     want = wanted({**options, "change": change})
-    plan = session.generation.members.plan(look, want)
+    on_hosts = [generation_to_start(params["hosts"], "start", False)]
+    members = session.generation_also_if_down(look, on_hosts).members
+    plan = members.plan(look, want)
     if plan.done:
-        plan = session.generation.members.plan(look, replace(want, change="upgrade"))
+        plan = members.plan(look, replace(want, change="upgrade"))
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
     found = [refusal.sentence for refusal in silent(params["hosts"], look, plan)]
