@@ -34,7 +34,8 @@ options:
   node:
     description:
       - The id of the node that O(config) is for. By default, it is for all nodes.
-      - Refused on 1.0.0-rc4, where such an override ends with its process. Use C(aether_config) of that host.
+      - Refused on 1.0.0-rc4, where such an override ends with its process. Use C(aether_config) of
+        that host.
     type: str
   allow_starting:
     description: Allow the change while a member is starting. That member may come up out of sync.
