@@ -16,21 +16,25 @@ KEY = ("release", "what", "conditions")  # records that agree in these are runs 
 HEAD = """# The plays on the real product
 
 Written by `bin/test real`, which runs the collection's plays on sandbox hosts with a real
-`aether-node.jar`. Each run renews the lines of the plays that it measures. Those of an earlier
-release go.
+`aether-node.jar`. All hosts share two cores, so the seconds are an upper limit. A series replaces
+the one before it, for the same release, play and conditions.
 
-* *release*: the beginning of the JAR's SHA-256, because the product shows no version.
-  Two builds of the same sources differ in it.
+**1.0.0-rc4 has no line: its plays are built from its sources, not yet run on a real node.**
+The play `rehearse` tries its JAR in minutes.
+
+* *release*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
 * *ended well*: the play succeeded. Every member has the right peer list, the blueprint, the
   threshold and the artifact that were there before, and runs the slices that it shows.
 * *out of sync*: starts of a node that never got the cluster's state.
+* *seconds*: of the play. For `deploy` of one slice, those in which requests failed. Without a play,
+  those until the cluster is whole again.
 * *gap in writes*: the longest time between two successful writes of a client that tries the next
   member when one fails. A dash: nothing was written.
 * *failed requests*: a client sent 20 requests a second to a slice. They failed when every member
   failed them. In brackets: requests that one member failed and another one answered.
 
-| release | play | conditions | runs | ended well | out of sync | seconds: median, slowest | gap in writes | failed requests |
-|---|---|---|---|---|---|---|---|---|
+| release | play | conditions | runs | ended well | out of sync | seconds: median, slowest | gap in writes | failed requests | date |
+|---|---|---|---|---|---|---|---|---|---|
 """
 
 
@@ -52,8 +56,7 @@ class Results:
         records.append(dict(record))
         self.lines.parent.mkdir(parents=True, exist_ok=True)
         self.lines.write_text("".join(json.dumps(r) + "\n" for r in records), encoding="utf-8")
-        known = rows_of(self.table)
-        rows = {k: cells for k, cells in known.items() if k == key or k[1:] != key[1:]}
+        rows = rows_of(self.table)
         rows[key] = row([r for r in records if key_of(r) == key])
         lines = ["| %s |\n" % " | ".join((*key, *cells)) for key, cells in rows.items()]
         self.table.write_text(HEAD + "".join(lines), encoding="utf-8")
@@ -92,4 +95,5 @@ def row(records: Sequence[Mapping[str, object]]) -> List[str]:
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
         over_all("longest_write_gap", max),
         requests,
+        str(records[-1]["at"]).partition("T")[0],
     ]

@@ -18,10 +18,11 @@ from pathlib import Path
 from typing import List
 
 ROOT = Path(__file__).resolve().parents[2]
-for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node"):
+for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node", ".dev/collections"):
     sys.path.insert(0, str(ROOT / folder))
 
 import large  # noqa: E402
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
 from built import Application  # noqa: E402
 from cluster import Cluster, Settings, Slice, ids  # noqa: E402
 from database import served  # noqa: E402
@@ -115,8 +116,9 @@ def main(arguments: List[str]) -> int:
     results = Results(FOLDER / "results.jsonl", options.table)
     writes = ["a write every %g s" % options.write_every] if options.write_every else []
     with_database = ["with a database"] if options.schema else []
+    release = of_jar(str(options.jar))
     run_of = {
-        "release": hashlib.sha256(options.jar.read_bytes()).hexdigest()[:12],
+        "release": release.name if release else hashlib.sha256(options.jar.read_bytes()).hexdigest()[:12],
         "conditions": ", ".join([*options.variables, *writes, *with_database]) or "-",
     }
 
