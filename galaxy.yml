@@ -13,10 +13,8 @@ license:
   - GPL-3.0-or-later
 tags: [application, infrastructure, aether, cluster, java, quorum, rolling]
 dependencies: {}
-repository: https://github.com/pragmaticalabs/ansible-aether
-documentation: https://github.com/pragmaticalabs/ansible-aether/tree/main/docs
-homepage: https://github.com/pragmaticalabs/ansible-aether
-issues: https://github.com/pragmaticalabs/ansible-aether/issues
+# Galaxy demands this address. Set it before you publish the collection.
+repository: https://example.org/ansible-aether
 build_ignore:
   - .ansible
   - .ansible-lint

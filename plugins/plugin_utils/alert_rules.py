@@ -292,7 +292,7 @@ def alert_rules(variables: Variables) -> Data:
                     "annotations": {
                         "summary": summary,
                         "description": description,
-                        "runbook_url": "%s#%s" % (url, name.lower()),
+                        **({"runbook_url": "%s#%s" % (url, name.lower())} if url else {}),
                     },
                 }
                 for name, severity, wait, condition, summary, description in alerts

@@ -46,7 +46,6 @@ SystemCallErrorNumber=EPERM
 KEEPER = """\
 [Unit]
 Description=Keeper of the state of an Aether cluster
-Documentation=https://github.com/pragmaticalabs/ansible-aether
 Wants=network-online.target
 After=network-online.target
 RequiresMountsFor={aether_keeper_dir}
@@ -79,7 +78,6 @@ TasksMax=64
 EXPORTER = """\
 [Unit]
 Description=Exporter of an Aether cluster for Prometheus
-Documentation=https://github.com/pragmaticalabs/ansible-aether
 Wants=network-online.target
 After=network-online.target
 

@@ -306,4 +306,3 @@ tests:
               summary: n2 of shop does not answer (hanging)
               description: >-
                 The node is down or hangs, or it refuses the key or certificate of the exporter.
-              runbook_url: https://github.com/pragmaticalabs/ansible-aether/blob/main/docs/site/watch-it.md#aethermemberdown

@@ -253,7 +253,6 @@ default:  # of variables
    aether_monitoring_prometheus_service: prometheus, aether_monitoring_promtool: promtool,
    aether_monitoring_python: /usr/bin/python3,
    aether_monitoring_rules_path: /etc/prometheus/aether_rules.yml,
-   aether_monitoring_runbook_url: https://github.com/pragmaticalabs/ansible-aether/blob/main/docs/site/watch-it.md,
    aether_monitoring_scrape_path: /etc/prometheus/aether_scrape.yml,
    aether_monitoring_service_name: aether-monitoring, aether_monitoring_timeout: 4,
    aether_monitoring_user: aether-monitoring, aether_monitoring_window: 1800,

@@ -64,17 +64,16 @@ def test_each_says_how_bad_it_is_and_what_to_do(made):
         assert rule["labels"] == {"severity": rule["labels"]["severity"]} and rule["labels"][
             "severity"
         ] in ("info", "warning", "critical"), name
-        assert set(rule["annotations"]) == {"summary", "description", "runbook_url"} and all(
-            rule["annotations"].values()
-        ), name
-        url, _, anchor = rule["annotations"]["runbook_url"].partition("#")
-        assert (
-            url.endswith("/" + str(PAGE.relative_to(ROOT)))
-            and anchor == name.lower()
-            and anchor in headings
-        ), name
+        assert set(rule["annotations"]) == {"summary", "description"}, name
+        assert all(rule["annotations"].values()), name
         assert re.fullmatch(r"\d+[smh]", rule["for"]), name
     assert headings == {name.lower() for name in made}
+
+
+def test_each_links_to_its_heading_on_the_page_of_the_user():
+    page = "https://wiki.example/aether"
+    for name, rule in alerts(rules(aether_monitoring_runbook_url=page)).items():
+        assert rule["annotations"]["runbook_url"] == "%s#%s" % (page, name.lower())
 
 
 def test_whatever_they_ask_for_is_what_the_exporter_tells(made, exporter):

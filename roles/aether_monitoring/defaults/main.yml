@@ -42,4 +42,4 @@ aether_monitoring_leaderless: 30
 aether_monitoring_drain: 600
 aether_monitoring_certificate_days: 3
 aether_monitoring_for: {}
-aether_monitoring_runbook_url: https://github.com/pragmaticalabs/ansible-aether/blob/main/docs/site/watch-it.md
+aether_monitoring_runbook_url: ""

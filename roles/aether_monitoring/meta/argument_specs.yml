@@ -173,5 +173,8 @@ argument_specs:
           How long a condition has to last before an alert fires, by the name of the alert, such as C({AetherMemberDown: 30s}). With 0 it fires at once.
       aether_monitoring_runbook_url:
         type: str
-        default: https://github.com/pragmaticalabs/ansible-aether/blob/main/docs/site/watch-it.md
-        description: The page that alerts link to. Each alert has a heading there.
+        default: ""
+        description: >-
+          Where you publish C(docs/site/watch-it.md), or a page of your own with a heading for each
+          alert. Each alert links to its heading in the annotation C(runbook_url). Without it, alerts
+          have no link.
