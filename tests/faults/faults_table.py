@@ -49,7 +49,8 @@ def how(result, again=False):
         end = "killed in %s" % result.phase
     elif "nterrupted execution" in result.text or "A worker was found in a dead state" in result.text:
         end = "interrupted in %s" % result.phase
-    elif result.changed == 0:
+    # Ansible counts no change for a task that fails, also if it has restarted a node.
+    elif result.changed == 0 and result.phase != "Change the members, one at a time":
         end = "refused, no changes"
     else:
         end = "stopped in %s" % result.phase
