@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Every playbook about a cluster begins with these plays. They refuse a command that Ansible would misunderstand, before any host is touched.
+# Part of every playbook about a cluster. These plays come first, and refuse a command that Ansible would misunderstand, before any host is touched.
 # With the tag always they run whatever --tags says.
 
 - name: Refuse an inventory without the cluster

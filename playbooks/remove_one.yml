@@ -2,6 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A name of release 0.1.0.
+# A former name of remove_node.yml.
 - name: Remove members
   ansible.builtin.import_playbook: remove_node.yml

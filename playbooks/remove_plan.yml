@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A name of release 0.1.0.
+# Removed. This play fails, and says what replaces it.
 - name: Refuse a play of an earlier release
   hosts: localhost
   strategy: linear

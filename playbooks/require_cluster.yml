@@ -2,6 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Part of check_inventory.yml.
 # Ansible skips a play that finds no hosts, and reports success. So this play runs only when the cluster has no host.
 - name: Refuse an inventory without the cluster
   hosts: "{{ [] if aether__nodes | intersect(ansible_play_hosts_all) | length > 0 else 'all:localhost' }}"

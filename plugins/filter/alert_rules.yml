@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: alert_rules
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.4.0
-  short_description: Make the alert rules for Prometheus
+  short_description: Part of role aether_monitoring - make the alert rules for Prometheus
   description:
     - For the role P(pragmatica.aether.aether_monitoring#role).
   options:

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: exporter_files
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.3.0
-  short_description: Make the files of the exporter
+  short_description: Part of role aether_monitoring - make the files of the exporter
   description:
     - Program, configuration, secrets and unit, for M(pragmatica.aether.aether_service).
   positional: hostvars, groups, group, certificates

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: installed_collection
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.2.0
-  short_description: Whether the controller has a collection
+  short_description: Part of several roles - whether the controller has a collection
   description:
     - Without it, Ansible would only say that it does not know a module.
   options:

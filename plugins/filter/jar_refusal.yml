@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: jar_refusal
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.5.0
-  short_description: Why the collection cannot operate the release of a JAR
+  short_description: Part of role aether_install - why the collection cannot operate the release of a JAR
   description:
     - Reads which release of Aether a JAR on the controller is. A file that is missing, or shows no version, is not refused.
   options:

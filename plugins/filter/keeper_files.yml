@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: keeper_files
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.3.0
-  short_description: Make the files of a keeper
+  short_description: Part of role aether_keeper - make the files of a keeper
   description:
     - Program, configuration, secrets and unit, for M(pragmatica.aether.aether_service).
   positional: members, me

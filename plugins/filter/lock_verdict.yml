@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: lock_verdict
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.1.0
-  short_description: Decide from the hosts' answers if this run has the cluster's lock
+  short_description: Part of role aether_lock - decide from the hosts' answers if this run has the cluster's lock
   description:
     - A run has the lock if a majority of all hosts shows this run in their answer to M(pragmatica.aether.aether_lock), and no host shows another one.
   positional: hosts, play_hosts, first, others, dead

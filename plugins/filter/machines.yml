@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: machines
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.1.0
-  short_description: Size and load of the members' hosts
+  short_description: For older plays - size and load of the members' hosts
   description:
     - What M(pragmatica.aether.aether_host_info), registered as C(aether__host), has measured on each host.
     - The modules of the collection find this by themselves. New plays do not need this filter.

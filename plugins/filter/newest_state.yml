@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: newest_state
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.2.0
-  short_description: The newest state that keepers have saved on their hosts
+  short_description: Part of role aether_keeper - the newest state that keepers have saved on their hosts
   description:
     - Chooses by the number of a saved state, which all keepers share. Dates count only between equal numbers.
     - A number that a majority of hosts cannot have had does not count. One host may have saved alone.

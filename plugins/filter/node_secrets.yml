@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: node_secrets
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.3.0
-  short_description: Make the environment file with the secrets of a node
+  short_description: Part of role aether_tls - make the environment file with the secrets of a node
   description:
     - The cluster's secret and the API keys, as the product reads them. Empty without any.
   positional: api_keys

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: steps_left
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.3.0
-  short_description: What is left of the newest plan because aether_window has closed
+  short_description: Part of several roles - what is left of the newest plan because aether_window has closed
   description:
     - Says whether the next step may not begin now, or afterwards what was left in this run.
     - Steps that only help may begin at any time, such as the start of a member that is down.

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: way_back
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.5.0
-  short_description: Plan how the former cluster comes back after a full restart has failed
+  short_description: Part of play full_restart - plan how the former cluster comes back after a full restart has failed
   description:
     - Reads what the hosts have noted before the first stop, from C(aether__former) of each.
     - Hosts with C(aether__back_failure) have failed on the way back, and get no step.

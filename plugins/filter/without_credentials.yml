@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: without_credentials
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.2.0
-  short_description: Hide passwords and tokens in a text
+  short_description: Part of role aether_install - hide passwords and tokens in a text
   description:
     - Hides the user and password of a URL, signatures of signed URLs, and settings such as C(password=...).
   options:

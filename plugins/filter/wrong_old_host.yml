@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: wrong_old_host
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.2.0
-  short_description: Why a host is not the old host of a member that is replaced
+  short_description: Part of role aether_plan - why a host is not the old host of a member that is replaced
   description:
     - Compares the node on a host with the member to replace and with the other members of the cluster, before the node is stopped.
   positional: groups, group, host, replaced, facts

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_adopt
-short_description: Prepare a host whose node was installed by hand for the collection
+short_description: Part of play adopt - prepare a host whose node was installed by hand
 version_added: 0.5.0
 description:
   - Keeps a copy of the node's unit and configuration in F(/var/backups/SERVICE-before-adopt).

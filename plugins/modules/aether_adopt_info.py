@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_adopt_info
-short_description: Read a node that was installed by hand
+short_description: Part of play adopt - read a node that was installed by hand
 version_added: 0.5.0
 description:
   - Finds the node's process on the host, and reads its command, environment, unit and

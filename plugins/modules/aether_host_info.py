@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_host_info
-short_description: Gather facts about Aether on a host
+short_description: Part of several roles - gather facts about Aether on a host
 version_added: 0.1.0
 description:
   - Returns Java, user, directories, releases, service, peer list, the running process, and the load

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_inventory_check
-short_description: Refuse an inventory or a command that the plays would misunderstand
+short_description: Part of every play - refuse an inventory or a command that is wrong
 version_added: 0.2.0
 description:
   - The first task of every play of this collection. It runs on the controller, and changes nothing.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_lock
-short_description: Take, renew or return the cluster's lock on one host
+short_description: Part of role aether_lock - take, renew or return the cluster's lock on one host
 version_added: 0.1.0
 description:
   - A file on the host says which run of which controller changes the cluster, what it does, since

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_plan_info
-short_description: Plan a change of members, in an order that keeps the cluster working
+short_description: Part of role aether_plan - plan a change of members in a safe order
 version_added: 0.1.0
 description:
   - Finds an order of restarts, joins and stops in which every running member keeps its quorum, no partition leaves two sides that both commit,

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_preflight
-short_description: Check whether hosts are ready for a cluster
+short_description: Part of role aether_preflight - check whether hosts are ready for a cluster
 version_added: 0.1.0
 description:
   - Compares what the inventory wants with what the hosts showed, and says of everything that is wrong what to do about it.

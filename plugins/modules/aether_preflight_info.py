@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_preflight_info
-short_description: Gather the facts that decide whether a host is ready for a node
+short_description: Part of role aether_preflight - gather the facts of a host
 version_added: 0.1.0
 description:
   - Returns cores, memory, disks, Java, clock, the ports that the node needs and the processes that

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_reach_info
-short_description: Test which ports of other hosts a host can reach
+short_description: Part of role aether_preflight - test which ports of other hosts a host can reach
 version_added: 0.1.0
 description:
   - With O(mode=probe) it tests all ports in O(targets) at the same time.

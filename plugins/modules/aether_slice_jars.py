@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_slice_jars
-short_description: Copy the JARs of the slices that run to the hosts that lack them
+short_description: Part of role aether_plan - copy JARs of slices to the hosts that lack them
 version_added: 0.5.0
 description:
   - Takes each JAR from another host, or from the cluster's own repository. Restarts nothing.

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_start_check
-short_description: Fail if a node runs without parts of its configuration
+short_description: For older plays - fail if a node runs without parts of its configuration
 version_added: 0.1.0
 description:
   - Aether also starts without its configuration file, keys, TLS, peers or ports, and only its

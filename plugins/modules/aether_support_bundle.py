@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_support_bundle
-short_description: Put what the members and their hosts show into one file on the controller, without secrets
+short_description: Part of play support_bundle - write the bundle, without secrets
 version_added: 0.2.0
 description:
   - Asks every member for its own view, and writes an archive with these views and what M(pragmatica.aether.aether_support_info) has collected on the hosts. Its

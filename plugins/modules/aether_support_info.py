@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_support_info
-short_description: Collect logs and facts of a node's host for a support bundle
+short_description: Part of play support_bundle - collect logs and facts of a node's host
 version_added: 0.2.0
 description:
   - Returns journal, unit, configuration, disks and clock of the host, without secrets.

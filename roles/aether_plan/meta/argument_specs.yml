@@ -4,7 +4,7 @@
 ---
 argument_specs:
   main:
-    short_description: Plan a change of members and prepare the hosts
+    short_description: Part of the plays that change members - plan the change and prepare the hosts
     description:
       - Looks at the hosts and the cluster, takes the cluster's lock, shows the ordered steps with the reason for each, and refuses harmful changes.
       - Then installs the release and the secrets on the hosts that have a step. No running node is touched, except one that is replaced.

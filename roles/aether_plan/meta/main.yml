@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Plan a change of members and prepare the hosts
+  description: Part of the plays that change members - plan the change and prepare the hosts

@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Say what replaces this role of release 0.1.0
+  description: Removed - use the play rolling_restart

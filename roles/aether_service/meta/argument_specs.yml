@@ -4,5 +4,5 @@
 ---
 argument_specs:
   main:
-    short_description: Say what replaces this role of release 0.1.0
+    short_description: Removed - use the roles aether_plan and aether_step
     description: The role fails. It changes nothing.

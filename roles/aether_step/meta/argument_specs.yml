@@ -4,7 +4,7 @@
 ---
 argument_specs:
   main:
-    short_description: Carry out one host's step of a plan
+    short_description: Part of the plays that change members - carry out one host's step of a plan
     description:
       - Drains the member if you want that, restarts, starts or stops it, and waits until it is in sync. A node that comes up out of sync is restarted.
       - Needs the plan of role C(aether_plan), and a play with C(serial=1) and C(max_fail_percentage=0).
