@@ -186,6 +186,17 @@ def test_a_state_is_put_back_on_a_cluster_that_has_formed_anew(tmp_path):
         )
 
 
+def test_nothing_is_restored_while_the_backup_refuses_writes(tmp_path, monkeypatch):
+    """The simulated node has no backup, so the write that asks gets another refusal."""
+    path = str(tmp_path / "state")
+    with Members(tmp_path, "[backup]\nenabled = true\n").start_all() as cluster:
+        cluster.task(settings, config={"greeting": "hello"})
+        cluster.task(state, state="saved", path=path)
+        monkeypatch.setattr(type(rc4), "change_nothing", lambda _api: ("POST", rc4.SCALE, {}))
+        assert cluster.start_all().refusal(state, path=path, timeout=0.2).kind == "not_settled"
+        assert not cluster.get("n1", "/config/overrides")
+
+
 def test_a_state_of_april_opens_on_rc4(tmp_path):
     with SimCluster(3) as april:
         april.start_all()
@@ -227,6 +238,7 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
         for _round in range(3):
             assert not any(hosts.round())
         assert hosts.ending() == []
+        assert hosts.keepers["n1"].host.other_keepers()["n2"].generation == "rc4"
         cluster.start_all()
         hosts.restarted(*cluster.ids)
         hosts.settle()
