@@ -1,0 +1,4 @@
+minor_changes:
+  - Alerts have the annotation ``runbook_url`` only if ``aether_monitoring_runbook_url`` is set. Its
+    default named a page that does not exist.
+  - In ``ansible-doc -l``, what is only a part of a role or a play says so first.
