@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Every change of members: plan, change one host at a time, verify. After an interruption, run the same command again.
+# Every change of members: plan, change one host at a time or form anew, verify.
+# After an interruption, run the same command again.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -16,11 +17,15 @@
   max_fail_percentage: 0
   environment: {TMPDIR: /dev/shm}  # with pipelining, a host with a full disk is examined, too
   vars: {ansible_pipelining: true}
+  vars_files: vars/anew.yml
   tasks:
     - name: Plan the change
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_plan
         rolespec_validate: false  # check_inventory.yml has done that
+
+- name: Form the cluster anew
+  ansible.builtin.import_playbook: form_anew.yml
 
 - name: Change the members, one at a time
   ansible.builtin.import_playbook: change_one_by_one.yml

@@ -4,7 +4,7 @@
 ---
 # The hosts that have a step in the plan, in its order. The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(aether_play | default(1)) }}"
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(aether_play | default(1), anew=false) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0

@@ -13,37 +13,16 @@
   vars:
     aether_change: full_restart
 
-- name: Plan the full restart and save the state
+- name: Check the hook
   hosts: "{{ aether_group | default('aether_nodes') }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
-  become: true
   max_fail_percentage: 0
-  vars: &names
-    aether_change: full_restart
-    aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
-    # On each host, until the state is restored: a copy of it, and its name once the node is stopped.
-    aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
-    aether__has_hook: "{{ aether_restart_hook | default('') | length > 0 }}"
-    # Relative to the working folder, or to this playbook.
-    aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
-    aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
-    # The nodes still run with the former TLS setting.
-    aether__endpoints: "{{ omit if aether_tls_before is not defined else aether__former_endpoints }}"
-    aether__former_endpoints: "{{ aether__nodes | map(attribute='endpoint') | map('regex_replace', '=https?:', aether__scheme) }}"
-    aether__scheme: "={{ 'https' if aether_tls_before | bool else 'http' }}:"
-    aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
-    aether__service: "{{ aether_service_name | default('aether') }}"
-    aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
-    aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"
-    aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
-    # From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
-    aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"
-    aether__failures: "{{ aether__of_hosts | map(attribute='aether__failure', default={}) | select }}"
-    aether__failed: "{{ aether__failures | map(attribute='msg', default='A task failed.') | first | default('') }}"
-  pre_tasks:
+  vars: {aether_change: full_restart}
+  vars_files: vars/anew.yml
+  tasks:
     - name: Check that aether_restart_hook is a file
       ansible.builtin.assert:
         that: aether__hook | length > 0
@@ -58,200 +37,8 @@
         file: "{{ aether__hook }}"
         apply: {when: false}
       when: aether__has_hook
-  roles:
-    - role: pragmatica.aether.aether_plan
 
-- name: Stop every node
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all') }}"
-  strategy: linear
-  any_errors_fatal: false
-  timeout: 0
-  gather_facts: false
-  become: true
-  max_fail_percentage: 0
-  vars: *names
-  tasks:
-    - name: End this play if the cluster has formed anew already
-      ansible.builtin.meta: end_play
-      when: aether__plan.plan.steps | length == 0
-
-    - name: Start a scratch node with the new release and configuration
-      pragmatica.aether.aether_scratch:
-        step: "{{ aether__step }}"
-      register: aether__tried
-      ignore_errors: "{{ not aether__plan.plan.save }}"
-      when: aether__step | length > 0 and aether_scratch_node | default(true) | bool
-
-    # The interrupted restart has stopped the nodes already. A refusal would leave them so.
-    - name: Note the failure of the scratch node
-      ansible.builtin.set_fact:
-        aether__failure: "{{ aether__tried }}"
-      when: aether__tried is failed
-
-    - name: Keep the present release and configuration for the way back
-      pragmatica.aether.aether_service:
-        service: "{{ aether__service }}"
-        snapshot: "{{ aether__snapshot | combine(aether__note) }}"
-        report: false
-      vars:
-        aether__note: "{{ hostvars | pragmatica.aether.note_for_way_back(inventory_hostname, aether__now) }}"
-        aether__now: "{{ aether__former_endpoints if aether_tls_before is defined else aether__own }}"
-        aether__own: "{{ aether__nodes | map(attribute='endpoint') }}"
-      when: aether__plan.plan.save
-
-    - name: Check that the cluster can still be stopped
-      pragmatica.aether.aether_plan_info:
-        endpoints: "{{ aether__endpoints }}"
-        change: full_restart
-        confirmed_dead: "{{ aether_confirm_dead | default(omit) }}"
-        phase: saved
-        allow_even: true
-        allow_small: true
-        allow_large: true
-      vars:
-        aether__options: [aether_remove, aether_remove_dead]
-      run_once: true
-      when: aether__plan.plan.save and not ansible_check_mode
-
-    - name: Renew the cluster's lock
-      ansible.builtin.include_role:
-        name: pragmatica.aether.aether_lock
-        tasks_from: keep.yml
-
-    # A node that still runs would bring the old state into the new cluster. Ansible itself continues without an unreachable host.
-    - name: Stop when an earlier host was lost
-      ansible.builtin.assert:
-        that: aether__lost | length == 0
-        fail_msg: "{{ aether__lost | join(', ') }} failed or is unreachable. No node was stopped. [lost_host]"
-        quiet: true
-      run_once: true
-
-    - name: Check that the state is still the saved one
-      pragmatica.aether.aether_state:
-        endpoints: "{{ aether__endpoints }}"
-        state: noted
-        phase: stopping
-        path: "{{ aether__seen.path }}"
-      vars:
-        aether__options: [aether_state_source]
-      run_once: true
-      register: aether__noted
-      when: aether__plan.plan.save and not ansible_check_mode
-
-    - name: Stop the nodes
-      when: not aether__failed
-      block:
-        - name: Stop the node
-          pragmatica.aether.aether_service:
-            service: "{{ aether__service }}"
-            state: stopped
-            # A member that leaves must not come back.
-            enabled: "{{ omit if aether__step else false }}"
-            files:
-              - path: "{{ aether__copy }}/name"
-                content: "{{ aether__seen.path | basename }}"
-                mode: "0600"
-      rescue: &note_the_failure
-        - name: Note the failure
-          ansible.builtin.set_fact:
-            aether__failure: "{{ ansible_failed_result | default({}) }}"
-
-# Without max_fail_percentage: with it, a failed task with run_once would end the run despite the rescue.
-- name: Work on the hosts while all nodes are stopped
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all') }}"
-  strategy: linear
-  any_errors_fatal: false
-  timeout: 0
-  gather_facts: false
-  become: true
-  vars: *names
-  tasks:
-    - name: End this play after a failure, or if no node has stopped
-      ansible.builtin.meta: end_play
-      when: aether__failed | length > 0 or aether__plan.plan.steps | length == 0
-
-    - name: Do what needs all nodes stopped
-      block:
-        - name: Check that no host was lost while the nodes stopped
-          ansible.builtin.assert:
-            that: aether__lost | length == 0
-            fail_msg: "{{ aether__lost | join(', ') }} is unreachable, and its node may still run. [lost_host]"
-            quiet: true
-
-        - name: Run the tasks of aether_restart_hook
-          ansible.builtin.include_tasks: "{{ aether__hook }}"
-          when: aether__has_hook
-      rescue:
-        - name: Note the failure
-          ansible.builtin.set_fact:
-            aether__failure: "{{ ansible_failed_result | default({}) }}"
-
-        # After a failed task with run_once, Ansible counts all other hosts as failed.
-        - name: Keep the other hosts for the way back
-          ansible.builtin.meta: clear_host_errors
-
-- name: Start the nodes, one at a time
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(1) }}"
-  strategy: linear
-  any_errors_fatal: false
-  timeout: 0
-  gather_facts: false
-  become: true
-  serial: 1
-  max_fail_percentage: 0
-  vars: *names
-  tasks:
-    - name: End this play after a failure
-      ansible.builtin.meta: end_play
-      when: aether__failed | length > 0
-
-    - name: Start the node
-      block:
-        - name: Carry out the host's step
-          ansible.builtin.import_role:
-            name: pragmatica.aether.aether_step
-            rolespec_validate: false  # check_inventory.yml has done that
-      rescue: *note_the_failure
-
-- name: Restore the state
-  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all') }}"
-  strategy: linear
-  any_errors_fatal: false
-  timeout: 0
-  gather_facts: false
-  max_fail_percentage: 0
-  vars: *names
-  tasks:
-    - name: Bring the state into the new cluster
-      when: not (aether__failed or ansible_check_mode or aether__plan.plan.done)
-      block:
-        - name: Restore the state in the new cluster
-          ansible.builtin.import_tasks: tasks/restore_after_restart.yml
-          vars:
-            aether__ask: {members: "{{ aether__plan.plan.members }}"}
-            aether__require: complete
-            aether__since: "{{ aether__noted.journal[0].at | default(0) }}"
-
-        - name: Show the outcome
-          ansible.builtin.debug:
-            msg: "{{ aether__served.msg }}"
-          run_once: true
-          when: aether__unserved | length == 0
-
-        - name: Note the failure
-          ansible.builtin.set_fact:
-            aether__failure: "{{ aether__unserved }}"
-
-    - name: Go back to the former release and configuration
-      ansible.builtin.include_tasks: tasks/way_back.yml
-      vars:
-        aether__back: "{{ hostvars | pragmatica.aether.way_back(ansible_play_hosts) }}"
-        # Somebody has written to the new cluster. The way back would lose that.
-        aether__is_in_use: "{{ 'newer_state' in aether__failures | map(attribute='failure.kind', default='') }}"
-      when: aether__failed | length > 0
-
-- name: Keep the cluster's state on the hosts
-  ansible.builtin.import_playbook: keeper.yml
-
-- name: Verify the cluster
-  ansible.builtin.import_playbook: verify.yml
+- name: Restart all members at once
+  ansible.builtin.import_playbook: change_members.yml
+  vars:
+    aether_change: full_restart

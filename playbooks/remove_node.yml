@@ -4,6 +4,7 @@
 ---
 # Remove members: -e aether_remove=n5,n4. Their hosts are still in the inventory; take them out of it afterwards.
 # A host that is gone for good: -e aether_remove_dead=true. To delete the node's files on its host: -e aether_purge=true.
+# On 1.0.0-rc4 all nodes stop and the cluster forms anew.
 - name: Remove members
   ansible.builtin.import_playbook: change_members.yml
   vars:

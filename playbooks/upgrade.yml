@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Restart the members that run another release than the inventory names (aether_jar), one at a time, the leader last.
+# To 1.0.0-rc4 and from there on, all nodes stop and the cluster forms anew. The play asks first.
 - name: Upgrade the members
   ansible.builtin.import_playbook: change_members.yml
   vars:

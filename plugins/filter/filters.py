@@ -23,7 +23,7 @@ from ..plugin_utils.locking import lock_verdict
 from ..plugin_utils.newest_state import newest_state
 from ..plugin_utils.node_files import node_secrets
 from ..plugin_utils.program_files import exporter_files, keeper_files
-from ..plugin_utils.steps_left import pauses, planned, steps_left
+from ..plugin_utils.steps_left import pauses, planned, starts_at_once, steps_left
 from ..plugin_utils.variables import HostVariables, options, refusing, wrong_variables
 from ..plugin_utils.way_back import note_for_way_back, way_back
 
@@ -79,6 +79,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     preflight_hosts,
     results_of,
     retired,
+    starts_at_once,
     steps_left,
     unchecked,
     uses_facts,

@@ -19,6 +19,10 @@ DOCUMENTATION:
       description: The number of the step of each host, from 1. V(all) means every host that was reached.
       type: raw
       default: 1
+    anew:
+      description: If given, no hosts unless the plan says the same about stopping all nodes and forming anew.
+      type: bool
+      version_added: 0.5.0
 EXAMPLES: |
   - name: Change the members, one at a time
     hosts: "{{ hostvars | default({}) | pragmatica.aether.planned }}"

@@ -134,6 +134,21 @@ options:
         description: Data to keep with them. It is returned when they are put back.
         type: dict
         default: {}
+  identity:
+    description: Give the unit that the host has another id and peer list. A node of 1.0.0-rc4 needs
+      that to start with its former files.
+    type: dict
+    version_added: 0.5.0
+    suboptions:
+      node_id:
+        description: The id of the next process.
+        type: str
+        required: true
+      peers:
+        description: Its peer list, each entry as C(ID:ADDRESS:PORT).
+        type: list
+        elements: str
+        default: []
   process:
     description:
       - A node that runs without systemd, as M(pragmatica.aether.aether_adopt_info) returns it.
@@ -271,10 +286,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.generations.rc4.ids import name_of
-from ..module_utils.host.belonging import node_id_of
+from ..module_utils.host.belonging import node_id_of, with_identity
 from ..module_utils.host.locking import change_lock
+from ..module_utils.host.machine import read_text
 from ..module_utils.host.process import end
-from ..module_utils.host.running import overwritten, refuse_foreign
+from ..module_utils.host.running import UNIT, overwritten, refuse_foreign
 from ..module_utils.host.service import last_start, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
 
@@ -296,6 +312,7 @@ ARGUMENT_SPEC = {
     **options(enabled=bool, replace_foreign=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},
+    "identity": {"type": "dict", "options": {**required(node_id="str"), **options(peers=[])}},
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
@@ -362,6 +379,9 @@ def main() -> None:
         if snapshot:
             files.take_snapshot(snapshot)
         files.write_all()
+    if given["identity"]:
+        unit = with_identity(read_text(UNIT % service), **given["identity"])
+        files.replace(UNIT % service, {"content": unit, "mode": 0o644})
     if state and is_real and given["process"]:
         end(given["process"])
     if state and is_real:

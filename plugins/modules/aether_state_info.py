@@ -37,6 +37,12 @@ options:
     description: Fail if the cluster has newer state than the saved one in O(path).
     type: bool
     default: false
+  refuse_unfit:
+    description: Fail if the release that the inventory names would not take the cluster's state,
+      such as a slice with fewer than 3 instances on 1.0.0-rc4.
+    type: bool
+    default: false
+    version_added: 0.5.0
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils.generations.nodes import api_of
-from .steps_left import NO_PLAN, plan_of, steps_left
+from .steps_left import NO_PLAN, is_open, plan_of, steps_left
 
 # Where nodes look for slices: in a new cluster, and in one that an earlier release formed.
 NEW_ORDER = ["local", "builtin"]
@@ -48,7 +48,8 @@ def results_of(
         if plan["change"] == "adopt":
             runs = hostvars[host]["aether__adoption"]["members"].get(host) or {}
             step.update(adoption=runs, repositories=runs.get("repositories", order))
-    left = steps_left(hostvars) if hostvars[host].get("aether_window") else {}
+    hours, saved = hostvars[host].get("aether_window"), hostvars[host].get("aether__seen") or {}
+    left = steps_left(hostvars) if hours else {}
     if left:  # the new nodes are no members yet
         plan = {**plan, "members": left["members"], "notes": [*plan["notes"], left["msg"]]}
     changes = plan["change"] in ("add", "remove", "replace") and bool(plan["steps"])
@@ -64,6 +65,8 @@ def results_of(
         "lock_age": time.time() - verdict["at"] if verdict else 0.0,
         "group": group,
         "full_restart": look(host).get("full_restart") or "",
+        "brings_state": bool(plan.get("save") or plan.get("anew") and saved.get("phase")),
+        "is_in_window": not hours or is_open(hostvars, host),
         "restart_since": look(host).get("restart_since") or "",
         "has_states": any(look(s["host"]).get("has_states") for s in plan["steps"]),
     }

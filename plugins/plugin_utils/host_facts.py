@@ -24,6 +24,7 @@ from ..module_utils.generations.rc4.ids import name_of
 from ..module_utils.host.node import Membership
 from ..module_utils.host.node_jar import generation_on, of_jar
 from ..module_utils.operations.members.hosts import UPGRADES
+from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
 from . import generations
 from .inventory import Inventory, member_of, members_of, wrong_members
 from .node_files import NodeFiles, node_findings
@@ -61,7 +62,12 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
     if operation == "plan_info":
         hosts_for = partial(for_plan, check=True, change=given.get("change", ""))
     if hosts_for and given.get("hosts") is None:
-        return {**given, "hosts": plain(hosts_for(inventory))}
+        given = {**given, "hosts": plain(hosts_for(inventory))}
+        # Every plan that forms anew goes on with the state of an interrupted one.
+        goes_on = operation == "plan_info" and given.get("change") != "full_restart"
+        if goes_on and not given.get("phase") and interrupted(given["hosts"]):
+            given["phase"] = UNFINISHED[0]
+        return given
     if operation == "info" and given.get("compare") and given.get("hosts") is None:
         return {**given, "hosts": plain(for_status(inventory))}
     step = given.get("step") or {}

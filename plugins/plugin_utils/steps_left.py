@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.generations.nodes import NODES, api_of
 from .variables import HostVariables
 from .window import window
 
@@ -54,6 +55,12 @@ def pauses(hostvars: Any, host: str, play: int = 1) -> bool:
     return step["number"] > 1 and step["action"] != "form" and plan["change"] != "full_restart"
 
 
+def is_open(hostvars: Any, host: str) -> bool:
+    """Whether ``aether_window`` allows changes now."""
+    hours = HostVariables(hostvars, host).get("aether_window")
+    return not hours or window(hours).is_open()
+
+
 def steps_left(hostvars: Any, host: str = "", play: int = 1) -> Data:
     """What is left of the plan if the step of ``host`` may not begin now. Empty if it may.
 
@@ -63,8 +70,7 @@ def steps_left(hostvars: Any, host: str = "", play: int = 1) -> Data:
         return next((h[LEFT] for h in map(hostvars.get, hostvars) if h and h.get(LEFT)), {})
     hours = HostVariables(hostvars, host).get("aether_window")
     plan, step = plan_of(hostvars, host, play)
-    is_open = not hours or window(hours).is_open()
-    if is_open or not needs_window(step, plan["change"]):
+    if is_open(hostvars, host) or not needs_window(step, plan["change"]):
         return {}
     nodes = dict.fromkeys(s["node"] for s in plan["steps"] if s["number"] >= step["number"])
     since = plan["since"] if plan["change"] == "restart" else ""
@@ -72,17 +78,21 @@ def steps_left(hostvars: Any, host: str = "", play: int = 1) -> Data:
 
 
 def planned(
-    hostvars: Any, which: Any = 1, steps: Any = None, variable: str = "aether__plan"
+    hostvars: Any,
+    which: Any = 1,
+    steps: Any = None,
+    variable: str = "aether__plan",
+    anew: bool | None = None,
 ) -> list[str]:
     """``hostvars | default({}) | planned`` -> the hosts with a step in the newest plan, in order.
 
     ``which``: 1, 2 or 3, the number of the play (a host has one step in each), or ``all`` for every
     host that was reached. Empty as long as there is no plan, as in a syntax check.
     ``steps``: kinds such as ``to_add``. Only release 0.1.0 had these, and ``variable``.
+    ``anew``: empty, too, unless the plan says the same about forming anew.
     """
-    results = [hostvars[host].get(variable) or {} for host in hostvars or ()]
-    plan = max((r["plan"] for r in results if "plan" in r), key=lambda p: p["at"], default=None)
-    if plan is None:
+    plan = _newest(hostvars, variable)
+    if plan is None or anew not in (None, plan.get("anew", False)):
         return []
     if steps:
         nodes = [n for kind in ([steps] if isinstance(steps, str) else steps) for n in plan[kind]]
@@ -93,3 +103,15 @@ def planned(
     # aether_window may have ended the changes.
     is_over = which != 1 and steps_left(hostvars)
     return [step["host"] for step in plan["steps"] if step["play"] == which and not is_over]
+
+
+def starts_at_once(hostvars: Any) -> int:
+    """See starts_at_once.yml."""
+    plan = _newest(hostvars) or NO_PLAN
+    node = NODES[api_of(plan.get("generation", ""), plan["api"])]
+    return 1 if node.FORMS_IN_TURN else max(1, len(plan["steps"]))
+
+
+def _newest(hostvars: Any, variable: str = "aether__plan") -> Data | None:
+    results = [hostvars[host].get(variable) or {} for host in hostvars or ()]
+    return max((r["plan"] for r in results if "plan" in r), key=lambda p: p["at"], default=None)

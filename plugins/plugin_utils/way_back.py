@@ -4,7 +4,7 @@
 
 """The way back of a full restart: what a host notes for it, and what the play does with that.
 
-full_restart.yml sets ``aether__failure`` where the restart fails. On the way back it registers
+form_anew.yml sets ``aether__failure`` where the restart fails. On the way back it registers
 the note of each host as ``aether__former``, and sets ``aether__back_failure`` where a host fails.
 """
 
@@ -17,7 +17,10 @@ from typing import Any
 
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.cluster.way_back import Former, plan_way_back
+from ..module_utils.generations.nodes import NODES
+from ..module_utils.generations.rc4.ids import name_of
 from .earlier_results import results_of
+from .host_facts import by_names
 from .inventory import member_of
 from .node_files import NodeFiles
 from .plain import plain
@@ -28,14 +31,22 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
     """See note_for_way_back.yml."""
     variables, earlier = HostVariables(hostvars, host), results_of(hostvars, host)
     node, seen = member_of(variables)["id"], variables["aether__host"]
+    api, looks = earlier["plan"]["api"], _looks(hostvars, earlier["plan"])
+    names = [member_of(HostVariables(hostvars, other))["id"] for other in looks]
+    # Ids that are in no inventory any more stay as they are: their nodes do not start.
+    entries = by_names(seen["peers"], names)
+    has_own_unit = node in (seen["node_id"], name_of(seen["node_id"]))
     # The host of a member that was removed still has its unit.
-    is_listed = any(entry.startswith(node + ":") for entry in seen["peers"])
-    is_member = is_listed and seen["node_id"] == node and (seen["active"] or seen["enabled"])
+    is_wanted = seen["active"] or seen["enabled"]
+    if not NODES[api].RETURNS:  # no unit is enabled, and a member may be down
+        running = [p for look in looks.values() if look["active"] for p in look["peers"]]
+        is_wanted = is_wanted or _has(by_names(running, names), node)
+    is_member = has_own_unit and is_wanted and _has(entries, node)
     former = Former(
         node=node,
-        entries=tuple(seen["peers"]) if is_member and not seen["fenced"] else (),
+        entries=tuple(entries) if is_member and not seen["fenced"] else (),
         endpoint=next(e for e in endpoints if e.startswith(node + "=")),
-        api=earlier["plan"]["api"],
+        api=api,
         release=seen["release"],
         enabled=seen["enabled"],
         at=time.time(),
@@ -47,6 +58,23 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
         paths = [file["path"] for file in service["files"] if not file.get("directory")]
         paths += [*service["absent"], files["install_dir"] + "/current"]
     return {"paths": paths, "note": {**asdict(former), "entries": list(former.entries)}}
+
+
+def _looks(hostvars: Any, plan: Data) -> dict[str, Data]:
+    """What aether_host_info has found before the first stop, by host."""
+    return {host: hostvars[host]["aether__host"] for host in plan["everyone"]}
+
+
+def _has(entries: Sequence[str], node: str) -> bool:
+    return any(entry.startswith(node + ":") for entry in entries)
+
+
+def _used_ids(hostvars: Any, plan: Data) -> list[str]:
+    """Of the former processes, and of those that this run may have started."""
+    looks = _looks(hostvars, plan).values()
+    listed = [entry.partition(":")[0] for look in looks for entry in look["peers"]]
+    noted = [look["last_id"] for look in looks]
+    return [*listed, *noted, *(step["node_id"] for step in plan["steps"])]
 
 
 def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
@@ -65,15 +93,17 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     }
     usable = [host for host in hosts if not known[host].get("aether__back_failure")]
     left_out = list(filter(None, (known[host].get("aether__back_failure") for host in hosts)))
+    plan = first["aether__plan"]["plan"]
     try:
-        steps = plan_way_back(noted, usable)
+        steps = [step.as_data() for step in plan_way_back(noted, usable)]
+        steps = NODES[noted[steps[0]["host"]].api].once_more(steps, _used_ids(hostvars, plan))
     except AetherError as error:
         return {**found, "obstacle": " ".join([*left_out, error.message])}
-    members, formers = [step.node for step in steps], [noted[step.host] for step in steps]
+    members, formers = [step["node"] for step in steps], [noted[step["host"]] for step in steps]
     endpoints = [former.endpoint for former in formers]
-    own = [member_of(HostVariables(hostvars, step.host))["endpoint"] for step in steps]
-    missing = [node for node in steps[0].peers if node not in members]
-    lost = [host for host in first["aether__plan"]["plan"]["everyone"] if host not in usable]
+    own = [member_of(HostVariables(hostvars, step["host"]))["endpoint"] for step in steps]
+    missing = [node for node in steps[0]["peers"] if node not in members]
+    lost = [host for host in plan["everyone"] if host not in usable]
     text = "The former release (%s) and configuration are back on %s."
     text %= (", ".join(sorted({former.release for former in formers})), ", ".join(members))
     if lost:
@@ -82,7 +112,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     return {
         **found,
         "obstacle": "",
-        "steps": {s.host: {**s.as_data(), "port": noted[s.host].cluster_port} for s in steps},
+        "steps": {s["host"]: {**s, "port": noted[s["host"]].cluster_port} for s in steps},
         # A task with endpoints of its own cannot copy JARs between the hosts.
         "connection": connection if endpoints == own else {**connection, "endpoints": endpoints},
         "msg": " ".join([text, *left_out]),

@@ -70,7 +70,13 @@ def plan_full_restart(cluster: Situation) -> Plan:
     if not steps:
         story = ("The nodes have restarted, and none stops again.",) if unfinished else ()
     return Plan(
-        want.change, tuple(steps), notes=tuple(notes), story=story, save=save, restore=unfinished
+        want.change,
+        tuple(steps),
+        notes=tuple(notes),
+        story=story,
+        save=save,
+        restore=unfinished,
+        anew=True,
     )
 
 

@@ -30,6 +30,13 @@ def peers_of(command: str) -> list[str]:
     return re.findall("[^,]+", found[1]) if found else []
 
 
+def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
+    """The text of a node's unit with another id and peer list."""
+    former = re.escape(node_id_of(unit))
+    unit = re.sub(r"(?<=--node-id=)\S+|(?<= )%s$" % former, node_id, unit, flags=re.M)
+    return re.sub(r"(?<= --peers=)\S*", ",".join(peers), unit)
+
+
 def names_one_of(peers: Sequence[str], others: Iterable[Mapping[str, Any]]) -> bool:
     """Whether a peer list, of ID:ADDRESS:PORT or ADDRESS:PORT, has one of these hosts."""
     sockets = {other["socket"] for other in others}

@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
+from ..basics.errors import Data
 from ..basics.findings import Finding
 from .configuration import Configuration, Tree
 from .startup import Facts
@@ -44,12 +45,14 @@ class Node(Protocol):
 
     ``SIZES``: what ``cluster.nodes`` may be. ``RETURNS``: whether a node comes back by itself, with
     its id, after a crash or a boot. ``HAS_CONFIG``: whether it reads ``aether_config``.
+    ``FORMS_IN_TURN``: whether the nodes of a new cluster must start one after the other.
     """
 
     UNIT: str
     SIZES: Sequence[int]
     RETURNS: bool
     HAS_CONFIG: bool
+    FORMS_IN_TURN: bool
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         """``own``: what the collection sets. Without ``toml``, the node gets no such file."""
@@ -71,3 +74,10 @@ class Node(Protocol):
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         """What is wrong with a start. host/startup.py describes both arguments."""
+
+    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+        """The steps that form a former cluster with the files that it had.
+
+        ``steps``: of cluster/way_back.py, with names in their ``entries``. ``used``: all ids that
+        a process may have had. Raises AetherError (``no_way_back``).
+        """

@@ -36,10 +36,13 @@ def interrupted(hosts: Sequence[Mapping[str, Any]]) -> tuple[str, str] | None:
 
     ``hosts``: from plugin_utils/host_facts.py. If a majority of hosts does not have a name, their
     nodes still run with the state, or the others were unreachable when the restart ended.
+    Hosts that never had a node do not count: they have nothing to go on with.
     """
     seen = {h["host"]: h["seen"].get("full_restart") or "" for h in hosts if h["seen"]}
-    name, without = max(seen.values(), default=""), list(seen.values()).count("")
-    if not name or without > sum(not h["retired"] for h in hosts) // 2:
+    new = {h["host"] for h in hosts if h["seen"].get("peers") == [] and not seen[h["host"]]}
+    name = max(seen.values(), default="")
+    without = [host for host in seen if not seen[host] and host not in new]
+    if not name or len(without) > (sum(not h["retired"] for h in hosts) - len(new)) // 2:
         return None
     return os.path.basename(name), min(host for host, found in seen.items() if found == name)
 

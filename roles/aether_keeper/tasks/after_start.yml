@@ -31,7 +31,7 @@
 - name: Restore the state of a cluster that has formed anew
   ansible.builtin.include_tasks: restore.yml
   when:
-    - aether__forms and aether__earlier.has_states and aether__earlier.plan.change != 'full_restart'
+    - aether__forms and aether__earlier.has_states and not aether__earlier.brings_state
     - aether_keeper | bool and aether_restore == 'auto'
     - not ansible_check_mode
 

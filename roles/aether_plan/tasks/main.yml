@@ -87,6 +87,10 @@
     success_msg: "{{ aether__plan.plan.summary }}"
   run_once: true
 
+- name: Prepare the downtime
+  ansible.builtin.include_tasks: state.yml
+  when: aether_change != 'full_restart' and aether__plan.plan.anew
+
 - name: Check the databases, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
   when: aether__asks or not aether__has_new_hosts

@@ -2,7 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Before a full restart: read the members' state, and look for an interrupted full restart.
+# Before a cluster forms anew: read the members' state, and look for an interrupted run that has saved it.
+- name: Refuse a downtime outside of aether_window
+  ansible.builtin.fail:
+    msg: >-
+      No changes were made: this change stops all nodes, and it is outside of aether_window ({{ aether_window }}). Run the
+      same command when the window is open, or go on now with -e aether_window=''. [outside_window]
+  run_once: true
+  when:
+    - aether__plan.plan.save | default(false) and not ansible_check_mode
+    - not (hostvars | pragmatica.aether.results_of(inventory_hostname)).is_in_window
+
 - name: Look for saved states on the hosts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
@@ -14,6 +24,7 @@
     endpoints: "{{ aether__endpoints }}"
     directory: "{{ aether_state_dir | default('~/aether-state') }}"
     temporary: true
+    refuse_unfit: "{{ aether_change in ['upgrade', 'full_restart'] }}"
     cluster: "{{ aether__cluster }}"
   vars:
     aether__options: [aether_state_source]
@@ -26,6 +37,7 @@
   vars:
     aether__from_hosts: What the members have lost comes from the saved state {{ aether__on_hosts.number }} of {{ aether__on_hosts.at }} on the hosts.
   run_once: true
+  when: aether_change != 'start'
 
 # Another controller began that restart.
 - name: Fetch the state of the interrupted restart

@@ -8,7 +8,9 @@ aether__on_hosts: {}
 aether__starts: "{{ aether__own_steps | rejectattr('action', 'eq', 'stop') | length > 0 }}"
 aether__own_steps: "{{ aether__plan.plan.steps | selectattr('host', 'eq', inventory_hostname) }}"
 aether__has_new_hosts: "{{ aether__plan.plan.new | length > 0 and not aether__fences }}"
-aether__asks: "{{ aether_change in ['remove', 'full_restart'] and aether__plan.plan.steps | length > 0 }}"
+aether__asks: "{{ aether__plan.plan.steps | length > 0 and (aether_change == 'remove' or aether__has_downtime) }}"
+# The play site forms anew only where nothing runs.
+aether__has_downtime: "{{ aether__plan.plan.anew and aether_change != 'start' }}"
 # The member to replace still runs on this host.
 aether__fences: "{{ aether_change == 'replace' and aether_old_host is defined }}"
 aether__gone: "{{ aether_replace if aether__fences else aether_confirm_dead | default('') }}"

@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
+from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...host.config_rules import port_findings, secret_findings
 from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
@@ -71,6 +72,7 @@ class Node:
     SIZES: Sequence[int] = SIZES
     RETURNS = True
     HAS_CONFIG = True
+    FORMS_IN_TURN = True
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         return configure(own, setup.wanted, setup["app_access"], setup.has_keys)
@@ -106,6 +108,9 @@ class Node:
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         return check_start(start, wanted)
+
+    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+        return list(steps)
 
 
 class RunbookNode(Node):

@@ -7,8 +7,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
+from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding
 from ...host import startup
 from ...host.config_rules import port_findings, secret_findings
@@ -16,7 +17,7 @@ from ...host.configuration import OWN, Configuration, Tree, configure, values
 from ...host.node import Membership, Setup
 from ...host.running import USED_IDS
 from ...host.startup import Facts
-from .ids import name_of
+from .ids import fresh_number, id_of, name_of
 
 SERVICE = """\
 [Unit]
@@ -104,6 +105,7 @@ class Node:
     SIZES: Sequence[int] = (3, 5, 7, 9)
     RETURNS = False
     HAS_CONFIG = True
+    FORMS_IN_TURN = False
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         """The product wants keys unless it is told otherwise.
@@ -156,6 +158,23 @@ class Node:
         ]
         remedy = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
         return startup.in_order(start, found, startup.ended(start, wanted["node"], CAUSES, remedy))
+
+    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+        """With fresh ids. All in a peer list must run, so it lacks those that cannot."""
+        size = max([size for size in self.SIZES if size <= len(steps)], default=0)
+        if not size:
+            text = "A cluster needs %d members, and only %d can start."
+            raise AetherError("no_way_back", text % (self.SIZES[0], len(steps)))
+        names = [step["node"] for step in steps[:size]]
+        sockets = dict(entry.split(":", 1) for step in steps for entry in step["entries"])
+        number = fresh_number(used, names)
+        ids = [id_of(name, number) for name in names]
+        entries = ["%s:%s" % (node_id, sockets[name]) for node_id, name in zip(ids, names)]
+        shared = {"peers": names, "ids": ids, "entries": entries, "count": size}
+        return [
+            {**step, **shared, "node_id": i, "identity": {"node_id": i, "peers": entries}}
+            for step, i in zip(steps, ids)
+        ]
 
 
 def _cluster_name(setup: Setup) -> str:

@@ -13,14 +13,18 @@ from __future__ import annotations
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...saving import restart_journal, saved
+from ..members.hosts import generation_to_start
 from ..session import Session
+from ..through import refused
 from . import full_restart
 from .gathered import Gathered, check
+from .restorable import not_restorable
 
 ARGUMENT_SPEC = {
     **options("path", path=str, directory=str),
     **options("dict", hosts=[]),
     **options(temporary=False, cluster="aether", source="", refuse_newer=False),
+    **options(refuse_unfit=False),
 }
 
 
@@ -33,6 +37,8 @@ def run(params: Options, session: Session) -> Data:
     if gathered.unreadable:  # no loss if a disk has it
         gathered.find_jars()
     result = full_restart.place(params, session) if params["directory"] else {"saved": []}
+    if params["refuse_unfit"] and not result.get("phase"):  # else no stop is left to prevent
+        _refuse_unfit(params, session, gathered)
     if before is not None:
         differs = gathered.difference
         newer = [step.why for step in differs.newer]
@@ -53,3 +59,11 @@ def run(params: Options, session: Session) -> Data:
             text = text % ("; ".join(newer), before.path)
             raise AetherError("newer_state", text, result=gathered.result(**result))
     return gathered.result(gathered.sentence(), **result)
+
+
+def _refuse_unfit(params: Options, session: Session, gathered: Gathered) -> None:
+    """Raise AetherError if the inventory's release is another generation, and refuses the state."""
+    starts = session.generation_named(generation_to_start(params["hosts"], "upgrade", False))
+    found = not_restorable(gathered.state, starts.api) if starts is not session.generation else []
+    if found:
+        raise refused(found, result=gathered.result())

@@ -1,0 +1,27 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# What the plays share that form a cluster anew, and the plan before them.
+aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
+# On each host, until the state is restored: a copy of it, and its name once the node is stopped.
+aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
+aether__has_hook: "{{ aether_change == 'full_restart' and aether_restart_hook | default('') | length > 0 }}"
+# Relative to the working folder, or to this playbook.
+aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
+aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
+# The nodes still run with the former TLS setting.
+aether__endpoints: "{{ omit if aether_tls_before is not defined else aether__former_endpoints }}"
+aether__former_endpoints: "{{ aether__nodes | map(attribute='endpoint') | map('regex_replace', '=https?:', aether__scheme) }}"
+aether__scheme: "={{ 'https' if aether_tls_before | bool else 'http' }}:"
+aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
+aether__service: "{{ aether_service_name | default('aether') }}"
+aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
+# Otherwise no node runs, and the state comes from the keepers. Then there is no way back.
+aether__has_state: "{{ aether__plan.plan.save or aether__seen.phase | default('') | length > 0 }}"
+aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"
+aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
+# From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
+aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"
+aether__failures: "{{ aether__of_hosts | map(attribute='aether__failure', default={}) | select }}"
+aether__failed: "{{ aether__failures | map(attribute='msg', default='A task failed.') | first | default('') }}"
