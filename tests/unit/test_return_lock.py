@@ -173,9 +173,6 @@ def test_every_play_that_takes_the_lock_returns_it_at_a_good_end():
     ends = {name for name, text in plays.items() if "tasks_from: free.yml" in text}
     assert len(takes) > 4
     # It goes on with plays that end in verify.yml.
-    assert takes - ends == {"full_restart.yml"}
-    assert all(
-        "import_playbook: verify.yml" in plays[n]
-        for n in ("full_restart.yml", "change_members.yml")
-    )
+    assert takes - ends == {"form_anew.yml"}
+    assert "import_playbook: verify.yml" in plays["change_members.yml"]
     assert "import_playbook: change_members.yml" in plays["replace_node.yml"]

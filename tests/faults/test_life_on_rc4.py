@@ -1,0 +1,126 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The life of a cluster of 1.0.0-rc4, the way there from April, and plays that are killed."""
+
+from __future__ import annotations
+
+import os
+import signal
+
+import hosts as sandbox
+import pytest
+from habits import keeps
+from lab_rc4 import Rc4Lab
+
+THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
+# To the open questions of docs/product-rc4.md 11, and which of two plays then needs a downtime.
+ANSWERS = {
+    "likelier": ({}, ["rolling_restart"]),
+    "kinder": (
+        {"founder_retires": True, "leader_in_lifecycle": True, "open_without_app_port": True},
+        [],
+    ),
+    "harsher": (
+        {"has_replace": False, "address_reusable": False, "remembers_dead": False},
+        ["site", "rolling_restart"],
+    ),
+}
+
+
+def forms_anew(lab, witness, play, hosts, members, **given):
+    with witness.excusing(play):
+        assert "There is a downtime" in lab.play(play, hosts, given=given).text
+    assert lab.is_cluster(members) and lab.serves(members)
+
+
+def kill(process):
+    os.killpg(process.pid, signal.SIGKILL)
+
+
+@pytest.mark.parametrize("answers", ANSWERS)
+def test_the_life_of_a_cluster(tmp_path, answers):
+    switches, refused = ANSWERS[answers]
+    with Rc4Lab("t-life", FIVE, tmp_path, **switches) as lab, lab.watched() as witness:
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        forms_anew(lab, witness, "add_node", FIVE, FIVE)
+        assert lab.play("site").changes == []
+
+        lab.pool.kill("n2")
+        lab.pool.boot("n2")
+        assert not lab.runs("n2")
+        for play in ("site", "rolling_restart"):
+            result = lab.play(play, ok=play not in refused)
+            if play in refused:
+                assert "full_restart.yml" in result.text
+                forms_anew(lab, witness, "full_restart", FIVE, FIVE)
+            assert lab.is_cluster(FIVE) and lab.serves(FIVE)
+
+        lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
+        with witness.excusing("the network is cut"):
+            for host in FIVE:
+                lab.pool.isolate(host)
+            lab.wait(lambda: not any(map(lab.runs, FIVE)), "all nodes to halt")
+        lab.pool.heal()
+        lab.play("site", aether_yes=False)
+        assert lab.is_cluster(FIVE) and lab.serves(FIVE)
+
+        forms_anew(
+            lab, witness, "remove_node", FIVE, THREE, aether_remove="n4,n5", aether_purge=True
+        )
+        assert lab.pool.exec("n5", "ls", "/etc/aether", check=False).returncode
+
+
+def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
+    with Rc4Lab("t-cross", THREE, tmp_path, 0.2) as lab:
+        april = {"aether_jar": str(lab.april), "aether_cluster_secret": ""}
+        lab.play("site", **april)
+        lab.release_shop(THREE, 2, **april)
+        started, former = [*map(lab.started, THREE)], lab.release("n1")
+        assert "[few_instances]" in lab.play("upgrade", ok=False).text
+        lab.release_shop(THREE, 3, **april)
+        assert "[not_confirmed]" in lab.play("upgrade", ok=False, aether_yes=False).text
+        assert [*map(lab.started, THREE)] == started
+
+        lab.answer(never_ready=True)
+        assert "[went_back]" in lab.play("upgrade", ok=False, aether_ready_timeout=8).text
+        assert lab.release("n1") == former and lab.enabled("n1") and lab.serves(THREE)
+
+        lab.answer()
+        with lab.watched() as witness:
+            forms_anew(lab, witness, "upgrade", THREE, THREE)
+            assert not lab.enabled("n1") and lab.play("site").changes == []
+
+
+def test_the_way_back_has_fresh_ids(tmp_path):
+    bad = str(sandbox.jar("rc4+never_ready=true"))
+    with Rc4Lab("t-back", THREE, tmp_path) as lab, lab.watched() as witness:
+        lab.play("site")
+        lab.release_shop(THREE)
+        former = lab.release("n1")
+        with witness.excusing("upgrade"):
+            result = lab.play("upgrade", ok=False, aether_jar=bad, aether_ready_timeout=8)
+        assert "[went_back]" in result.text, result.tail()
+        assert (lab.release("n1"), lab.node_id("n1")) == (former, "n1-3")
+        assert lab.is_cluster(THREE) and lab.serves(THREE)
+
+
+def test_a_play_that_is_killed_goes_on(tmp_path):
+    """Each run comes one step further than the one before."""
+    with Rc4Lab("t-killed", FIVE, tmp_path) as lab, lab.watched() as witness:
+        lab.play_until("site", THREE, "Step 2 of 3", kill)
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        lines = (
+            "TASK [Stop the node]",
+            "PLAY [Start the nodes of the new cluster]",
+            "Step 1 of 5",
+            "TASK [Restore the state and wait",
+        )
+        with witness.excusing("add_node"):
+            for line in lines:
+                lab.play_until("add_node", FIVE, line, kill)
+        forms_anew(lab, witness, "add_node", FIVE, FIVE)
+        assert lab.play("add_node").changes == []
