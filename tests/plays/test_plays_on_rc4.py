@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The shortest way through the plays on 1.0.0-rc4. tests/faults/test_life_on_rc4.py has the long ones."""
+"""The shortest way through the plays on 1.0.0-rc4. tests/faults has the long ones."""
 
 from __future__ import annotations
 

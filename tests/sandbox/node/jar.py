@@ -22,6 +22,7 @@ HERE = Path(__file__).resolve().parent
 STAMP = (2026, 1, 1, 0, 0, 0)  # the same bytes from the same sources
 MAIN = "import sys\n\nfrom simnode.__main__ import main\n\nsys.exit(main(sys.argv[1:], %r))\n"
 MANIFEST = "Manifest-Version: 1.0\nMain-Class: Launcher\nCreated-By: pragmatica.aether sandbox\n%s\n"
+POM = "META-INF/maven/org.pragmatica-lite.aether/node/pom.properties"  # shows that it is a node of Aether
 RC4_MAIN = "import sys\n\nfrom simrc4.process import main\n\nsys.exit(main(sys.argv[1:], %r))\n"
 LATER_RELEASE = re.compile(r"(rc\d+|\d+\.\d+\.\d+(?:-rc\d+)?)(?:\+(.*))?")
 FOR_TESTS_ONLY = ("testing.py", "world.py", "witness.py")
@@ -61,6 +62,7 @@ def build_jar(out: Path, compile_java: Callable[[Path, Path], None], release: st
         manifest = MANIFEST % ("Implementation-Version: %s\n" % switches["build_version"] if switches else "")
         main = RC4_MAIN % switches if switches else MAIN % api
         entries = {"META-INF/MANIFEST.MF": manifest.encode(), "__main__.py": main.encode(), "release.txt": release.encode()}
+        entries.update({POM: b"version=%s\n" % switches["build_version"].encode()} if switches else {})
         entries.update({path.name: path.read_bytes() for path in sorted(classes.glob("*.class"))})
         entries.update({str(path.relative_to(HERE)): path.read_bytes() for path in sources(release)})
         out.parent.mkdir(parents=True, exist_ok=True)
