@@ -19,6 +19,7 @@ for folder in ("tests/bench", "tests/unit", "tests/plays", "tests/sandbox", "tes
 
 import blueprint  # noqa: E402
 import change  # noqa: E402
+import form_anew  # noqa: E402
 import full_restart  # noqa: E402
 import gate  # noqa: E402
 import observe  # noqa: E402
@@ -27,7 +28,7 @@ import upgrade  # noqa: E402
 
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
-    "upgrade": upgrade,
+    "upgrade": upgrade, "form-anew": form_anew,
 }
 
 

@@ -24,6 +24,7 @@ ROOT = Path(__file__).resolve().parents[2]
 HOME = ROOT / ".dev" / "quickstart"
 POOL = "quickstart"
 V1, RUNBOOK = "v1", "runbook"
+APRIL, RC4 = "april-candidate", "rc4"
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 
 
@@ -58,7 +59,7 @@ def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -
             )
 
 
-def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str) -> tuple[Path, Path]:
+def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str, tls: bool) -> tuple[Path, Path]:
     """three.json and five.json: the same hosts, before and after growing. With a secret nobody else can read them."""
     HOME.mkdir(mode=0o700, parents=True, exist_ok=True)
     # All hosts share the processors of this machine, so their load says nothing.
@@ -68,7 +69,7 @@ def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str
     if real:
         variables.update(aether_gc="g1", aether_java_options=["-XX:TieredStopAtLevel=1"])  # nodes start sooner
     if secret:
-        variables.update(aether_tls=True, aether_cluster_secret=secret)
+        variables.update(aether_tls=tls, aether_cluster_secret=secret)
     paths = []
     for name, hosts in (("three", THREE), ("five", FIVE)):
         path = HOME / (name + ".json")
@@ -105,28 +106,34 @@ def up(options) -> None:
     found, tls = before(), speaks_tls(options)
     if of_another_kind(found, options.api, tls):
         sys.exit("quickstart: the hosts run nodes with another API, or %s TLS; take them down first: bin/quickstart --down" % ("without" if tls else "with"))
-    secret = ((found or {}).get("aether_cluster_secret") or secrets.token_urlsafe(24)) if tls else ""
+    release = HOME / "release"
+    if found is not None and (release.read_text(encoding="utf-8") if release.exists() else APRIL) != options.release:
+        sys.exit("quickstart: the hosts run another release than %s; take them down first: bin/quickstart --down" % options.release)
+    is_rc4 = options.release == RC4  # its nodes need a secret also without TLS
+    secret = ((found or {}).get("aether_cluster_secret") or secrets.token_urlsafe(24)) if tls or is_rc4 else ""
     progress = Progress()
     progress.step("Prepare %s and the hosts' root file system" % (options.jar or "a simulated aether-node.jar"))
     sandbox.build()
-    jar = Path(options.jar).resolve() if options.jar else sandbox.jar(api=options.api)
+    jar = Path(options.jar).resolve() if options.jar else sandbox.jar(RC4 if is_rc4 else "", options.api)
     pool = sandbox.Pool(POOL)
     progress.step("Start five hosts")
     print("  " + ", ".join("%s %s" % (host, facts["ip"]) for host, facts in pool.up(FIVE).items()))
-    three, five = inventories(pool, jar, bool(options.jar), options.api, secret)
+    three, five = inventories(pool, jar, bool(options.jar), options.api, secret, tls)
+    release.write_text(options.release, encoding="utf-8")
     if grown(pool):
         progress.step("Form a cluster of three: there is one already")
     else:
-        progress.step("Form a cluster of three, %s TLS" % ("with" if secret else "without"))
+        progress.step("Form a cluster of three, %s TLS" % ("with" if tls else "without"))
         play(three, "pragmatica.aether.site", brief=True)
         if options.jar and not options.blueprint:
             print("  Without slices: a real node needs real ones, --blueprint FILE.")
         else:
             progress.step("Deploy two slices")
             slices = ["-e", "sandbox_blueprint_file=%s" % Path(options.blueprint).resolve()] if options.blueprint else []
+            slices += ["-e", "sandbox_example=blueprint-rc4.toml"] if is_rc4 else []
             play(three, "tests/sandbox/playbooks/blueprint.yml", *slices, brief=True)
     progress.step("Grow the cluster to five")
-    play(five, "pragmatica.aether.add_node")
+    play(five, "pragmatica.aether.add_node", *(["-e", "aether_yes=true"] if is_rc4 else []))  # there it has a downtime, and asks
     print(NEXT.format(five=five.relative_to(ROOT)), end="")
     if options.api == RUNBOOK:
         print("The runbook's own commands: %s --host %s:8080 -c 'slices list'" % (sandbox.CLI.relative_to(ROOT), pool.ip("n1")))
@@ -158,6 +165,7 @@ def down(options) -> None:
 def main(argv: List[str]) -> int:
     parser = argparse.ArgumentParser(prog="bin/quickstart", description="A cluster of five Aether nodes on disposable hosts, from nothing.")
     parser.add_argument("--api", choices=[V1, RUNBOOK], default=V1, help="which API the nodes have; by default %(default)s")
+    parser.add_argument("--release", choices=[APRIL, RC4], default=APRIL, help="which Aether the nodes are; by default %(default)s")
     parser.add_argument("--tls", action=argparse.BooleanOptionalAction, help="with TLS; by default for simulated nodes with the API v1")
     parser.add_argument("--jar", metavar="PATH", help="a real aether-node.jar instead of the simulated node")
     parser.add_argument("--blueprint", metavar="FILE", help="the blueprint (TOML) to give the cluster; with --jar its artifacts must be resolvable")
@@ -168,6 +176,8 @@ def main(argv: List[str]) -> int:
         parser.error("--cache goes with --down")
     if options.tls and options.api != V1:
         parser.error("--tls goes with --api v1: with TLS the runbook's own commands would not work")
+    if options.release == RC4 and options.api != V1:
+        parser.error("--api goes with --release %s" % APRIL)
     for name in ("jar", "blueprint"):
         path = getattr(options, name)
         if path and not Path(path).is_file():

@@ -23,6 +23,7 @@ def test_scenario(scenario, tmp_path):
     environment = dict(
         os.environ,
         AETHER_SANDBOX_JAR=str(sandbox.jar()),
+        AETHER_SANDBOX_RC4_JAR=str(sandbox.jar("rc4")),
         AETHER_SANDBOX_TIME_FACTOR="0.2",
         MOLECULE_EPHEMERAL_DIRECTORY=str(tmp_path),
         PATH="%s:%s" % (Path(sys.executable).parent, os.environ["PATH"]),

@@ -9,7 +9,7 @@
   hosts: aether_nodes[0]
   gather_facts: false
   vars:
-    sandbox_file: "{{ sandbox_blueprint_file | default(playbook_dir ~ '/../blueprint.toml') }}"
+    sandbox_file: "{{ sandbox_blueprint_file | default(playbook_dir ~ '/../' ~ sandbox_example | default('blueprint.toml')) }}"
     sandbox_read: "import json, sys, tomllib; print(json.dumps(tomllib.load(open(sys.argv[1], 'rb'))['slices']))"
     sandbox_slices: "{{ lookup('ansible.builtin.pipe', ansible_playbook_python ~ ' -c ' ~ (sandbox_read | quote) ~ ' ' ~ (sandbox_file | quote)) | from_json }}"
     sandbox_jar: "{{ lookup('ansible.builtin.env', 'TMPDIR') | default('/tmp', true) }}/aether-slice.jar"
@@ -44,20 +44,8 @@
           pragmatica.aether.aether_blueprint:
             src: "{{ sandbox_file }}"
 
-        # Over TLS it would take files of certificates; the blueprint alone is something to lose, too.
-        - name: Look at the thresholds
-          ansible.builtin.uri:
-            url: "http://{{ ansible_host }}:8080/api/thresholds"
-          register: sandbox_thresholds
-          when: not aether_tls | default(false)
-
         - name: Change a threshold
-          ansible.builtin.uri:
-            url: "http://{{ ansible_host }}:8080/api/thresholds"
-            method: POST
-            body_format: json
-            body: {metric: cpu.usage, warning: 0.6, critical: 0.85}
-          changed_when: true
-          when:
-            - not aether_tls | default(false)
-            - sandbox_thresholds.json['cpu.usage'].warning | float != 0.6
+          pragmatica.aether.aether_threshold:
+            metric: cpu.usage
+            warning: 0.6
+            critical: 0.85

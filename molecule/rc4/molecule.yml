@@ -1,0 +1,19 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+platforms:
+  - name: n1
+    groups: [aether_nodes]
+  - name: n2
+    groups: [aether_nodes]
+  - name: n3
+    groups: [aether_nodes]
+provisioner:
+  inventory:
+    group_vars:
+      aether_nodes:
+        aether_jar: "${AETHER_SANDBOX_RC4_JAR}"
+        aether_cluster_secret: a secret of the sandbox
+scenario:
+  test_sequence: [destroy, syntax, create, converge, idempotence, verify, destroy]
