@@ -53,6 +53,11 @@ class Rc4Lab(Lab):
             urllib.request.urlopen(url, timeout=5).close()
         return True
 
+    def enabled(self, host):
+        """systemctl also ends well for a unit that cannot be enabled."""
+        shown = self.pool.exec(host, "systemctl", "is-enabled", "aether", check=False)
+        return shown.stdout.strip() == "enabled"
+
     def node_id(self, host):
         return self.get(host, "/health/live")["nodeId"]
 

@@ -39,7 +39,7 @@
   ansible.builtin.file:
     path: "{{ aether_keeper_dir }}/full-restart"
     state: absent
-  when: aether__copied or aether__earlier.brings_state
+  when: aether__copied
 
 - name: Name a host without a keeper
   ansible.builtin.debug:

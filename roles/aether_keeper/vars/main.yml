@@ -6,7 +6,7 @@ aether__keeper_cluster: "{{ aether_cluster_name | default(aether_group | default
 aether__keeper_all: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
 aether__earlier: "{{ hostvars | pragmatica.aether.results_of(inventory_hostname) }}"
 aether__forms: "{{ aether__earlier.plan.steps | selectattr('action', 'eq', 'form') | length > 0 }}"
-aether__copied: "{{ aether__earlier.full_restart | length > 0 or aether__earlier.plan.change == 'full_restart' }}"
+aether__copied: "{{ aether__earlier.full_restart | length > 0 or aether__earlier.brings_state }}"
 aether__keeper_fails: "{{ not aether__kept.start.listening | default(true) }}"
 # A member that a play has just removed is still in the inventory.
 aether__keeper_ids: "{{ aether__earlier.plan.members or aether__keeper_all | map(attribute='id') }}"
