@@ -59,6 +59,7 @@ def files_of(folder):
 ROLES = {path.name: files_of(path) for path in sorted((ROOT / "roles").iterdir())}
 MADE = {role: makes(texts) for role, texts in ROLES.items()}
 PLAYBOOKS = {path.name: [path.read_text(encoding="utf-8")] for path in ROOT.glob("playbooks/*.yml")}
+PLAYBOOKS["change_members.yml"] += PLAYBOOKS.pop("form_anew.yml")  # a part of it
 
 
 @pytest.mark.parametrize("name", [*ROLES, *PLAYBOOKS])
