@@ -145,11 +145,17 @@ support_bundle:
   aether_bundle_dir:
     type: path
     default: ~/aether-support
-    description: The directory on the controller that gets the bundles.
+    description: The directory on the controller that gets the bundles, and the file of a rehearsal.
   aether_bundle_lines:
     type: int
     default: 2000
     description: How many of the last lines of each journal are in the bundle.
+rehearse:
+  aether_rehearsal_java_options:
+    type: list
+    elements: str
+    default: []
+    description: Options of Java for the three nodes. They do not get those of the members, which may name ports and files.
 deploy:
   aether_check_path:
     type: str

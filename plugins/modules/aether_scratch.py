@@ -155,18 +155,10 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, with_code
 from ..module_utils.basics.names import is_node_id
-from ..module_utils.basics.options import options, required
-from ..module_utils.host.scratch import Scratch
-from ..module_utils.host.written_files import FILE
+from ..module_utils.basics.options import options
+from ..module_utils.host.scratch import NODE, Scratch
 
 SPARE = 60.0  # seconds beyond the timeout, after which systemd ends the nodes by itself
-NODE = {
-    **required(name="str"),
-    "command": {"type": "list", "elements": "str", "required": True},
-    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
-    **options(port=8080, user="aether", group="aether", properties=[]),
-    **options("path", folders=[]),
-}
 ARGUMENT_SPEC = {
     "nodes": {"type": "list", "elements": "dict", "default": [], "options": NODE},
     **options(step=dict, service="aether", timeout=60.0, settle=2.0),

@@ -25,8 +25,8 @@ from example_files import SHOP, make_files
 from simnode.http import Response
 from simnode.testing import SimCluster, with_application
 
-# aether_scratch needs systemd: tests/faults/test_way_back.py runs its example.
-MODULES = sorted(p for p in (ROOT / "plugins" / "modules").glob("*.py") if p.stem != "aether_scratch")
+# Two need systemd: tests/faults/test_way_back.py runs the example of aether_scratch, and the play rehearse has that of aether_rehearsal.
+MODULES = sorted(p for p in (ROOT / "plugins" / "modules").glob("*.py") if p.stem not in ("aether_scratch", "aether_rehearsal"))
 READS = ("GET", "HEAD")
 # What changes nothing although it is no GET: a blueprint that is only looked at, and what is refused for its lack of a value and tells whether a key may write.
 PROBES = ("/api/blueprint/validate",)

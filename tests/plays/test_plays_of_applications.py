@@ -66,6 +66,14 @@ def test_support_bundle(play):
     assert "The support bundle is" in play.looks(MEMBERS)
 
 
+def test_rehearse(lab, play):
+    started = lab.started("n1")
+    assert "does all that was tried" in play.looks(MEMBERS)
+    assert lab.started("n1") == started
+    assert "rehearsal.text" not in lab.get("n1", "/api/config/overrides")
+    assert lab.pool.exec("n1", "find", "/run", "-name", "*aether-rehearsal*").stdout == ""
+
+
 def test_thresholds(lab, play):
     play.works(MEMBERS)
     assert set(lab.get("n3", "/api/thresholds")) == {"cpu.usage", "heap.usage"}

@@ -18,24 +18,33 @@ import re
 import shlex
 import shutil
 import time
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 
 from ..basics.errors import AetherError, Data
+from ..basics.options import options, required
 from .machine import read_text
 from .service import HEAD, LOOK_EVERY, reacts, secrets
 from .shared_file import with_lines
 from .systemd import read_environment
-from .written_files import content_of
+from .written_files import FILE, content_of
 
 Node = Mapping[str, Any]
 T = TypeVar("T")
 
+NODE = {
+    **required(name="str"),
+    "command": {"type": "list", "elements": "str", "required": True},
+    "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
+    **options(port=8080, user="aether", group="aether", properties=[]),
+    **options("path", folders=[]),
+}
 CLONE_NEWNET = 0x40000000
 # systemd forgets a transient unit that has ended, and its exit code.
-SCRIPT = '%s\necho "Ended with exit code $?"\n'
+SCRIPT = 'trap : TERM\n%s\necho "Ended with exit code $?"\n'
 ENDED = re.compile(r"Ended with exit code (\d+)\n\Z")
 CONFINED = (
     "ProtectSystem=strict",
@@ -43,6 +52,16 @@ CONFINED = (
     "KillSignal=SIGKILL",
     "OOMScoreAdjust=1000",  # if memory is short, the kernel ends this node and not the member
 )
+
+
+class Runner(Protocol):
+    """What starts and stops scratch nodes. Scratch describes the methods."""
+
+    def start(self, node: Node) -> None: ...
+
+    def stop(self, node: Node, patience: float) -> None: ...
+
+    def outcome(self, node: Node, deadline: float, settle: float) -> Data: ...
 
 
 class Scratch:
@@ -54,6 +73,7 @@ class Scratch:
     def __init__(self, module: Any, name: str, seconds: float):
         self.module, self.name, self.seconds = module, name, seconds
         self.unit, self.folder, self.network = name + ".service", Path("/run", name), ""
+        self.starts: Counter[str] = Counter()
 
     def __enter__(self) -> Scratch:
         self.remove()  # that of an interrupted run may still be there
@@ -74,8 +94,10 @@ class Scratch:
         self.module.run_command(["systemctl", "stop", self.unit])
 
     def start(self, node: Node) -> None:
-        """``node``: see the option ``nodes`` of aether_scratch."""
+        """``node``: see the option ``nodes`` of aether_scratch. It may start again later."""
         home = self.folder / node["name"]
+        self.starts[node["name"]] += 1
+        (home / "output").unlink(missing_ok=True)
         copies = {file["path"]: self._copy(file, home) for file in node["files"]}
         script = home / "start.sh"
         command = shlex.join(with_copies(node["command"], copies))
@@ -92,6 +114,15 @@ class Scratch:
             "StandardOutput=append:%s/output" % home,
         ]
         self._run(self._unit_of(node), properties, ["/bin/sh", str(script)])
+
+    def stop(self, node: Node, patience: float) -> None:
+        """With SIGTERM, and with SIGKILL after ``patience`` seconds. With 0, only that."""
+        unit, deadline = self._unit_of(node), time.monotonic() + patience
+        if patience:
+            self.module.run_command(["systemctl", "kill", "--signal=SIGTERM", unit])
+        while time.monotonic() < deadline and self._runs(node):
+            time.sleep(LOOK_EVERY)
+        self.module.run_command(["systemctl", "stop", unit])
 
     def outcome(self, node: Node, deadline: float, settle: float) -> Data:
         """How the node is ``settle`` seconds after its first answer, or when it has ended.
@@ -146,7 +177,8 @@ class Scratch:
         return sorted(filter(os.path.isdir, named))
 
     def _unit_of(self, node: Node) -> str:
-        return "%s-%s.service" % (self.name, node["name"])
+        """One for each start: systemd frees the name of a unit some time after its end."""
+        return "%s-%s-%d.service" % (self.name, node["name"], self.starts[node["name"]])
 
     def _runs(self, node: Node) -> bool:
         return self._shown(self._unit_of(node), "ActiveState") == "active"

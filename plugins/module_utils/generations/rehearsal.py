@@ -1,0 +1,35 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Rehearses with the rows of the generation that the nodes are."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ..api.recording import RecordingClient
+from ..basics.errors import Data, Options
+from ..basics.release import ALPHA, RC4
+from ..host.scratch import Runner
+from ..operations.rehearsal.cluster import ScratchCluster
+from ..operations.rehearsal.rows import rehearse
+from .alpha import rehearsal as alpha
+from .rc4 import rehearsal as rc4
+from .session import Session
+
+ROWS = {ALPHA: alpha.ROWS, RC4: rc4.ROWS}
+
+
+def run(params: Options, runner: Runner, folder: str, say: Callable[[str], None]) -> Data:
+    """``params`` and the result are those of aether_rehearsal.
+
+    ``folder``: for the saved state. ``say``: gets a line for each step.
+    """
+    nodes = params["nodes"]
+    connection = {name: params[name] for name in ("api", "api_key", "cluster_secret")}
+    connection["endpoints"] = ["%(name)s=http://127.0.0.1:%(port)d" % node for node in nodes]
+    with Session(connection, progress=say, folder=folder) as session:
+        client = session.client = RecordingClient(session.endpoints, params["api_key"])
+        cluster = ScratchCluster(runner, nodes, session)
+        return rehearse(ROWS[session.generation.name], cluster, client)

@@ -1,0 +1,169 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A cluster of scratch nodes. The operations of the plays change it, as they change a real one."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial
+from typing import Any
+
+from ...basics.errors import AetherError, Data, explain
+from ...basics.options import with_defaults
+from ...basics.waiting import Polled
+from ...cluster.plan import Plan, Step, Want
+from ...host.scratch import Node, Runner
+from ..members import node as node_operation
+from ..members import quorum_check
+from ..members.hosts import with_hosts
+from ..members.plan_info import PASSING
+from ..session import Session
+
+# Seconds
+START_TIMEOUT = 60.0
+STOP_TIMEOUT = 15.0
+WHOLE_TIMEOUT = 60.0
+PLAN_TIMEOUT = 120.0  # young members may need that long to notice a death
+STATES = {"join": "started", "stop": "stopped"}
+
+
+class ScratchCluster:
+    """``nodes``: as aether_scratch takes them. Each start sets their id and their peer list.
+
+    ``started``: the step with which each has started last. ``ids``: those of all processes so far.
+    ``outputs``: what processes wrote until they were stopped. ``state``: for the rows, what the
+    cluster showed when it was saved.
+    """
+
+    def __init__(self, runner: Runner, nodes: Sequence[Node], session: Session):
+        self.runner, self.session = runner, session
+        self.nodes = {node["name"]: node for node in nodes}
+        self.started: dict[str, Step] = {}
+        self.ids: list[str] = []
+        self.outputs: list[Data] = []
+        self.state: Data = {}
+        self._connection = session.params
+        self._unstopped: set[str] = set()
+        session.on_host = self._on_host
+
+    def task(self, operation: Any, **options: Any) -> Data:
+        """The result of an operation, as a task of a play gets it. Raises AetherError."""
+        given = {**with_defaults(operation.ARGUMENT_SPEC, **options), **self._connection}
+        self.session.params = given
+        return dict(operation.run(given, self.session))
+
+    # --- as the plays do it
+
+    def plan(self, change: str, only: Sequence[str] = ()) -> Plan:
+        """It has steps. Raises AetherError (``refused``) otherwise."""
+        members, plans = self.session.generation.members, list[Plan]()
+
+        def poll() -> Polled:
+            plan = members.plan(self.session.look(), Want(change, only=only, last_ids=self.ids))
+            plans.append(plan)
+            is_early = any(refusal.code in PASSING for refusal in plan.refusals) or plan.done
+            return not is_early, explain(plan.refusals) or "The plan has no step."
+
+        last = self.session.wait(poll, PLAN_TIMEOUT).last
+        if not plans[-1].steps:
+            raise AetherError("refused", last)
+        look, hosts = self.session.last, [self._host(name) for name in self.nodes]
+        return members.for_hosts(with_hosts(plans[-1], look, hosts, 0.0), look, hosts, "")
+
+    def change(self, change: str, only: Sequence[str] = ()) -> str:
+        """Plan it, carry it out, and wait until the cluster is complete. Returns how it is."""
+        for step in self.plan(change, only).steps:
+            self._carry_out(step, step.as_data())
+        return self.complete()
+
+    def form(self) -> str:
+        self.stop_all()
+        return self.change("start")
+
+    def complete(self) -> str:
+        """As at the end of a play, members are restarted once if only that helps."""
+        check = partial(self.task, quorum_check, require="complete", timeout=WHOLE_TIMEOUT)
+        try:
+            return str(check()["msg"])
+        except AetherError as error:
+            if not error.data.get("restart"):
+                raise
+            for name in error.data["restart"]:
+                self._carry_out(self.started[name], {}, "restarted")
+        return str(check()["msg"])
+
+    def follower(self) -> str:
+        """A member that does not lead. Raises AetherError unless the cluster is complete."""
+        self.complete()
+        return [name for name in self.nodes if name != self.session.last.leader][-1]
+
+    def _carry_out(self, step: Step, planned: Data, state: str = "") -> None:
+        state = state or STATES.get(step.action, "restarted")
+        self.task(node_operation, name=step.node, state=state, step=planned, service={"step": step})
+
+    def _on_host(self, _module: str, arguments: Mapping[str, Any]) -> Data:
+        """In the place of aether_service."""
+        step, done = arguments["step"], {"changed": True, "changed_files": []}
+        self.stop(step.node)
+        return done if arguments["state"] == "stopped" else {**done, "start": self.start(step)}
+
+    def _host(self, name: str) -> Data:
+        """What a plan needs of plugin_utils/host_facts.py."""
+        port = next(w for w in self.nodes[name]["command"] if w.startswith("--port="))
+        socket = "127.0.0.1:" + port.partition("=")[2]
+        return {
+            "id": name,
+            "host": name,
+            "endpoint": str(self.session.endpoint_of(name)),
+            "peer": "%s:%s" % (name, socket),
+            "socket": socket,
+            "wanted_release": "",
+            "seen": {},
+        }
+
+    # --- single processes
+
+    def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
+        """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
+        node, node_id = self.nodes[step.node], step.node_id or step.node
+        own = {"--node-id": node_id, "--peers": ",".join(step.entries)}
+        command = [_with_value(word, own) for word in node["command"]]
+        files = [
+            {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f
+            for f in node["files"]
+        ]
+        self.started[step.node] = step
+        self.ids.append(node_id)
+        self._unstopped.add(step.node)
+        self.runner.start({**node, "command": command, "files": files})
+        return self.runner.outcome(node, time.monotonic() + START_TIMEOUT, 0.0)
+
+    def stop(self, name: str, patience: float = STOP_TIMEOUT) -> None:
+        """With SIGKILL after ``patience`` seconds."""
+        if name in self._unstopped:
+            self.runner.stop(self.nodes[name], patience)
+            self._unstopped.remove(name)
+            self.outputs.append({**self._now(name), "id": self.id_of(name)})
+
+    def stop_all(self, patience: float = STOP_TIMEOUT) -> None:
+        self.session.client.ask_all(partial(self.stop, patience=patience), list(self.nodes))
+
+    def id_of(self, name: str) -> str:
+        return self.started[name].node_id or name
+
+    def exit_code(self, name: str, timeout: float) -> int | None:
+        """Waits for the end of a process. None if it still runs then."""
+        self.session.wait(lambda: (not self._now(name)["running"], ""), timeout)
+        code: int | None = self._now(name)["exit_code"]
+        return code
+
+    def _now(self, name: str) -> Data:
+        return self.runner.outcome(self.nodes[name], 0.0, 0.0)
+
+
+def _with_value(word: str, values: Mapping[str, str]) -> str:
+    name = word.partition("=")[0]
+    return "%s=%s" % (name, values[name]) if name in values else word

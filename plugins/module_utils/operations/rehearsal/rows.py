@@ -1,0 +1,104 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Tries the rows of a rehearsal one after the other, and makes a table of them."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from typing import Callable, NamedTuple
+
+from ...api.client import EndpointTrouble
+from ...api.recording import RecordingClient
+from ...api.redaction import Redactor
+from ...basics.errors import AetherError, Data
+from .cluster import ScratchCluster
+
+Attempt = Callable[[ScratchCluster], str]
+
+GOOD, BAD, UNTRIED, ANSWER, UNKNOWN = "good", "bad", "not tried", "answer", "unknown"
+LINES_KEPT = 400  # of each end of what a process wrote
+
+
+class Row(NamedTuple):
+    """``attempt``: returns its evidence as a sentence, or raises one.
+
+    ``needs``: rows that must be good before. ``is_question``: the plays work with either answer.
+    """
+
+    name: str
+    text: str
+    attempt: Attempt
+    needs: tuple[str, ...] = ()
+    is_question: bool = False
+
+
+def expect(is_so: object, otherwise: str) -> None:
+    if not is_so:
+        raise AetherError("differs", otherwise)
+
+
+def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClient) -> Data:
+    """The result of aether_rehearsal. ``client``: that of the cluster's session."""
+    tried: dict[str, Data] = {}
+    exchanges = {}
+    for row in rows:
+        lacking = [name for name in row.needs if tried[name]["result"] != GOOD]
+        began = time.monotonic()
+        if lacking:
+            result, evidence = UNTRIED, "It needs the row %s." % ", ".join(lacking)
+        else:
+            result, evidence = _attempt(row, cluster)
+        tried[row.name] = {
+            "name": row.name,
+            "text": row.text,
+            "question": row.is_question,
+            "result": result,
+            "evidence": evidence,
+            "seconds": round(time.monotonic() - began, 1),
+        }
+        cluster.session.say("Row %s: %s. %s" % (row.name, result, evidence))
+        exchanges[row.name] = client.take_exchanges()
+    cluster.stop_all(patience=0.0)
+    found = list(tried.values())
+    secrets = [cluster.session.params[name] for name in ("api_key", "cluster_secret")]
+    record = {"exchanges": exchanges, "processes": [_shortened(o) for o in cluster.outputs]}
+    return {
+        "rows": Redactor(secrets).document(found),
+        "table": Redactor(secrets).document(table(found)),
+        "not_good": [r["name"] for r in found if r["result"] != GOOD and not r["question"]],
+        "record": Redactor(secrets).document(record),
+    }
+
+
+def _attempt(row: Row, cluster: ScratchCluster) -> tuple[str, str]:
+    """(result, evidence). An answer that nobody has foreseen must not cost the other rows."""
+    met, failed = (ANSWER, UNKNOWN) if row.is_question else (GOOD, BAD)
+    try:
+        evidence = row.attempt(cluster)
+    except (AetherError, EndpointTrouble) as error:
+        return failed, str(error)
+    except Exception as error:
+        return failed, "The collection has failed with %r." % error
+    return (met, evidence) if evidence else (failed, "There is no evidence.")
+
+
+def table(rows: Sequence[Data]) -> list[str]:
+    """What the plays rely on, then the questions. All but good rows show their evidence."""
+    lines, width = [], max(len(row["name"]) for row in rows)
+    for is_question, title in ((False, "what the plays rely on"), (True, "open question")):
+        part = [row for row in rows if row["question"] == is_question]
+        for row in [{"result": "result", "name": "row", "text": title}, *part] if part else ():
+            lines.append("%-9s  %-*s  %s" % (row["result"], width, row["name"], row["text"]))
+            if row["result"] != GOOD and "evidence" in row:
+                lines.append("%-9s  %-*s  -> %s" % ("", width, "", row["evidence"]))
+    return lines
+
+
+def _shortened(output: Data) -> Data:
+    lines = output["lines"]
+    if len(lines) > 2 * LINES_KEPT:
+        lines = [*lines[:LINES_KEPT], "...", *lines[-LINES_KEPT:]]
+    return {"id": output["id"], "exit_code": output["exit_code"], "lines": lines}

@@ -1,0 +1,149 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: aether_rehearsal
+short_description: Try what the plays rely on, with three nodes on one host
+version_added: 0.5.0
+description:
+  - Starts three nodes of a JAR on the host, and does with them what the plays do with a cluster.
+    It forms one, reads, writes, changes a member, forms anew and puts the state back.
+  - The nodes run as those of M(pragmatica.aether.aether_scratch) do. They reach no member and no
+    database, and systemd removes them and the JAR also if this task is killed.
+  - The task only reports. The play C(rehearse) fails if RV(not_good) is not empty.
+  - Run it as root. The host needs systemd and Java. It takes some minutes.
+options:
+  jar:
+    description: The JAR of the node, on the controller. A task must give it.
+    type: path
+  directory:
+    description: The directory on the controller that gets the file with the exchanges.
+    type: path
+    default: ~/aether-support
+  nodes:
+    description: The nodes, as for M(pragmatica.aether.aether_scratch), in JSON. The action makes
+      them.
+    type: str
+  api:
+    description: The API of the JAR. The action sets it.
+    type: str
+  api_key:
+    description: The key of the nodes. The action makes a new one.
+    type: str
+  cluster_secret:
+    description: The secret of the nodes. The action makes a new one.
+    type: str
+  folder:
+    description: The folder on the host that has the JAR. The action makes it.
+    type: path
+attributes:
+  check_mode:
+    support: none
+    description: Is skipped, because it starts nodes and writes a file.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+"""
+
+EXAMPLES = r"""
+- name: Rehearse with the JAR of the inventory
+  pragmatica.aether.aether_rehearsal:
+    jar: "{{ aether_jar }}"
+  register: rehearsal
+  failed_when: rehearsal.not_good | default(['all']) | length > 0
+"""
+
+RETURN = r"""
+rows:
+  description:
+    - For each row its C(name), C(text), C(result), C(evidence) and C(seconds), and whether it is
+      a C(question).
+    - The result is C(good), C(bad) or C(not tried). A question has C(answer) or C(unknown) in the
+      place of the first two.
+  returned: success
+  type: list
+  elements: dict
+not_good:
+  description: The names of the rows that are bad or were not tried, without questions.
+  returned: success
+  type: list
+  elements: str
+  sample: [keys]
+table:
+  description: The rows as lines for people.
+  returned: success
+  type: list
+  elements: str
+release:
+  description: The release of the JAR.
+  returned: success
+  type: str
+  sample: 1.0.0-rc4
+path:
+  description: The file on the controller with the rows, the exchanges and the output of the nodes.
+  returned: success
+  type: str
+"""
+
+import grp
+import json
+import os
+import pwd
+from pathlib import Path
+from typing import Any
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.basics.errors import AetherError, Data, with_code
+from ..module_utils.basics.options import options, with_defaults
+from ..module_utils.generations import rehearsal
+from ..module_utils.host.scratch import NODE, Scratch
+from ..module_utils.host.written_files import FILE
+from ..module_utils.operations.ending import end_with_reader
+
+LONGEST = 3600.0  # seconds, after which systemd ends the nodes by itself
+ARGUMENT_SPEC = {
+    **{name: {"type": "str", "no_log": True} for name in ("api_key", "cluster_secret", "nodes")},
+    **options("path", jar=str, folder=str, directory="~/aether-support"),
+    **options(api=str),
+}
+
+
+def on_this_host(module: Any, node: Data) -> Data:
+    """The node with the group that its user has here. Makes its folders."""
+    java = node["command"][0]
+    if not module.get_bin_path(java):
+        text = "The host has no program %s. Install Java 25, or set aether_java to its path."
+        raise AetherError("java", text % java)
+    user = pwd.getpwnam(node["user"])
+    group = grp.getgrgid(user.pw_gid).gr_name
+    for folder in node["folders"]:
+        os.makedirs(folder)
+        os.chown(folder, user.pw_uid, user.pw_gid)
+    files = [with_defaults(FILE, **{**file, "group": group}) for file in node["files"]]
+    return with_defaults(NODE, **{**node, "group": group, "files": files})
+
+
+def main() -> None:
+    module = AnsibleModule(argument_spec=ARGUMENT_SPEC)
+    folder = Path(module.params["folder"])
+    (folder / "user").write_text(str(os.getpid()))  # the folder ends with this process
+    end_with_reader()
+    os.umask(0o022)  # the node's user has to enter the folders
+    name = module.params["service"] = folder.name + "-nodes"
+    try:
+        params = {**module.params}
+        params["nodes"] = [on_this_host(module, node) for node in json.loads(params["nodes"])]
+        with Scratch(module, name, LONGEST) as scratch:
+            result = scratch.inside(lambda: rehearsal.run(params, scratch, str(folder), module.log))
+    except AetherError as error:
+        module.fail_json(msg=with_code(error.message, error.kind))
+    module.exit_json(changed=False, **result)
+
+
+if __name__ == "__main__":
+    main()

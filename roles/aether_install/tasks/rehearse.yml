@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Verify the JAR on the controller
+  ansible.builtin.import_tasks: verify.yml
+
+- name: Start three nodes, and try what the plays rely on (some minutes)
+  pragmatica.aether.aether_rehearsal:
+    jar: "{{ aether__local_jar }}"
+    directory: "{{ aether_bundle_dir | default(omit) }}"
+  become: true
+  register: aether__rehearsal
+
+- name: Show what this JAR does
+  ansible.builtin.debug:
+    msg: "{{ aether__rehearsal.table + [aether__rehearsal.msg] }}"
+  when: not ansible_check_mode
+
+- name: Say that check mode starts no node
+  ansible.builtin.debug:
+    msg: Nothing is tried in check mode. Run the play without --check.
+  when: ansible_check_mode
+
+- name: Fail if a row is not good
+  ansible.builtin.fail:
+    msg: "{{ aether__rehearsal.msg }}"
+  when: aether__rehearsal.not_good | default([]) | length > 0
