@@ -22,6 +22,7 @@ for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node
     sys.path.insert(0, str(ROOT / folder))
 
 import large  # noqa: E402
+import rc4  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
 from built import Application  # noqa: E402
 from cluster import Cluster, Settings, Slice, ids  # noqa: E402
@@ -31,6 +32,10 @@ from results import Results  # noqa: E402
 from scenarios import SCENARIOS  # noqa: E402
 
 FOLDER = ROOT / ".dev" / "real"
+OF_RC4 = (
+    "\n\nWith a JAR of 1.0.0-rc4 or later, the scenarios are:\n  %s\nThis has not yet been run with a"
+    " real JAR of that release." % ", ".join(rc4.SCENARIOS)
+)
 
 
 def parse(arguments: List[str]) -> argparse.Namespace:
@@ -38,7 +43,7 @@ def parse(arguments: List[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="bin/test real",
         description=__doc__,
-        epilog="scenarios, in the order in which they run:\n" + listed,
+        epilog="scenarios, in the order in which they run:\n" + listed + OF_RC4,
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     add = parser.add_argument
@@ -99,6 +104,12 @@ def parse(arguments: List[str]) -> argparse.Namespace:
             else "--slice PATH (the JAR of a slice)"
         )
         parser.exit(2, "bin/test real needs %s, which is not part of this project.\n" % missing)
+    release = of_jar(str(options.jar))
+    options.is_rc4 = bool(release and release.generation == "rc4")
+    if options.is_rc4:
+        options.scenarios = options.scenarios or rc4.SCENARIOS
+        if options.write_every or not set(options.scenarios) <= set(rc4.SCENARIOS):
+            parser.error("this JAR has no --write-every, and only the scenarios %s" % ", ".join(rc4.SCENARIOS))
     return options
 
 
@@ -143,7 +154,8 @@ def main(arguments: List[str]) -> int:
         if config:
             play_options += ["-e", json.dumps({"aether_config": config})]
         settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options))
-        cluster = Cluster(lab, Slice.read(options.slice, options.route), settings, database)
+        kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
+        cluster = kind(lab, Slice.read(options.slice, options.route), settings, database)
         for run in range(1, options.runs + 1):
             for name in chosen:
                 print("\n=== run %d of %d: %s" % (run, options.runs, name), flush=True)

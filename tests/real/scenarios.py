@@ -16,6 +16,7 @@ import time
 from typing import List
 
 import applications
+import judge
 import large
 import several_slices
 from adopt import adopt
@@ -25,6 +26,13 @@ from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
 from release import release
 from upgrade import upgrade
+
+
+def rehearse(cluster: Cluster) -> None:
+    """three nodes on one host try what the plays rely on"""
+    folder = "aether_bundle_dir=%s" % cluster.settings.folder
+    result = cluster.play("rehearse", {"n1": "n1"}, "-e", folder)
+    cluster.judged("`rehearse`", judge.reason(result.output) if result.code else "well", result.seconds)
 
 
 def form(cluster: Cluster) -> None:
@@ -293,6 +301,7 @@ def save_options(cluster: Cluster) -> List[str]:
 SCENARIOS = {
     function.__name__.replace("_", "-"): function
     for function in (
+        rehearse,
         main_job_at_a_company,
         adopt,
         form,
