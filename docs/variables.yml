@@ -168,7 +168,7 @@ deploy:
   aether_jars:
     type: list
     elements: path
-    description: Directories on the controller with the JARs of the slices, also Maven repositories. By default the directory of O(blueprint).
+    description: Directories on the controller with the JARs of the slices, also Maven repositories. By default the directory of O(aether_blueprint).
   aether_min_healthy_time:
     type: float
     default: 10
@@ -196,41 +196,51 @@ deploy:
     type: float
     default: 600
     description: Seconds that migrations of databases may take. The former version serves meanwhile.
-  allow_closed_routes:
+  aether_allow_closed_routes:
+    aliases: [allow_closed_routes]
     type: bool
     default: false
     description: Whether routes may be released that the application's port closes to their users, or opens to everybody.
 scale_slices:
-  artifact:
+  aether_artifact:
+    aliases: [artifact]
     type: str
-    description: The slice to scale, as GROUP:ARTIFACT:VERSION; this with O(instances), or O(blueprint).
-  instances:
+    description: The slice to scale, as GROUP:ARTIFACT:VERSION; this with O(aether_instances), or O(aether_blueprint).
+  aether_instances:
+    aliases: [instances]
     type: int
-    description: How many instances of O(artifact) there are to be.
-  blueprint:
+    description: How many instances of O(aether_artifact) there are to be.
+  aether_blueprint:
+    aliases: [blueprint]
     type: path
     description: A file on the controller with a whole blueprint in TOML.
-  prune:
+  aether_prune:
+    aliases: [prune]
     type: bool
     default: false
     description: Whether slices go that the cluster has from this blueprint and the file has not.
-  allow_downtime:
+  aether_allow_downtime:
+    aliases: [allow_downtime]
     type: bool
     default: false
-    description: Whether all slices of the blueprint may be down for some seconds, for O(prune) or O(rollback_on_failure).
-  allow_swap:
+    description: Whether all slices of the blueprint may be down for some seconds, for O(aether_prune) or O(aether_rollback_on_failure).
+  aether_allow_swap:
+    aliases: [allow_swap]
     type: bool
     default: false
     description: Whether another version of a slice may take the place of the running one at once.
-  allow_unplaceable:
+  aether_allow_unplaceable:
+    aliases: [allow_unplaceable]
     type: bool
     default: false
     description: Whether more instances may be wanted than nodes are on duty.
-  allow_starting:
+  aether_allow_starting:
+    aliases: [allow_starting]
     type: bool
     default: false
     description: Whether to write although a member answers and is not ready, which may leave it out of sync.
-  rollback_on_failure:
+  aether_rollback_on_failure:
+    aliases: [rollback_on_failure]
     type: bool
     default: false
     description: Whether the count or blueprint from before is put back when an instance fails or the time is over.
@@ -243,12 +253,15 @@ scale_slices:
     default: aether-cli
     description: The runbook's API only. The program that scales there, a name or a path on the controller.
 migrations:
-  retry:
+  aether_migration_retry:
+    aliases: [retry]
     type: str
     description: The database whose failed migration is to run again, such as C(database.stock).
-  baseline:
+  aether_migration_baseline:
+    aliases: [baseline]
     type: str
-    description: The database whose migrations count as done, up to O(version). This ends one that hangs.
-  version:
+    description: The database whose migrations count as done, up to O(aether_migration_version). This ends one that hangs.
+  aether_migration_version:
+    aliases: [version]
     type: int
-    description: The version for O(baseline). By default the one that the cluster shows.
+    description: The version for O(aether_migration_baseline). By default the one that the cluster shows.

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Every change of members: plan, change one host at a time or form anew, verify.
+# Part of every play that changes members: plan, change one host at a time or form anew, verify.
 # After an interruption, run the same command again.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml

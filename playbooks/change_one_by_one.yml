@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The hosts that have a step in the plan, in its order. The play stops at the first host that fails or is unreachable.
+# Part of change_members.yml: changes the hosts that have a step in the plan, in its order.
+# The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(aether_play | default(1), anew=false) }}"
   strategy: linear

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Release a new version of an application, and put the former one back if the new one is bad:
-#   -e blueprint=shop.toml -e aether_check_path=/notes/count
+#   -e aether_blueprint=shop.toml -e aether_check_path=/notes/count
 # --check shows what would be copied, migrated and replaced.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -14,11 +14,13 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars:
+    aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     - name: Check that a blueprint is named
       ansible.builtin.assert:
-        that: blueprint | default('') | length > 0
-        fail_msg: "No changes were made. Name the blueprint of the new version: -e blueprint=shop.toml [no_blueprint]"
+        that: aether__blueprint | length > 0
+        fail_msg: "No changes were made. Name the blueprint of the new version: -e aether_blueprint=shop.toml [no_blueprint]"
         quiet: true
       run_once: true
 
@@ -40,7 +42,7 @@
         aether__healthy:
           - "{{ aether_healthy_deadline | default(60) }}"
           - "{{ aether_min_healthy_time | default(10) }}"
-        aether__migration: "{{ aether_migration_timeout | default(600) if blueprint is search('[.]jar$') else 0 }}"
+        aether__migration: "{{ aether_migration_timeout | default(600) if aether__blueprint is search('[.]jar$') else 0 }}"
         aether_lock_planning_seconds: "{{ 60 + 5 * (aether__healthy | map('float') | max) + aether__migration | float }}"
 
     - name: Finish or undo an interrupted drain
@@ -50,7 +52,7 @@
 
     - name: Release the new version
       pragmatica.aether.aether_deploy:
-        src: "{{ blueprint }}"
+        src: "{{ aether__blueprint }}"
       vars:
         aether__options:
           - aether_jars
@@ -62,11 +64,11 @@
           - aether_auto_revert
           - aether_stand_in
           - aether_migration_timeout
-          - prune
-          - allow_downtime
-          - allow_unplaceable
-          - allow_starting
-          - allow_closed_routes
+          - aether_prune
+          - aether_allow_downtime
+          - aether_allow_unplaceable
+          - aether_allow_starting
+          - aether_allow_closed_routes
       run_once: true
       register: aether__release
       failed_when: aether__release is failed and aether__release.failure is not defined

@@ -3,8 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Show the versions of the databases, and why a migration has failed. Repairs one with
-#   -e retry=database                  run a failed migration again
-#   -e baseline=database -e version=2  count the database as version 2, which also ends a migration that hangs
+#   -e aether_migration_retry=database
+#      runs a failed migration again
+#   -e aether_migration_baseline=database -e aether_migration_version=2
+#      counts the database as version 2, which also ends a migration that hangs
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -15,7 +17,9 @@
   timeout: 0
   gather_facts: false
   vars:
-    aether__repairs: "{{ (retry | default('') ~ baseline | default('')) | length > 0 }}"
+    aether__retry: "{{ aether_migration_retry | default(retry | default(''), true) }}"
+    aether__baseline: "{{ aether_migration_baseline | default(baseline | default(''), true) }}"
+    aether__repairs: "{{ (aether__retry ~ aether__baseline) | length > 0 }}"
   tasks:
     - name: Take the cluster's lock
       ansible.builtin.include_role:
@@ -27,9 +31,9 @@
     - name: Look at the migrations, or repair one
       pragmatica.aether.aether_application:
         # An inventory may have a version of something else.
-        version: "{{ version | default(omit) if baseline is defined else omit }}"
+        version: "{{ aether_migration_version | default(version | default(omit)) if aether__baseline else omit }}"
       vars:
-        aether__options: [retry, baseline, aether_migration_timeout]
+        aether__options: [aether_migration_retry, aether_migration_baseline, aether_migration_timeout]
       run_once: true
       register: aether__migrations
 

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Scale one slice, or apply a whole blueprint, and wait until every member shows it:
-#   -e artifact=org.example:my-slice:1.0.0 -e instances=5
-#   -e blueprint=shop.toml
+#   -e aether_artifact=org.example:my-slice:1.0.0 -e aether_instances=5
+#   -e aether_blueprint=shop.toml
 # A refusal names the variable that overrides it. --check --diff shows what would change.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -15,14 +15,16 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars:
+    aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     # Before the lock, so that a typing error holds up nobody.
     - name: Check the slice or the blueprint
       pragmatica.aether.aether_blueprint:
-        src: "{{ blueprint | default(omit) }}"
+        src: "{{ aether__blueprint or omit }}"
         validate_only: true
       vars:
-        aether__options: [artifact, instances]
+        aether__options: [aether_artifact, aether_instances]
       run_once: true
 
     - name: Take the cluster's lock
@@ -36,17 +38,17 @@
 
     - name: Scale the slice or apply the blueprint
       pragmatica.aether.aether_blueprint:
-        src: "{{ blueprint | default(omit) }}"
+        src: "{{ aether__blueprint or omit }}"
       vars:
         aether__options:
-          - artifact
-          - instances
-          - prune
-          - allow_downtime
-          - allow_swap
-          - allow_unplaceable
-          - allow_starting
-          - rollback_on_failure
+          - aether_artifact
+          - aether_instances
+          - aether_prune
+          - aether_allow_downtime
+          - aether_allow_swap
+          - aether_allow_unplaceable
+          - aether_allow_starting
+          - aether_rollback_on_failure
           - aether_scale_timeout
           - aether_cli
       run_once: true

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Remove an application, whichever version runs: -e blueprint=org.example:shop
+# Remove an application, whichever version runs: -e aether_blueprint=org.example:shop
 # A slice that another application needs is refused. --check shows what would be removed.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -13,11 +13,13 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars:
+    aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     - name: Check that an application is named
       ansible.builtin.assert:
-        that: blueprint | default('') is search(':')
-        fail_msg: "No changes were made. Name the application as the play slices shows it: -e blueprint=org.example:shop [no_blueprint]"
+        that: aether__blueprint is search(':')
+        fail_msg: "No changes were made. Name the application as the play slices shows it: -e aether_blueprint=org.example:shop [no_blueprint]"
         quiet: true
       run_once: true
 
@@ -27,7 +29,7 @@
 
     - name: Remove the application
       pragmatica.aether.aether_blueprint:
-        id: "{{ blueprint.split(':')[:2] | join(':') }}"
+        id: "{{ aether__blueprint.split(':')[:2] | join(':') }}"
         state: absent
       run_once: true
       register: aether__removed

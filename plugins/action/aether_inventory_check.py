@@ -20,11 +20,11 @@ from ..plugin_utils import inventory_check as check
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
 from ..plugin_utils.core_version import too_old
-from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, present
+from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, name_in_use, present
 from ..plugin_utils.inventory import LOOPBACK, RETIRED, Inventory, member_of, members, needed
 from ..plugin_utils.node_files import NodeFiles
 from ..plugin_utils.ssh_names import address_of_ssh
-from ..plugin_utils.variables import corrected, options, wrong_variables
+from ..plugin_utils.variables import EMPTY, corrected, options, wrong_variables
 from ..plugin_utils.window import window
 
 
@@ -75,6 +75,7 @@ class ActionModule(ActionBase):
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             yield from self._former_names()
+            yield from self._two_names(playbooks)
             yield from self._files()
             # Also variables of other playbooks.
             known = check.own_variables(playbooks) | set(VARIABLES)
@@ -126,6 +127,17 @@ class ActionModule(ActionBase):
                 "Nothing reads the variable %s. Did you mean %s?" % (wrong, meant)
             )
 
+    def _two_names(self, playbooks: Any) -> Iterator[str]:
+        """What the command says must not lose against the inventory."""
+        bare = (name for name in check.own_variables(playbooks) if not name.startswith("aether_"))
+        of_command = [name for name in bare if given_by_command(name) not in EMPTY]
+        for former, name in hidden_names(of_command, self._inventory.here).items():
+            yield with_code(
+                "No changes were made. %s is the former name of %s, which is set, too. Use -e %s."
+                % (former, name, name + "=VALUE"),
+                "former_name",
+            )
+
     def _set(self, host: str, name: str, value: Any) -> None:
         """The play sets this variable for the plays that follow."""
         self._result["translated"].append({"host": host, "name": name, "value": value})
@@ -133,19 +145,20 @@ class ActionModule(ActionBase):
     def _files(self) -> Iterator[str]:
         """What a play would miss later. Most plays do not need an inventory's."""
         own = self._inventory.hostvars.raw_get(self._inventory.here.host)
-        for name in ("blueprint", "aether_release_file", "aether_capacity_file"):
+        blueprint = name_in_use("aether_blueprint", self._variables)
+        for name in (blueprint, "aether_release_file", "aether_capacity_file"):
             value = given_by_command(name) or name not in own and self._variables.get(name)
             path = os.path.expanduser(self._templar.template(value or ""))
             folder = os.path.dirname(os.path.abspath(path))
-            if name == "blueprint":
+            if name == blueprint:
                 here = self._variables.get("playbook_dir", "")
                 places = [os.path.join(place, path) for place in ("", here, here + "/files")]
                 # undeploy has the id of an application. With aether_via, that host has the file.
                 is_here = path and ":" not in path and not self._inventory.variable("aether_via")
                 if is_here and not any(map(os.path.isfile, places)):
                     yield with_code(
-                        "No changes were made. The controller has no file %s. Correct blueprint."
-                        % path,
+                        "No changes were made. The controller has no file %s. Correct %s."
+                        % (path, name),
                         "bad_input",
                     )
             elif path and not os.access(folder, os.W_OK | os.X_OK):

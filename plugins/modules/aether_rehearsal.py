@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_rehearsal
-short_description: Try what the plays rely on, with three nodes on one host
+short_description: Part of play rehearse - try what the plays rely on, with three nodes on one host
 version_added: 0.5.0
 description:
   - Starts three nodes of a JAR on the host, and does with them what the plays do with a cluster.

@@ -7,8 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_service
-short_description: Write a node's configuration, start, restart or stop its service, and report how
-  it started
+short_description: Part of several roles - write a node's files, and change its service
 version_added: 0.2.0
 description:
   - Writes the files that differ, moves the link C(current) to the wanted release, reloads systemd

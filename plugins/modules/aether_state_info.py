@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_state_info
-short_description: Compare the state of the members with each other and with a saved one
+short_description: Part of role aether_plan - compare the members' states, and a saved one
 version_added: 0.2.0
 description:
   - Asks every member, also without a majority. If members disagree, the largest group that agrees counts. Members that show no state do not count.

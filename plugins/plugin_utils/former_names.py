@@ -2,21 +2,22 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Options of modules and variables of the inventory as release 0.1.0 had them.
+"""Options of modules and variables of the inventory as earlier releases had them.
 
 To drop one, remove its line. An option that only has another name is an alias in the argument spec.
+A variable that had no prefix is an alias in docs/variables.yml.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any, NamedTuple, Optional
 
 from ansible.errors import AnsibleActionFail
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils.basics.errors import Data, with_code
-from .variables import EMPTY, as_list
+from .variables import EMPTY, as_list, options
 
 # What each value means now. It raises ValueError for one that cannot be respected any more. None:
 # the name has no effect.
@@ -149,6 +150,25 @@ def present(known: Meanings, given: Mapping[str, Any]) -> Present:
                 text = "%s=%s is not possible any more. %s."
                 found.errors.append(text % (name, value, error))
     return found
+
+
+def name_in_use(name: str, variables: Mapping[str, Any]) -> str:
+    """``name``, or its former name without a prefix if only that is set.
+
+    This gives no warning, because ``version`` or ``retry`` may be meant for other plays.
+    """
+    names = (name, *options().get(name, {}).get("aliases", ()))
+    return next((known for known in names if variables.get(known) not in EMPTY), name)
+
+
+def hidden_names(of_command: Collection[str], variables: Mapping[str, Any]) -> dict[str, str]:
+    """Former name -> present name, where the command sets the first and the second would win."""
+    return {
+        former: name
+        for name, option in options().items()
+        for former in option.get("aliases", ())
+        if former in of_command and variables.get(name) not in EMPTY
+    }
 
 
 def with_present_options(module: str, given: Data) -> tuple[Data, list[str]]:

@@ -23,6 +23,7 @@ from ..module_utils.api.connection import CONNECTION_SPEC
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.names import is_host, is_node_id
 from .cluster_group import GROUP, cluster_group, own_group
+from .former_names import name_in_use
 from .plain import plain
 from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
 
@@ -120,7 +121,7 @@ class Inventory:
         A variable ends with the name of its option: ``aether_scale_timeout`` is ``timeout``.
         """
         return {
-            max(filter(name.endswith, spec), key=len): self.variable(name)
+            max(filter(name.endswith, spec), key=len): self.variable(name_in_use(name, self.here))
             for name in self.variable("aether__options") or ()
         }
 

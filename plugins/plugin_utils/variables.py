@@ -67,7 +67,7 @@ SWITCHES = {
 def options() -> Specs:
     """Every variable with its entry in a role's argument spec or in docs/variables.yml.
 
-    An entry of the latter has the play as ``play``.
+    An entry of the latter has the play as ``play``. Each of its ``aliases`` is a variable, too.
     """
     found: Specs = {"ansible_host": {"type": "str", "play": ""}}
     for path in sorted(ROOT.glob("roles/*/meta/argument_specs.yml")):
@@ -75,7 +75,10 @@ def options() -> Specs:
             found.update(role.get("options", {}))
     of_plays = yaml_load((ROOT / "docs" / "variables.yml").read_text("utf-8"))
     for play, entries in of_plays.items():
-        found.update({name: {**option, "play": play} for name, option in entries.items()})
+        for name, option in entries.items():
+            found[name] = {**option, "play": play}
+            for alias in option.get("aliases", ()):
+                found[alias] = {**option, "play": play, "aliases": []}
     for option in found.values():
         if option["type"] in ("path", "str"):
             option["type"] = "str"  # Ansible would expand a path, but most are paths on the hosts

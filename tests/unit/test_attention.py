@@ -149,7 +149,7 @@ def running(states, wanted, ids=THREE, **differs):
         (running({"n1": "ACTIVE", "n2": "LOADING"}, 2), "", "Look again in a minute."),
         (
             running(dict.fromkeys(THREE, "ACTIVE"), 5),
-            "scale_slices -e artifact=%s -e instances=3" % CART,
+            "scale_slices -e aether_artifact=%s -e aether_instances=3" % CART,
             "Add nodes, or want fewer.",
         ),
     ],

@@ -172,7 +172,7 @@ def test_slices_that_should_run_and_do_not_are_named_with_the_reason():
             pass  # one that is just being tried has an instance
     assert [(b["id"], b["artifact"]) for b in result["removed_blueprints"]] == [("org.example:shop:1.0.0", CART)]
     assert "has removed org.example:shop:1.0.0 with all its slices: %s does not start on n" % CART in lines
-    assert "IllegalStateException: Slice activation failed" in lines and "pragmatica.aether.scale_slices -e blueprint=FILE" in lines
+    assert "IllegalStateException: Slice activation failed" in lines and "pragmatica.aether.scale_slices -e aether_blueprint=FILE" in lines
 
 
 def test_status_names_workers(monkeypatch):

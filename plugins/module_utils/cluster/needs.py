@@ -85,7 +85,8 @@ class MemberSettings(NamedTuple):
 
 MIXED = (  # aether_app_access: public would open the others
     "%s should be public, but the application's port asks everybody for an API key. Put a proxy in"
-    " front that adds a key with the role VIEWER, and deploy with -e allow_closed_routes=true."
+    " front that adds a key with the role VIEWER, and deploy with"
+    " -e aether_allow_closed_routes=true."
 )
 OPENED = (
     "Everybody could use %s, which is for signed-in users. Set aether_app_access: jwt, and run"

@@ -16,7 +16,8 @@ from ...cluster.report import DAY
 from ...saving.keepers import Report
 
 START, RESTART = "site", "rolling_restart"
-APPLY, RELEASE = "scale_slices -e blueprint=FILE", "deploy -e blueprint=FILE"
+APPLY, RELEASE = "scale_slices -e aether_blueprint=FILE", "deploy -e aether_blueprint=FILE"
+SCALE = "scale_slices -e aether_artifact=%s -e aether_instances=%d"
 STAYS = "The cluster does not fix this by itself."
 UNEXPLAINED = "If it stays so, the journals in a support bundle say why."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
@@ -152,7 +153,7 @@ def of_slices(
             elif artifact in given_up(look) or not_activated(look):
                 play, why = (START, STAYS) if repairs else ("support_bundle", UNEXPLAINED)
             elif wanted > room:
-                play = "scale_slices -e artifact=%s -e instances=%d" % (artifact, room)
+                play = SCALE % (artifact, room)
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
             found.append(ToFix(" ".join([sentence, *old, why]), play))
     return found
