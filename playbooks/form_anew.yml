@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# A part of change_members.yml, for plans that stop all nodes: stop them, start them as a new cluster, put the state back.
+# Part of change_members.yml, for plans that stop all nodes: stop them, start them as a new cluster, put the state back.
 # If that fails, the former release and configuration come back. For other plans these plays have no hosts.
 - name: Stop every node
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned('all', anew=true) }}"

@@ -97,7 +97,7 @@ def _refusals(seats: Seats, name: str, allow: Collection[str]) -> list[Finding]:
         text = "%s runs the only active instance of %s." % (name, ", ".join(last))
         refusals.append(Finding("only_instance", text, "allow: [only_instance]"))
     if set(seats.vacant) - {seats.ids[name]} and "unhealthy" not in allow:
-        text = "The voter %s is not healthy. Run site.yml first." % ", ".join(seats.vacant)
+        text = "The member %s is not healthy. Run site.yml first." % ", ".join(seats.vacant)
         refusals.append(Finding("unhealthy", text, "allow: [unhealthy]"))
     return refusals
 

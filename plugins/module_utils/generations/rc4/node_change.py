@@ -290,7 +290,10 @@ class NodeChange:
                 phase in (DONE, KEPT_BOTH) and is_seated,
                 phase == ROLLED_BACK,
             ]
-            text = "%s %s" % (new, "has its seat" if is_seated else "is no healthy voter")
+            text = "%s %s" % (
+                new,
+                "has its seat" if is_seated else "is not healthy, or has no seat",
+            )
             return any(is_over), "%s (%s)." % (text, phase or "no leader answers")
 
         self.waited = self.session.wait(poll, self.seat_timeout + RECORD_TIMEOUT)

@@ -25,7 +25,7 @@ REFUSALS = {
     ),
     "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
     "vacant_seat": (
-        "The voter %s is not healthy, and a new node would take its seat. Run site.yml, and then"
+        "The member %s is not healthy, and a new node would take its seat. Run site.yml, and then"
         " the same play again."
     ),
     "outdated_plan": "The plan is out of date: %s. Run the play again.",
