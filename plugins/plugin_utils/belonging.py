@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ..module_utils.generations.rc4.ids import name_of
 from ..module_utils.host.belonging import names_one_of
 from .inventory import Inventory, members
 
@@ -29,7 +30,7 @@ def wrong_old_host(
     inventory = Inventory({"hostvars": hostvars, "groups": groups})
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")
     others = [m for m in members(hostvars, groups[group]) if m["id"] != replaced]
-    if node and node != replaced:
+    if node and replaced not in (node, name_of(node)):
         return "%s runs %s, not %s." % (host, node, replaced)
     if cluster not in ("", group) or peers and not names_one_of(peers, others):
         return "The node on %s belongs to another cluster." % host

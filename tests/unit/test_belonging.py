@@ -31,6 +31,7 @@ def problem(host="old", node_id="n3", peers=HERE, active=True):
     "facts",
     [
         {},
+        {"node_id": "n3-7"},
         {"peers": [peer.partition(":")[2] for peer in HERE[:2]]},
         {"node_id": "", "peers": [], "active": False},
     ],

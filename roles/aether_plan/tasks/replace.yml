@@ -53,10 +53,22 @@
     # The inventory has the new host instead of the old one.
     endpoints: "{{ (aether__remaining + aether__leaving) | map(attribute='endpoint') }}"
     without: ["{{ aether_replace }}"]
-  vars:
+  vars: &with_the_old_host
     aether__remaining: "{{ aether__members | rejectattr('id', 'eq', aether_replace) }}"
     aether__leaving: "{{ hostvars | pragmatica.aether.members([aether_old_host]) }}"
   run_once: true
+
+# A node whose host notes its ids never comes back. The check of a drain refuses what would keep a successor out.
+- name: Check that the cluster can take a successor
+  pragmatica.aether.aether_drain:
+    endpoints: "{{ (aether__remaining + aether__leaving) | map(attribute='endpoint') }}"
+    name: "{{ aether_replace }}"
+    allow: [only_instance, unhealthy]
+  vars: *with_the_old_host
+  check_mode: true
+  changed_when: false
+  run_once: true
+  when: aether__old.last_id | default('') | length > 0
 
 # The plan would refuse this only when the old node is stopped.
 - name: Check that the members have the JARs of their slices

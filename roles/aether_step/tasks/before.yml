@@ -29,6 +29,11 @@
     tasks_from: keep.yml
   when: aether__earlier.lock | length > 0
 
+- name: Start a scratch node with the new configuration
+  pragmatica.aether.aether_scratch:
+    step: "{{ member_step }}"
+  when: aether__tries
+
 # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
 - name: Drain the member
   pragmatica.aether.aether_drain:

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # One host's step of a plan.
-- name: Wait or drain the member
+- name: Wait, try the configuration, or drain the member
   ansible.builtin.include_tasks: before.yml
-  when: aether__waits or aether__renews_lock or aether__drains
+  when: aether__waits or aether__renews_lock or aether__tries or aether__drains
 
 # aether_node makes the node's files from the inventory. Directly before the stop, it checks that the cluster survives it, and
 # that this run still has the cluster's lock.

@@ -1,0 +1,24 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Members of 1.0.0-rc4 are replaced on hosts. tests/unit/test_members_of_rc4.py has the faults."""
+
+from __future__ import annotations
+
+from lab_rc4 import Rc4Lab
+
+THREE = ["n1", "n2", "n3"]
+
+
+def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
+    with Rc4Lab("t-seats", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
+        lab.variables["aether_keeper"] = False
+        lab.play("site")
+        lab.play("rolling_restart")
+        assert [*map(lab.node_id, THREE)] == ["n1-2", "n2-2", "n3-2"] and lab.is_cluster(THREE)
+        lab.pool.kill("n2")
+        lab.pool.boot("n2")
+        assert not lab.runs("n2")
+        lab.play("site")
+        assert [*map(lab.node_id, THREE)] == ["n1-2", "n2-3", "n3-2"] and lab.is_cluster(THREE)
