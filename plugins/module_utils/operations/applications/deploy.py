@@ -61,7 +61,7 @@ def released(release: Release, check: Check) -> str:
     session, name, jars, params = release.session, release.name, release.jars, release.params
     record = Record(session, name)
     current = former_blueprint(session, release.running)
-    former = record.former or current  # of an interrupted run
+    former = record.to_go_back_to(name, current)
     for artifact, path in release.copies.items():
         session.say("copy %s to the hosts" % short(artifact))
         jars.store(artifact, path.read_bytes())
@@ -74,8 +74,7 @@ def released(release: Release, check: Check) -> str:
             record.end("released", name)
         return "runs already"
     check.begin_change(runs=former == current)
-    if former.blueprint:
-        record.write({**record.data, "text": former.blueprint.text, "counts": dict(former.counts)})
+    record.begin(name, former)
     if params["stand_in"] and session.dialect.NEEDS_STAND_IN:
         stand_in.start(release, former)
     try:

@@ -24,6 +24,7 @@ from ...saving.blueprint_files import as_note, from_note, note_of
 from ..session import Session
 from ..through import ask, write_through
 
+UNJUDGED_FOR = 86400  # seconds
 LONGEST = 300  # characters of an outcome
 
 
@@ -130,11 +131,28 @@ class Record:
         found = from_toml(str(self.data.get("text", "")))[0]
         return Former(found, self.data.get("counts", {})) if found else None
 
+    def begin(self, version: str, former: Former) -> None:
+        """Note what the release of ``version`` goes back to, if there is anything."""
+        if former.blueprint:
+            back = {"text": former.blueprint.text, "counts": dict(former.counts)}
+            self.write({**self.data, **back, "wanted": version, "began": int(time.time())})
+
+    def to_go_back_to(self, version: str, current: Former) -> Former:
+        """For the release of ``version``: what runs now, or what an interrupted run has replaced.
+
+        What that run has left counts as released after a day, unless the same release goes on.
+        """
+        is_old = time.time() - self.data.get("began", time.time()) > UNJUDGED_FOR
+        is_settled = is_old and current.blueprint and self.data.get("wanted") != version
+        return current if is_settled else self.former or current
+
     def end(self, outcome: str, version: str = "") -> None:
         """``version``: that runs now. Empty if it is still the former one."""
         now = time.strftime("%Y-%m-%d %H:%M UTC", time.gmtime())
         new = {"version": version, "at": now} if version else {}
-        known = {k: v for k, v in self.data.items() if k not in ("text", "counts")}
+        known = {
+            k: v for k, v in self.data.items() if k not in ("text", "counts", "wanted", "began")
+        }
         self.write({**known, "outcome": outcome[:LONGEST], **new})
 
     def write(self, data: Data) -> None:
