@@ -50,7 +50,7 @@ def main() -> int:
     (source / "_static" / "site.css").write_text(CSS, encoding="utf-8")
     for page in source.glob("*.md"):
         page.write_text(page.read_text(encoding="utf-8").replace("](../", "]("), encoding="utf-8")
-    for name in ("security", "design", "product", "product-rc4", "faults", "real"):
+    for name in ("security", "design", "product", "product-rc4", "keeper", "faults", "real"):
         (source / (name + ".md")).write_text(inside((ROOT / "docs" / (name + ".md")).read_text(encoding="utf-8")), encoding="utf-8")
     (source / "variables.md").write_text(variables(), encoding="utf-8")
     (source / "conf.py").write_text("".join("%s = %r\n" % item for item in SETTINGS.items()), encoding="utf-8")
@@ -71,7 +71,7 @@ def main() -> int:
 
 def inside(text: str) -> str:
     """The text without links to files of the repository that are no pages of the site."""
-    return re.sub(r"\[([^\]]+)\]\((?!https?:|#|(?:security|design|product|product-rc4|faults|real)\.md)[^)]+\)", r"\1", text)
+    return re.sub(r"\[([^\]]+)\]\((?!https?:|#|(?:security|design|product|product-rc4|keeper|faults|real)\.md)[^)]+\)", r"\1", text)
 
 
 def used_by(row: tuple, roles: List[str]) -> tuple:
