@@ -13,9 +13,10 @@ import pytest
 from lab import Lab
 
 STARTS = "Start three nodes"
+WITH_SUDO = {"ansible_user": "ansible"}
 NODES = "pgrep --full -- '--node-id=n[12]' | wc -l"
 LEFT = (
-    "find /run /tmp ~/.ansible -maxdepth 2"
+    "find /run /tmp ~/.ansible ~ansible/.ansible -maxdepth 2"
     " '(' -name '*aether-rehearsal*' -o -name 'ansible*payload*' -o -name 'ansible-tmp*' ')';"
     " systemctl list-units --all --no-legend 'aether-rehearsal*'; pgrep --uid nobody"
 )
@@ -44,7 +45,7 @@ def test_a_rehearsal_that_is_interrupted_leaves_nothing(lab, how):
         else:
             lab.interrupt(process)
 
-    assert lab.play_until("rehearse", ["n1"], STARTS, end).code != 0
+    assert lab.play_until("rehearse", ["n1"], STARTS, end, given=WITH_SUDO).code != 0
     lab.wait(lambda: not said(lab, LEFT), "all to be gone", 10)
 
 

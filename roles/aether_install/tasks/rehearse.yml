@@ -2,6 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Refuse a rehearsal without a JAR
+  ansible.builtin.fail:
+    msg: A rehearsal needs the JAR on the controller. Set aether_jar, or aether_jar_url with aether_jar_sha256. [jar]
+  when: (aether_jar ~ aether_jar_url) | length == 0
+
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml
 
