@@ -10,6 +10,7 @@ import hashlib
 import json
 import os
 import tempfile
+import zipfile
 from pathlib import Path
 from typing import Any
 
@@ -76,15 +77,15 @@ class ActionModule(ActionBase):
 
 def _release_of(jar: str, variables: Variables) -> tuple[str, str]:
     """(its name, its API). Raises AetherError if it cannot be rehearsed."""
+    if not zipfile.is_zipfile(jar):
+        raise AetherError("jar", "'%s' is no JAR on the controller." % jar)
     release = of_jar(jar)
-    if release is None:
-        raise AetherError("jar", "'%s' is no JAR of an Aether node that shows its release." % jar)
-    if not release.is_operated:
+    if release and not release.is_operated:
         raise AetherError("release", refusal("The JAR is", release))
-    api = api_of(release.generation, value_of("aether_api", variables))
+    api = api_of(release.generation if release else "", value_of("aether_api", variables))
     if not NODES[api].HAS_CONFIG:
         raise AetherError("cannot", "The API '%s' shows no state, so it has no rehearsal." % api)
-    return release.name, api
+    return release.name if release else "an unknown release", api
 
 
 def _write(folder: str, record: Data) -> str:

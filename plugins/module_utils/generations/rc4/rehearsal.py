@@ -74,7 +74,8 @@ def wait_for_all(cluster: ScratchCluster) -> str:
     try:
         for step in steps:
             cluster.start(step)
-        session.wait(lambda: (bool(set(stages()) - {FORMING}), ""), FORMS_WITHIN)
+        waiting = "Two nodes have not formed."
+        session.wait(lambda: (bool(set(stages()) - {FORMING}), waiting), FORMS_WITHIN)
         seen = stages()
     finally:
         cluster.stop_all(patience=0.0)
@@ -143,7 +144,7 @@ def is_address_reusable(cluster: ScratchCluster) -> str:
 
 
 def does_founder_retire(cluster: ScratchCluster) -> str:
-    cluster.session.wait(lambda: (not _seats(cluster).open, ""), ENDS_WITHIN)
+    cluster.session.wait(lambda: (not _seats(cluster).open, "The record is open."), ENDS_WITHIN)
     record = _seats(cluster).records[-1]
     if record.phase == DONE:
         return "Yes: the record of %s is %s." % (record.old, DONE)
@@ -190,6 +191,7 @@ def refuse_returning_id(cluster: ScratchCluster) -> str:
 def remembers_dead(cluster: ScratchCluster) -> str:
     session, name = cluster.session, _seatless(cluster)
     old, new = cluster.id_of(name), id_of(name, fresh_number(cluster.ids, cluster.nodes))
+    session.say("Waiting %g s, until %s has long been dead." % (LONG_DEAD, old))
     time.sleep(LONG_DEAD)
     leader = session.endpoint_of(_seats(cluster).look.leader or "")
     answer = session.client.probe(leader, *rc4.reserve(old, new))

@@ -156,7 +156,7 @@ class ScratchCluster:
 
     def exit_code(self, name: str, timeout: float) -> int | None:
         """Waits for the end of a process. None if it still runs then."""
-        self.session.wait(lambda: (not self._now(name)["running"], ""), timeout)
+        self.session.wait(lambda: (not self._now(name)["running"], "%s runs." % name), timeout)
         code: int | None = self._now(name)["exit_code"]
         return code
 
