@@ -11,6 +11,7 @@ from importlib.util import find_spec
 from typing import Any
 
 from ..module_utils.api import redaction
+from ..module_utils.generations.session import Session
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.alert_rules import alert_rules
 from ..plugin_utils.belonging import wrong_old_host
@@ -53,6 +54,11 @@ def installed_collection(name: str) -> bool:
         return False
 
 
+def shows_state(apis: Sequence[str]) -> bool:
+    """Whether each of these values of the option ``api`` lets a keeper save the state."""
+    return all(Session.api_named(api).SHOWS_STATE for api in apis)
+
+
 def without_credentials(value: Any) -> str:
     return redaction.without_credentials(str(value))
 
@@ -80,6 +86,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     results_of,
     retired,
     starts_at_once,
+    shows_state,
     steps_left,
     unchecked,
     uses_facts,

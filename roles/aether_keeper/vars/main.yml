@@ -12,8 +12,7 @@ aether__keeper_fails: "{{ not aether__kept.start.listening | default(true) }}"
 aether__keeper_ids: "{{ aether__earlier.plan.members or aether__keeper_all | map(attribute='id') }}"
 aether__keeper_members: "{{ aether__keeper_all | selectattr('id', 'in', aether__keeper_ids) }}"
 aether__keeper_here: "{{ aether__keeper_members | selectattr('host', 'eq', inventory_hostname) }}"
-# The runbook's API shows no state.
-aether__shows_state: "{{ 'runbook' not in [aether_api | default('auto'), aether__earlier.plan.api] }}"
+aether__shows_state: "{{ [aether_api | default('auto'), aether__earlier.plan.api] | pragmatica.aether.shows_state }}"
 aether__keeper_wanted: "{{ aether_keeper | bool and aether__keeper_here | length > 0 and aether__shows_state }}"
 # The saved states stay.
 aether__keeper_leaves: "{{ aether__keeper_here | length == 0 and aether_purge | default(false) | bool }}"
