@@ -35,7 +35,7 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         lab.play("site")
         assert lab.serves(THREE)
         for play in ("thresholds", "save_state", "undeploy", "restore_state"):
-            given = {"undeploy": {"blueprint": "shop.toml"}}.get(play)
+            given = {"undeploy": {"blueprint": "org.example:shop"}}.get(play)
             if play == "restore_state":
                 given = {"aether_state_path": str(max((tmp_path / "states").iterdir()))}
             lab.play(play, given=given)
