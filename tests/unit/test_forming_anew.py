@@ -1,0 +1,88 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the plays that form a cluster anew ask on the controller: hosts, and the way back to rc4."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import with_identity
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
+    interrupted,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import (
+    planned,
+    starts_at_once,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.way_back import (
+    note_for_way_back,
+    way_back,
+)
+
+FIVE = ["n1", "n2", "n3", "n4", "n5"]
+
+
+def entries(names, number):
+    return ["%s-%d:%s:8090" % (name, number, name) for name in names]
+
+
+def hosts_of(members, down=(), left=()):
+    """After a plan that starts three of five hosts with the number 8."""
+    steps = [{"host": name, "play": 2, "node_id": name + "-8"} for name in FIVE[:3]]
+    plan = {"api": "rc4", "change": "full_restart", "steps": steps, "everyone": FIVE}
+    hostvars = {}
+    for name in FIVE:
+        peers = entries(FIVE, 1) if name in left else entries(members, 4) * (name in members)
+        node_id = next((p.partition(":")[0] for p in peers if p.startswith(name)), "")
+        seen = {"peers": peers, "node_id": node_id, "last_id": node_id, "release": "old"}
+        seen.update(active=name in members and name not in down, enabled=False, fenced=False)
+        hostvars[name] = {"aether__plan": {"plan": plan}, "aether__host": seen}
+    endpoints = ["%s=http://%s:8080" % (name, name) for name in FIVE]
+    for name in FIVE:
+        hostvars[name]["aether__former"] = note_for_way_back(hostvars, name, endpoints)
+    return hostvars
+
+
+def test_the_way_back_has_fresh_ids_for_members_that_were_down_and_none_for_those_that_left():
+    back = way_back(hosts_of(FIVE[:3], down=["n2"], left=["n4"]), FIVE)
+    assert [step["node_id"] for step in back["steps"].values()] == ["n1-9", "n2-9", "n3-9"]
+    assert back["steps"]["n2"]["identity"] == {"node_id": "n2-9", "peers": entries(FIVE[:3], 9)}
+
+
+def test_it_lists_only_nodes_that_start():
+    back = way_back(hosts_of(FIVE), FIVE[1:])
+    assert back["steps"]["n2"]["entries"] == entries(["n2", "n3", "n4"], 9)
+    assert back["connection"]["retired"] == []
+
+
+def test_a_majority_of_two_is_no_way_back():
+    assert "needs 3 members" in way_back(hosts_of(FIVE[:3]), ["n1", "n2"])["obstacle"]
+
+
+def test_the_former_unit_differs_only_in_its_id_and_peers():
+    def unit(number):
+        step = {"node": "n1", "node_id": "n1-%d" % number, "api": "rc4", "endpoints": []}
+        variables = {"aether_java_options": ["-Dhost=n1-1"]}
+        return NodeFiles(variables, {**step, "entries": entries(FIVE, number)}).unit()
+
+    assert with_identity(unit(1), "n1-12", entries(FIVE, 12)) == unit(12)
+
+
+@pytest.mark.parametrize("stopped, expected", [(["n1"], False), (["n1", "n2"], True)])
+def test_new_hosts_do_not_hide_that_most_members_were_stopped(stopped, expected):
+    seen = {name: {"peers": entries(FIVE[:3], 1) * (name in FIVE[:3])} for name in FIVE}
+    for name in stopped:
+        seen[name]["full_restart"] = "aether-1"
+    hosts = [{"host": name, "seen": seen[name], "retired": False} for name in FIVE]
+    assert bool(interrupted(hosts)) is expected
+
+
+@pytest.mark.parametrize("generation, at_once", [("alpha", 1), ("rc4", 5)])
+def test_one_kind_of_plays_gets_the_steps(generation, at_once):
+    steps = [{"host": name, "play": 1} for name in FIVE]
+    plan = {"at": 1, "api": "v1", "generation": generation, "anew": True, "steps": steps}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}}}
+    assert (planned(hostvars, anew=True), planned(hostvars, anew=False)) == (FIVE, [])
+    assert (starts_at_once(hostvars), starts_at_once({})) == (at_once, 1)
