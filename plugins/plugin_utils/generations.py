@@ -13,6 +13,8 @@ from statistics import mode
 from typing import Any
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.generations.rc4.ids import name_of
 from ..module_utils.host.node_jar import generation_on, of_jar
 from .variables import Variables, value_of
 
@@ -36,6 +38,15 @@ def of_hosts(looks: Iterable[Seen]) -> str:
     running = [seen for seen in known if seen.get("active")]
     members = running or [seen for seen in known if seen.get("has_states")]
     return mode(map(generation_on, members)) if members else ""
+
+
+def with_names(seen: Seen) -> Seen:
+    """With the names of members in ``node_id`` and ``peers``, where these have ids of processes."""
+    if NODES[api_of(generation_on(seen))].RETURNS:
+        return seen
+    entries = [peer.partition(":") for peer in seen["peers"]]
+    peers = ["%s:%s" % (name_of(node_id), socket) for node_id, _colon, socket in entries]
+    return {**seen, "node_id": name_of(seen["node_id"]), "peers": peers}
 
 
 @cache

@@ -20,7 +20,6 @@ from ..module_utils.api.redaction import without_credentials
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.release import refusal
 from ..module_utils.generations.nodes import api_of
-from ..module_utils.generations.rc4.ids import name_of
 from ..module_utils.host.node import Membership
 from ..module_utils.host.node_jar import generation_on, of_jar
 from ..module_utils.operations.members.hosts import UPGRADES
@@ -246,7 +245,6 @@ def preflight_entry(
     wants = look.get("wants") or wanted(variables)
     jar = _jar_to_check(wants, variables.get("aether__download") or {})
     named = jar["release"]["generation"] if "release" in jar else generation_on(look)
-    peers = {"peers": by_names(look["peers"], names)} if "peers" in look else {}
     # Most changes start a new node with the release of the members.
     plan = (variables.get("aether__plan") or {}).get("plan") or {}
     starts = (
@@ -259,17 +257,10 @@ def preflight_entry(
         "wants": wants,
         "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
         "jar": jar,
-        "facts": {**look, **peers} if "clock" in look else None,
+        "facts": generations.with_names(look) if "clock" in look else None,
         "probes": (variables.get("aether__probed") or {}).get("probes") or [],
         "databases": variables.get("aether__databases") or {},
     }
-
-
-def by_names(peers: Sequence[str], names: Sequence[str]) -> list[str]:
-    """A peer list with the names of members in the place of the ids of their processes."""
-    entries = [peer.partition(":") for peer in peers]
-    known = [(name_of(first, names), first, rest) for first, _colon, rest in entries]
-    return ["%s:%s" % (name if name in names else first, rest) for name, first, rest in known]
 
 
 def wanted(variables: HostVariables) -> Data:

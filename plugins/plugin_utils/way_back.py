@@ -18,9 +18,8 @@ from typing import Any
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.cluster.way_back import Former, plan_way_back
 from ..module_utils.generations.nodes import NODES
-from ..module_utils.generations.rc4.ids import name_of
 from .earlier_results import results_of
-from .host_facts import by_names
+from .generations import with_names
 from .inventory import member_of
 from .node_files import NodeFiles
 from .plain import plain
@@ -30,18 +29,15 @@ from .variables import HostVariables
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
     """See note_for_way_back.yml."""
     variables, earlier = HostVariables(hostvars, host), results_of(hostvars, host)
-    node, seen = member_of(variables)["id"], variables["aether__host"]
+    node, seen = member_of(variables)["id"], with_names(variables["aether__host"])
     api, looks = earlier["plan"]["api"], _looks(hostvars, earlier["plan"])
-    names = [member_of(HostVariables(hostvars, other))["id"] for other in looks]
-    # Ids that are in no inventory any more stay as they are: their nodes do not start.
-    entries = by_names(seen["peers"], names)
-    has_own_unit = node in (seen["node_id"], name_of(seen["node_id"]))
+    entries = seen["peers"]
     # The host of a member that was removed still has its unit.
     is_wanted = seen["active"] or seen["enabled"]
     if not NODES[api].RETURNS:  # no unit is enabled, and a member may be down
-        running = [p for look in looks.values() if look["active"] for p in look["peers"]]
-        is_wanted = is_wanted or _has(by_names(running, names), node)
-    is_member = has_own_unit and is_wanted and _has(entries, node)
+        running = [with_names(look) for look in looks.values() if look["active"]]
+        is_wanted = is_wanted or any(_has(look["peers"], node) for look in running)
+    is_member = seen["node_id"] == node and is_wanted and _has(entries, node)
     former = Former(
         node=node,
         entries=tuple(entries) if is_member and not seen["fenced"] else (),

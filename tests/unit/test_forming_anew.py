@@ -38,6 +38,7 @@ def hosts_of(members, down=(), left=()):
         node_id = next((p.partition(":")[0] for p in peers if p.startswith(name)), "")
         seen = {"peers": peers, "node_id": node_id, "last_id": node_id, "release": "old"}
         seen.update(active=name in members and name not in down, enabled=False, fenced=False)
+        seen["jar_releases"] = {"current": {"generation": "rc4"}}
         hostvars[name] = {"aether__plan": {"plan": plan}, "aether__host": seen}
     endpoints = ["%s=http://%s:8080" % (name, name) for name in FIVE]
     for name in FIVE:

@@ -142,6 +142,13 @@ def test_the_release_that_starts_decides_what_is_wrong(tmp_path):
     assert (first["errors"], first["wanted_generation"]) == ([], "rc4")
 
 
+def test_the_preflight_knows_members_by_their_names():
+    look = {"clock": {}, "node_id": "n1-4", "peers": ENTRIES}
+    look["jar_releases"] = {"current": {"generation": "rc4"}}
+    (entry,) = for_preflight(inventory({"n1": {"aether__look": look}}))
+    assert (entry["facts"]["node_id"], entry["facts"]["peers"][1]) == ("n1", "n2:n2:8090")
+
+
 def test_a_running_node_is_compared_with_its_own_id():
     files = files_of("n1", {})
     seen = {"peers": ENTRIES, "node_id": "n1-4", "default_group": "aether"}
