@@ -14,7 +14,8 @@ description:
   - The majority is computed from all answers. A member counts if it is healthy, that is ready, has a quorum by its own peer list, is in sync, and follows the
     leader.
   - Every finding has its own code and sentence in RV(ignore:quorum.reasons).
-  - On Aether 1.0.0-rc4 the majority is that of the members with a seat, dead ones included, and a process without a seat does not count. RV(restart) is empty there.
+  - On Aether 1.0.0-rc4 the majority is that of the members with a seat, dead ones included, and a process without a seat does not count.
+    RV(restart) is empty there.
 options:
   require:
     description:
