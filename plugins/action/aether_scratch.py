@@ -11,11 +11,12 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, explain, with_code
+from ..module_utils.host.scratch import last_words
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.other_hosts import use_pipelining
 from ..plugin_utils.plain import plain
 from ..plugin_utils.reasons import reason
-from ..plugin_utils.scratch_node import ScratchNode, last_words
+from ..plugin_utils.scratch_node import ScratchNode
 from ..plugin_utils.variables import refusing
 
 FAILED = (

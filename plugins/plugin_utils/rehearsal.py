@@ -19,11 +19,11 @@ QUICK = "-XX:TieredStopAtLevel=1"  # the nodes live too briefly to gain by more 
 # The nodes have a network of their own, in which every port is free.
 FIRST_PORTS = {"cluster": FIRST_PORT, "management": 22000, "app_http": 23000}
 # Holds the folder while the JAR arrives, then until the module ends that writes the file "user".
-# Without such a module, as after a kill, it ends after 30 s.
+# Without such a module, as after a kill, it ends after 2 minutes.
 HOLD = """\
 wait_for() { tail --pid="$1" --sleep-interval=0.2 -f /dev/null; }
 wait_for "$1"
-for unused in $(seq 150); do
+for unused in $(seq 600); do
     if [ -s user ]; then wait_for "$(cat user)"; exit; fi
     sleep 0.2
 done

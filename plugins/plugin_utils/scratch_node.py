@@ -21,7 +21,6 @@ from .variables import Variables
 # Lines of the node's unit that count for a scratch node, too. Others restart it, or ask members.
 KEPT = ("WorkingDirectory=", "Environment=", "EnvironmentFile=", "LimitNOFILE=")
 FIRST_PORT = 21000  # of the other members, which do not run
-LINES_SHOWN = 4
 
 
 class ScratchNode:
@@ -77,13 +76,3 @@ class ScratchNode:
             text = "%s runs, but has not answered on its management port within %g s."
             found.append(Finding("no_answer", text % (self.name, node["ready_timeout"])))
         return found
-
-
-def last_words(outcome: Mapping[str, Any]) -> str:
-    """The end of the output of a node that has ended or is silent, without stack traces.
-
-    Java names a wrong option there, and no rule knows all its sentences.
-    """
-    lines = [line for line in outcome["lines"] if line[:1].strip()][-LINES_SHOWN:]
-    is_known = outcome["running"] and outcome["answered"]
-    return "" if is_known or not lines else "Its output ends with: " + " | ".join(lines)

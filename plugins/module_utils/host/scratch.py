@@ -46,6 +46,7 @@ CLONE_NEWNET = 0x40000000
 # systemd forgets a transient unit that has ended, and its exit code.
 SCRIPT = 'trap : TERM\n%s\necho "Ended with exit code $?"\n'
 ENDED = re.compile(r"Ended with exit code (\d+)\n\Z")
+LINES_SHOWN = 4
 CONFINED = (
     "ProtectSystem=strict",
     "PrivateTmp=true",
@@ -194,6 +195,16 @@ class Scratch:
         if code != 0:
             text = "systemd cannot start %s: %s" % (unit, (err or out).strip())
             raise AetherError("no_scratch", text)
+
+
+def last_words(outcome: Mapping[str, Any]) -> str:
+    """The end of the output of a node that has ended or is silent, without stack traces.
+
+    Java names a wrong option there, and no rule knows all its sentences.
+    """
+    lines = [line for line in outcome["lines"] if line[:1].strip()][-LINES_SHOWN:]
+    is_known = outcome["running"] and outcome["answered"]
+    return "" if is_known or not lines else "Its output ends with: " + " | ".join(lines)
 
 
 def with_copies(words: Sequence[str], copies: Mapping[str, str]) -> list[str]:

@@ -15,7 +15,7 @@ from ...basics.errors import AetherError, Data, explain
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
 from ...cluster.plan import Plan, Step, Want
-from ...host.scratch import Node, Runner
+from ...host.scratch import Node, Runner, last_words
 from ..members import node as node_operation
 from ..members import quorum_check
 from ..members.hosts import with_hosts
@@ -108,7 +108,13 @@ class ScratchCluster:
         """In the place of aether_service."""
         step, done = arguments["step"], {"changed": True, "changed_files": []}
         self.stop(step.node)
-        return done if arguments["state"] == "stopped" else {**done, "start": self.start(step)}
+        if arguments["state"] == "stopped":
+            return done
+        start = self.start(step)
+        if not start["running"]:
+            text = "%s has ended with %s at its start. %s"
+            raise AetherError("exited", text % (step.node, start["exit_code"], last_words(start)))
+        return {**done, "start": start}
 
     def _host(self, name: str) -> Data:
         """What a plan needs of plugin_utils/host_facts.py."""
