@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.way_back
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch import (
     Scratch,
+    last_words,
     with_copies,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import (
@@ -24,7 +25,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_fil
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.scratch_node import (
     ScratchNode,
-    last_words,
 )
 
 ENTRIES = ("n1:10.0.0.1:8090", "n2:10.0.0.2:8090", "n3:10.0.0.3:8090")

@@ -45,7 +45,8 @@ class Nodes:
                 break
             world.advance(0.5)
         lines, code = world.log(name).splitlines(), world.exit_code(name)
-        return {"running": name in world.running, "exit_code": code, "lines": lines}
+        runs = name in world.running
+        return {"running": runs, "answered": runs, "exit_code": code, "lines": lines}
 
     def exchange(self, endpoint, method, path, content, headers, most):
         node = self.world.running.get(endpoint.name)
@@ -150,3 +151,12 @@ def test_a_row_without_evidence_or_with_a_crash_is_bad(rehearse):
     rows = [Row("silent", "", lambda cluster: ""), Row("crash", "", lambda cluster: {}["key"])]
     with mock.patch.dict(rehearsal.ROWS, rc4=rows):
         assert rehearse()["not_good"] == ["silent", "crash"]
+
+
+def test_a_node_that_cannot_start_shows_its_last_words(rehearse):
+    options = Rehearsal({}, "rc4").options()
+    options["nodes"][0]["files"][0]["content"] = "[broken"
+    with mock.patch.object(Rehearsal, "options", return_value=options):
+        form = rehearse()["by_name"]["form"]
+    assert form["result"] == "bad" and "n1 has ended with 65" in form["evidence"]
+    assert "refusing to start" in form["evidence"]
