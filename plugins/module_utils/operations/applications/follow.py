@@ -162,7 +162,7 @@ def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
         look = session.observe()
         removed = session.entries.unwanted = names.difference(look.layout.targets)
         there = {a for view in look.answering for a in (*view.placed, *(view.loaded or ()))}
-        return not removed & there, "waiting until %s has gone" % _names(removed & there)
+        return not removed & there, "waiting for the removal of %s" % _names(removed & there)
 
     session.wait(poll, UNLOADED_WITHIN, longest_pause=SOON)
     session.entries.unwanted = unwanted
