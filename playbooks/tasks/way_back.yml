@@ -59,10 +59,10 @@
       ansible.builtin.set_fact:
         aether__back_failure: "{{ inventory_hostname }}: {{ ansible_failed_result.msg }}"
 
-- name: Start the former members, one at a time
-  ansible.builtin.include_tasks: start_former.yml
-  loop: "{{ aether__back.steps | list }}"
-  loop_control: {loop_var: aether__starting}
+- name: Form the former cluster
+  ansible.builtin.include_tasks: form_former.yml
+  loop: "{{ range(1, aether__back.tries + 1) | list }}"
+  loop_control: {loop_var: aether__try}
 
 - name: Fail if too few former members have started
   ansible.builtin.fail: *no_way_back

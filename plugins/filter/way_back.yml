@@ -26,6 +26,7 @@ RETURN:
   _value:
     description:
       - C(obstacle), why the former cluster cannot come back, else empty. C(steps) by host, in their order, each with the former cluster C(port).
+      - C(tries), how often the cluster may be formed until it has its majority.
       - C(since), the time of the first stop; C(down), a sentence with the seconds since then.
       - Without an obstacle also C(connection), the options that reach the former members, and C(msg).
     type: dict

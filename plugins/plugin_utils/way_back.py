@@ -25,6 +25,10 @@ from .node_files import NodeFiles
 from .plain import plain
 from .variables import HostVariables
 
+# The first writes of a new cluster may hang for good (docs/product.md 2). It has no state yet, so
+# forming it once more loses nothing.
+TRIES = 3
+
 
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
     """See note_for_way_back.yml."""
@@ -84,6 +88,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     down = "The cluster has been down for %.0f s." % (time.time() - since)
     found: dict[str, Any] = {
         "steps": {},
+        "tries": 1,
         "since": since,
         "down": down if since else "The cluster is down.",
     }
@@ -108,6 +113,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     return {
         **found,
         "obstacle": "",
+        "tries": 1 if any(step.get("node_id") for step in steps) else TRIES,  # an id starts once
         "steps": {s["host"]: {**s, "port": noted[s["host"]].cluster_port} for s in steps},
         # A task with endpoints of its own cannot copy JARs between the hosts.
         "connection": connection if endpoints == own else {**connection, "endpoints": endpoints},
