@@ -155,7 +155,7 @@ def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
     monkeypatch.setattr(deploy.stand_in, "once_more", stays)
     said, look = [], SimpleNamespace(answering=[SimpleNamespace(loaded={loaded})])
     former = SimpleNamespace(blueprint=SimpleNamespace(id="org.example:shop:1.0.0"))
-    deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append), former)
+    deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append, dialect=v1), former)
     assert said == (["It stays."] if "former" in loaded else [])
 
 
