@@ -10,6 +10,7 @@ import json
 import sys
 
 import pytest
+import test_adopt
 import test_plays_of_members
 import test_recover
 from lab import Lab
@@ -117,6 +118,6 @@ def test_undeploy(lab, play):
 
 
 def test_no_play_of_readme_lacks_a_test():
-    modules = (test_plays_of_members, test_recover, sys.modules[__name__])
+    modules = (test_adopt, test_plays_of_members, test_recover, sys.modules[__name__])
     tests = {name for m in modules for name, value in vars(m).items() if callable(value)}
     assert {"test_" + play for play in commands()} - tests == set()
