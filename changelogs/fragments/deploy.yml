@@ -1,5 +1,6 @@
 minor_changes:
-  - deploy - copies the libraries of ``[shared]`` and ``[infra]``, and so do changes of members and restores. It refuses a new slice whose library or called slice is missing, or that needs a newer library than the nodes have loaded.
+  - deploy - copies the libraries of ``[shared]`` and ``[infra]``, and so do changes of members and restores. It refuses a new slice whose
+    library or called slice is missing, or that needs a newer library than the nodes have loaded.
   - deploy - shows a table of the slices that change, and one line for each reason of a refusal. The tables of ``status`` and ``slices`` are narrower.
 bugfixes:
   - A blueprint is applied again when the product has removed it because a caller started too early, and never while its removal goes on.
