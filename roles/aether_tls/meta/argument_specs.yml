@@ -20,7 +20,8 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          The secret from which every node derives the certificate authority and its own certificate, 16 characters or more, from a vault. 1.0.0-rc4 needs it also without TLS. Not for the runbook's API.
+          The secret from which every node derives the certificate authority and its own certificate, 16 characters or more, from a vault.
+          1.0.0-rc4 needs it also without TLS. Not for the runbook's API.
       aether_api_keys:
         type: list
         elements: dict
