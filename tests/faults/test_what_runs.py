@@ -82,6 +82,8 @@ def test_a_new_address(lab, monkeypatch):
 def test_a_host_from_a_snapshot(lab):
     newer = {"aether_jar": str(sandbox.jar(release="two"))}
     lab.play("upgrade", THREE, "--limit", "n1,n2", aether_trial_seconds=0, **newer)
+    for host in THREE:  # else the nodes say that they have a remote repository
+        lab.switch_now(host, artifacts="none")
     lab.pool.exec("n3", "sh", "-c", "rm -r /var/lib/aether/repository/*")
     assert "the host lacks the JAR of" in lab.play("site", THREE, **newer).text
     status = lab.play("status", THREE, **newer).text
