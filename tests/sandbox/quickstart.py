@@ -133,7 +133,9 @@ def up(options) -> None:
             slices += ["-e", "sandbox_example=blueprint-rc4.toml"] if is_rc4 else []
             play(three, "tests/sandbox/playbooks/blueprint.yml", *slices, brief=True)
     progress.step("Grow the cluster to five")
-    play(five, "pragmatica.aether.add_node", *(["-e", "aether_yes=true"] if is_rc4 else []))  # there it has a downtime, and asks
+    # On rc4 it has a downtime, so it asks, and saves the state with the blueprint's file.
+    anew = ["-e", "aether_yes=true", "-e", "aether_blueprint_files=" + (options.blueprint or "tests/sandbox/blueprint-rc4.toml")]
+    play(five, "pragmatica.aether.add_node", *(anew if is_rc4 else []))
     print(NEXT.format(five=five.relative_to(ROOT)), end="")
     if options.api == RUNBOOK:
         print("The runbook's own commands: %s --host %s:8080 -c 'slices list'" % (sandbox.CLI.relative_to(ROOT), pool.ip("n1")))
