@@ -56,7 +56,7 @@ def installed_collection(name: str) -> bool:
 
 def shows_state(apis: Sequence[str]) -> bool:
     """Whether each of these values of the option ``api`` lets a keeper save the state."""
-    return all(Session.api_named(api).SHOWS_STATE for api in apis)
+    return all(Session.with_api(api).api.SHOWS_STATE for api in apis)
 
 
 def without_credentials(value: Any) -> str:

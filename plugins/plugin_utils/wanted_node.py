@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.generations.nodes import NODES, api_started_with
 from ..module_utils.host.node_jar import generation_on
 from ..module_utils.host.running import digest, text_of, without_secrets
 from .node_files import NO_STEP, NodeFiles
@@ -27,7 +27,7 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """
     peers = seen["peers"] or NO_STEP["entries"]
-    api = api_of(generation_on(seen), "v1" if peers[0].count(":") == 2 else "runbook")
+    api = api_started_with(generation_on(seen), peers)
     step = {
         **NO_STEP,
         "node": node_id,

@@ -30,7 +30,7 @@ GOOD = {"node_id": "n1", "peers": PEERS, "heap": "512m", "gc": "zgc", "content":
 
 def errors(**differs):
     given = parameters(config_check, **{**GOOD, **differs})
-    return " ".join(config_check.check(given, Session.api_named(given["api"]).HAS_IDS))
+    return " ".join(config_check.check(given, Session.with_api(given["api"])))
 
 
 def test_a_good_configuration_has_no_errors():

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config_rules import SHORTEST_SECRET, secret_findings
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config_rules import SHORTEST_SECRET
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
@@ -30,12 +30,13 @@ ADMIN = {"key": KEY, "name": "ops", "role": "ADMIN"}
 
 def found(own_ca="", files=(), **given):
     nothing = dict.fromkeys(["tls_key", "client_key", "cluster_secret"], "")
-    return list(secret_findings({**nothing, "api": "v1", "tls": False, "api_keys": [], **given}, own_ca, files))
+    node = Session.with_api(given.get("api", "v1")).node
+    return list(node.secret_findings({**nothing, "tls": False, "api_keys": [], **given}, own_ca, files))
 
 
 @pytest.mark.parametrize("config", [
     {}, {"tls": True, "cluster_secret": SECRET}, {"api_keys": [ADMIN]}, {"tls": True, "cluster_secret": SECRET, "api_keys": [ADMIN, {"key": KEY + "2", "name": "reader"}]},
-    {"api": "runbook"}, {"api": "runbook", "tls": True, "files": ["ca", "cert", "key"]},
+    {"api": "rc4", "cluster_secret": SECRET}, {"api": "runbook"}, {"api": "runbook", "tls": True, "files": ["ca", "cert", "key"]},
 ])
 def test_what_is_right(config):
     assert found(**config) == []
@@ -43,6 +44,7 @@ def test_what_is_right(config):
 
 @pytest.mark.parametrize(("config", "parts"), [
     ({"tls": True}, ["the nodes run without TLS"]),
+    ({"api": "rc4"}, ["no node of this release starts without it"]),
     ({"cluster_secret": SECRET}, ["the nodes run without TLS"]),
     ({"tls": True, "cluster_secret": "short"}, ["needs %d characters or more" % SHORTEST_SECRET]),
     ({"tls": True, "cluster_secret": "${env:SOMETHING_LONG}"}, ["which the product does not replace"]),

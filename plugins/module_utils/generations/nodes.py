@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from ..basics.release import RC4
 from ..host.node import Node
 from .alpha import node as alpha
@@ -23,3 +25,8 @@ def api_of(generation: str, otherwise: str = "auto") -> str:
     if otherwise == "runbook" or not generation and otherwise in NODES:
         return otherwise
     return "rc4" if generation == RC4 else "v1"
+
+
+def api_started_with(generation: str, peers: Sequence[str]) -> str:
+    """The API of a node with this ``--peers``. Those of the runbook have no ids."""
+    return api_of(generation, "v1" if peers[0].count(":") == 2 else "runbook")

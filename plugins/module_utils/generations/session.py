@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from ..api.client import Endpoint, EndpointTrouble
-from ..api.management.api import Api
 from ..api.node_release import shown_by
 from ..basics.errors import AetherError
 from ..basics.release import ALPHA, RC4
@@ -59,8 +58,8 @@ class Session(session.Session):
         return GENERATIONS[OF_RELEASES[name]] if is_other else self.generation
 
     @staticmethod
-    def api_named(name: str) -> Api:
-        return GENERATIONS.get(name, GENERATIONS[v1.NAME]).api
+    def with_api(name: str) -> Generation:
+        return GENERATIONS.get(name, GENERATIONS[v1.NAME])
 
     def _dialect_of(self, endpoint: Endpoint) -> str | None:
         """Empty for an unknown dialect, None if the endpoint does not show one.

@@ -89,57 +89,34 @@ def port_findings(config: Any, nodes: int) -> Iterator[str]:
         )
 
 
-def secret_findings(
-    config: Any, own_ca: str, files: Sequence[str], only_for_tls: bool = True
-) -> Iterator[str]:
-    """Errors in the options for TLS and keys (docs/product.md 7 and 10), without secrets.
+def authority_key(own_ca: str) -> str:
+    """``own_ca``: the folder of a private authority, empty without one."""
+    return os.path.expanduser(os.path.join(own_ca, AUTHORITY_KEY)) if own_ca else ""
 
-    ``own_ca``: the folder of a private authority. ``files``: certificates and key of the node.
-    ``only_for_tls``: whether a node runs without the secret, and has no other use for it.
-    """
-    authority = os.path.expanduser(os.path.join(own_ca, AUTHORITY_KEY)) if own_ca else ""
-    keys = open_keys([config["tls_key"], config["client_key"], authority])
+
+def key_file_findings(config: Any, own_ca: str) -> Iterator[str]:
+    """Private keys on the controller that others can read."""
+    keys = open_keys([config["tls_key"], config["client_key"], authority_key(own_ca)])
     for path, mode in sorted(keys.items()):
         yield (
             "%s has a private key, and other users can read it (mode %s). Run chmod 600, or encrypt"
             " it with ansible-vault." % (path, mode)
         )
-    tls, secret, api_keys = config["tls"], config["cluster_secret"] or "", config["api_keys"]
-    files = list(filter(None, files))
-    if config["api"] == "runbook":
-        if secret or api_keys:
-            yield (
-                "aether_cluster_secret and aether_api_keys are only for the API v1. Remove them."
-                " With the API of the runbook, TLS uses files, and there are no API keys."
-            )
-        if own_ca and files:
-            yield "aether_tls_own_ca and certificate files are both set. Keep one of them."
-        elif own_ca and not os.path.isfile(authority):
-            yield (
-                "There is no authority in %s (aether_tls_own_ca). Create it: ansible-playbook"
-                " pragmatica.aether.authority" % own_ca
-            )
-        elif tls and not own_ca and len(files) < 3:
-            yield (
-                "aether_tls is true, but not all of aether_tls_ca, aether_tls_cert and"
-                " aether_tls_key are set. Set them, or use a private authority (aether_tls_own_ca)."
-            )
-        return
-    if own_ca or files:
+
+
+def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+    """Errors in the options for TLS and keys (docs/product.md 7 and 10), without secrets.
+
+    For nodes that make their certificates from the secret. ``files``: certificates and key that
+    the inventory has for the node.
+    """
+    yield from key_file_findings(config, own_ca)
+    secret, api_keys = config["cluster_secret"] or "", config["api_keys"]
+    if own_ca or any(files):
         yield (
             "aether_tls_own_ca, aether_tls_ca, aether_tls_cert or aether_tls_key is set, but with"
             " the API v1 the product ignores such files. Remove them: certificates come from"
             " aether_cluster_secret."
-        )
-    if not (only_for_tls or secret):
-        yield (
-            "aether_cluster_secret is not set, and no node of this release starts without it. Set"
-            " it, from a vault, to %d characters or more." % SHORTEST_SECRET
-        )
-    if only_for_tls and bool(tls) != bool(secret):
-        yield (
-            "aether_tls: true and aether_cluster_secret need each other, else the nodes run without"
-            " TLS. Set both, the secret from a vault, or none."
         )
     if secret and (len(secret) < SHORTEST_SECRET or re.search(r"\$\{|\n", secret)):
         yield (

@@ -13,6 +13,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass
+from posixpath import dirname
 from shlex import quote
 
 # A node that an earlier release has started looks in the home of its user. So both are one folder.
@@ -93,9 +94,10 @@ class JarFolder:
     saved: str
 
     def checksums(self, artifacts: Iterable[str]) -> str:
-        """Prints "SHA-1  path" for each JAR that is there."""
+        """Prints "SHA-1  path" for each JAR that is there. A new host has none, and no user."""
         script = ENTER + ' || exit 0; shift; sha1sum "$@" 2>/dev/null; :'
-        return self._as_user(script, *map(path_of, artifacts))
+        if_installed = "[ -d %s ] || exit 0; " % quote(dirname(self.path))
+        return if_installed + self._as_user(script, *map(path_of, artifacts))
 
     def store(self, artifact: str, sha1: str) -> str:
         """Reads the JAR from the standard input. It is there whole, or not at all."""

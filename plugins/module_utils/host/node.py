@@ -29,6 +29,10 @@ class Setup(Protocol):
         """The variable ``aether_NAME``."""
 
 
+def tls_files(setup: Setup) -> list[str]:
+    return [setup["tls_ca"], setup["tls_cert"], setup["tls_key"]]
+
+
 class Membership(NamedTuple):
     """``names``: of the inventory, with those that are ``leaving``.
 
@@ -71,6 +75,9 @@ class Node(Protocol):
 
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
         """Why the node could not run like this, as sentences without secrets."""
+
+    def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+        """Those of them about TLS and keys. host/config_rules.py describes the arguments."""
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         """What is wrong with a start. host/startup.py describes both arguments."""

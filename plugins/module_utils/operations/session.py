@@ -119,7 +119,7 @@ class Session(ABC):
 
     @staticmethod
     @abstractmethod
-    def api_named(name: str) -> Api:
+    def with_api(name: str) -> Generation:
         """By the option ``api``. For ``auto``, the one that counts while nobody answers."""
 
     def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Generation:

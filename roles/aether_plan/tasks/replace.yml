@@ -12,14 +12,6 @@
     quiet: true
   run_once: true
 
-# With a new id, every other member restarts once. With only two members left, none can restart.
-- name: Refuse a new id in a cluster of three
-  ansible.builtin.assert:
-    that: aether__members | length > 3 or aether_replace in aether__members | map(attribute='id')
-    fail_msg: No changes were made. The new host needs the old id, set its aether_node_id to {{ aether_replace }}. [needs_old_id]
-    quiet: true
-  run_once: true
-
 - name: Look at the old host
   pragmatica.aether.aether_host_info:
     service: &old "{{ hostvars[aether_old_host].aether_service_name | default('aether') }}"
@@ -27,6 +19,16 @@
   delegate_to: "{{ aether_old_host }}"
   run_once: true
   register: aether__old
+
+# With a new id, every other member restarts once. With only two members left, none can restart.
+# Where the host notes its ids, each start has a new one, and nobody else restarts.
+- name: Refuse a new id in a cluster of three
+  ansible.builtin.assert:
+    that: aether__members | length > 3 or aether_replace in aether__members | map(attribute='id')
+    fail_msg: No changes were made. The new host needs the old id, set its aether_node_id to {{ aether_replace }}. [needs_old_id]
+    quiet: true
+  run_once: true
+  when: aether__old.last_id | default('') | length == 0
 
 # Two clusters may use the same ids.
 - name: Refuse to stop a node that is not the member to replace

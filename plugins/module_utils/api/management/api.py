@@ -54,6 +54,17 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
     METRICS: str
     CERTIFICATE: str
 
+    def __init__(self) -> None:
+        self.TELLS = {
+            "blueprints": ("cluster", self.blueprints),
+            "metrics": ("cluster", self.metrics),
+            "thresholds": ("cluster", self.thresholds),
+            "alerts": ("cluster", self.alerts),
+            "events": ("cluster", self.events),
+            "deployments": ("cluster", self.all_deployments),
+            "certificate": ("member", self.certificate),
+        }
+
     def read_view(self, client: Client, endpoint: Endpoint) -> View:
         """A member that cannot be read has a view with its ``trouble``.
 
@@ -114,6 +125,10 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
         """Of all nodes."""
         found = read(client, endpoint, self.METRICS).inner("load").each()
         return [{**_load(node, v), "heap_used": v.number("heap.used")} for node, v in found]
+
+    def alerts(self, client: Client, endpoint: Endpoint) -> Data:
+        """``active`` and ``history``. For a dialect that has them in ``TELLS``."""
+        raise NotImplementedError
 
     def certificate(self, client: Client, endpoint: Endpoint) -> Data:
         """The member's certificate. ``seconds_left`` and the times are None without one."""

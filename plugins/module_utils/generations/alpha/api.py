@@ -43,16 +43,8 @@ class V1(Api):
     NODE_CONFIG = "/api/config/node"
 
     def __init__(self) -> None:
-        self.TELLS = {
-            "blueprints": ("cluster", self.blueprints),
-            "metrics": ("cluster", self.metrics),
-            "thresholds": ("cluster", self.thresholds),
-            "alerts": ("cluster", self.alerts),
-            "events": ("cluster", self.events),
-            "deployments": ("cluster", self.all_deployments),
-            "certificate": ("member", self.certificate),
-            "workers": ("cluster", self.workers),
-        }
+        super().__init__()
+        self.TELLS["workers"] = ("cluster", self.workers)
 
     def recognise(self, answer: Answer) -> bool:
         """Whether this is v1's answer to ``GET /health``, which it does not have (3-ready)."""

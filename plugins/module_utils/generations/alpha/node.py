@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from ...basics.errors import Data
 from ...basics.findings import Finding
-from ...host.config_rules import port_findings, secret_findings
+from ...host.config_rules import authority_key, key_file_findings, port_findings, secret_findings
 from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
-from ...host.node import Membership, Setup
+from ...host.node import Membership, Setup, tls_files
 from ...host.startup import Facts
 from .startup import check_start
 
@@ -94,7 +96,7 @@ class Node:
         return not setup["tls"]
 
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
-        yield from _of_secrets(setup)
+        yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
         yield from port_findings(setup, setup.nodes)
         # Another number replaces that of the members in every majority (docs/product.md 2).
         in_file, count = dict(values(setup.wanted)).get("cluster.core_max"), len(members.names)
@@ -105,6 +107,14 @@ class Node:
                 " number of members (%d), so both sides of a cut network could change the cluster."
                 " Remove it." % count
             )
+
+    def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+        if bool(config["tls"]) != bool(config["cluster_secret"]):
+            yield (
+                "aether_tls: true and aether_cluster_secret need each other, else the nodes run"
+                " without TLS. Set both, the secret from a vault, or none."
+            )
+        yield from secret_findings(config, own_ca, files)
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         return check_start(start, wanted)
@@ -129,13 +139,29 @@ class RunbookNode(Node):
         return False
 
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
-        yield from _of_secrets(setup)
+        yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
         yield from port_findings(setup, 1)
+
+    def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+        yield from key_file_findings(config, own_ca)
+        if config["cluster_secret"] or config["api_keys"]:
+            yield (
+                "aether_cluster_secret and aether_api_keys are only for the API v1. Remove them."
+                " With the API of the runbook, TLS uses files, and there are no API keys."
+            )
+        given = list(filter(None, files))
+        if own_ca and given:
+            yield "aether_tls_own_ca and certificate files are both set. Keep one of them."
+        elif own_ca and not os.path.isfile(authority_key(own_ca)):
+            yield (
+                "There is no authority in %s (aether_tls_own_ca). Create it: ansible-playbook"
+                " pragmatica.aether.authority" % own_ca
+            )
+        elif config["tls"] and not own_ca and len(given) < 3:
+            yield (
+                "aether_tls is true, but not all of aether_tls_ca, aether_tls_cert and"
+                " aether_tls_key are set. Set them, or use a private authority (aether_tls_own_ca)."
+            )
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         return check_start(start, {**wanted, "quiet": True})
-
-
-def _of_secrets(setup: Setup) -> Iterator[str]:
-    files = [setup["tls_ca"], setup["tls_cert"], setup["tls_key"]]
-    return secret_findings(setup, setup["tls_own_ca"], files)

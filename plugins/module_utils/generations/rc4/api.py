@@ -57,17 +57,6 @@ class Rc4(Applications):
     CONFIG = "/api/v1/config"
     NODE_CONFIG = "/api/v1/config/nodes"
 
-    def __init__(self) -> None:
-        self.TELLS = {
-            "blueprints": ("cluster", self.blueprints),
-            "metrics": ("cluster", self.metrics),
-            "thresholds": ("cluster", self.thresholds),
-            "alerts": ("cluster", self.alerts),
-            "events": ("cluster", self.events),
-            "deployments": ("cluster", self.all_deployments),
-            "certificate": ("member", self.certificate),
-        }
-
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
         """Without its own id in the path, a node forwards the request to the leader."""
         client.allow_admin_key()

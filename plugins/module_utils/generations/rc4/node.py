@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
 
 from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding
 from ...host import startup
-from ...host.config_rules import port_findings, secret_findings
+from ...host.config_rules import SHORTEST_SECRET, port_findings, secret_findings
 from ...host.configuration import OWN, Configuration, Tree, configure, values
-from ...host.node import Membership, Setup
+from ...host.node import Membership, Setup, tls_files
 from ...host.running import USED_IDS
 from ...host.startup import Facts
 from .ids import fresh_number, id_of, name_of
@@ -134,8 +135,7 @@ class Node:
         return False
 
     def findings(self, setup: Setup, members: Membership) -> Iterator[str]:
-        files = [setup["tls_ca"], setup["tls_cert"], setup["tls_key"]]
-        yield from secret_findings(setup, setup["tls_own_ca"], files, only_for_tls=False)
+        yield from self.secret_findings(setup, setup["tls_own_ca"], tls_files(setup))
         yield from port_findings(setup, setup.nodes)
         yield from _of_names(setup, members.names)
         given, count = dict(values(setup.wanted)), len({*members.names} - {*members.leaving})
@@ -148,6 +148,14 @@ class Node:
                 " and the cluster is to have %d. Remove the section for this change."
                 % (members.before, count)
             )
+
+    def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+        if not config["cluster_secret"]:
+            yield (
+                "aether_cluster_secret is not set, and no node of this release starts without it."
+                " Set it, from a vault, to %d characters or more." % SHORTEST_SECRET
+            )
+        yield from secret_findings(config, own_ca, files)
 
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         found = [

@@ -16,8 +16,9 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.names import is_node_id
 from ...basics.options import options
 from ...basics.text_files import toml
-from ...host.config_rules import list_findings, peer_findings, port_findings, secret_findings
+from ...host.config_rules import list_findings, peer_findings, port_findings
 from ...host.configuration import SIZES, broken_rule, values
+from ..generation import Generation
 from ..session import Session
 
 KEY_SPEC = {
@@ -48,8 +49,7 @@ NEEDS_CLUSTER = False
 
 def run(params: Options, sessions: type[Session]) -> Data:
     """Raises AetherError (``bad_config``) with all findings at once."""
-    has_ids = sessions.api_named(params["api"]).HAS_IDS
-    findings, node = list(check(params, has_ids)), params["node_id"]
+    findings, node = list(check(params, sessions.with_api(params["api"]))), params["node_id"]
     if findings:
         text = "The configuration of %s is refused, nothing was written. %s"
         raise AetherError("bad_config", text % (node, " ".join(findings)), findings=findings)
@@ -57,10 +57,9 @@ def run(params: Options, sessions: type[Session]) -> Data:
     return {"changed": False, "msg": text, "findings": []}
 
 
-def check(config: Mapping[str, Any], has_ids: bool) -> Iterator[str]:
-    """``has_ids``: else the members show no peer lists, and a peer is only its address."""
+def check(config: Mapping[str, Any], generation: Generation) -> Iterator[str]:
     node, peers = config["node_id"], config["peers"]
-    if not has_ids:
+    if not generation.api.HAS_IDS:  # a peer is only its address, and no member shows its list
         yield from peer_findings(config["socket"], peers, has_ids=False)
     else:
         yield from peer_findings(node, peers)
@@ -92,4 +91,4 @@ def check(config: Mapping[str, Any], has_ids: bool) -> Iterator[str]:
             yield "cluster.ports.%s is not %d, with which the service is started." % (name, port)
     nodes = in_file.get("cluster.nodes", SIZES[0])
     yield from port_findings(config, nodes if config["content"] and nodes in SIZES else 1)
-    yield from secret_findings(config, config["own_ca"], config["tls_files"])
+    yield from generation.node.secret_findings(config, config["own_ca"], config["tls_files"])
