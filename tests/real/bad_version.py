@@ -34,7 +34,6 @@ def bad_version(cluster: Cluster) -> None:
     with Requests(members, cluster.slice.route) as requests:
         options = ("-e", "blueprint=%s" % file, "-e", "allow_swap=true")
         result = cluster.play("scale_slices", cluster.members, *options)
-    down = [when for when, reasons in requests.failures if len(reasons) == len(members)]
     time.sleep(SETTLED_WITHIN)
     faults = cluster.faults(cluster.members)
     if "Restored: " not in result.output:
@@ -48,7 +47,7 @@ def bad_version(cluster: Cluster) -> None:
         **dict.fromkeys(MEASURED),
         "what": WHAT,
         "ended": "; ".join(faults) or "well",
-        "seconds": round(max(down) - min(down), 1) if down else 0.0,
+        "seconds": round(result.seconds, 1),
         "requests": requests.sent,
         "failed_requests": requests.failed,
         "retried_requests": requests.retried,

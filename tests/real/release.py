@@ -73,7 +73,7 @@ def measured(cluster: Cluster, version: Slice, what: str, code: str = "") -> Req
         **dict.fromkeys(MEASURED),
         "what": "`deploy`: " + what,
         "ended": "; ".join(faults) or "well",
-        "seconds": round(outage(requests), 1),
+        "seconds": round(result.seconds, 1),
         "requests": requests.sent,
         "failed_requests": requests.failed,
         "retried_requests": requests.retried,

@@ -10,7 +10,9 @@ import json
 import statistics
 from collections import Counter
 from pathlib import Path
-from typing import Callable, Dict, List, Mapping, Sequence, Tuple
+from typing import Dict, List, Mapping, Sequence, Tuple
+
+from client import REQUESTS_PER_SECOND
 
 KEY = ("release", "what", "conditions")  # records that agree in these are runs of the same kind
 HEAD = """# The plays on the real product
@@ -25,16 +27,15 @@ The play `rehearse` tries its JAR in minutes.
 * *release*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
 * *ended well*: the play succeeded. Every member has the right peer list, the blueprint, the
   threshold and the artifact that were there before, and runs the slices that it shows.
-* *out of sync*: starts of a node that never got the cluster's state.
-* *seconds*: of the play. For `deploy` of one slice, those in which requests failed. Without a play,
-  those until the cluster is whole again.
-* *gap in writes*: the longest time between two successful writes of a client that tries the next
-  member when one fails. A dash: nothing was written.
+* *seconds*: of the play. Without a play, those until the cluster is whole again.
 * *failed requests*: a client sent 20 requests a second to a slice. They failed when every member
   failed them. In brackets: requests that one member failed and another one answered.
+* *outage*: the failed requests of an average run, as seconds. A dash: no client asked.
 
-| release | play | conditions | runs | ended well | out of sync | seconds: median, slowest | gap in writes | failed requests | date |
-|---|---|---|---|---|---|---|---|---|---|
+`.dev/real/results.jsonl` has each run, also with its starts out of sync and its longest gap in writes.
+
+| release | play | conditions | ended well | seconds: median, slowest | outage | failed requests | date |
+|---|---|---|---|---|---|---|---|
 """
 
 
@@ -76,24 +77,19 @@ def rows_of(table: Path) -> Dict[Tuple[str, ...], Sequence[str]]:
 def row(records: Sequence[Mapping[str, object]]) -> List[str]:
     """The cells after the key, for all runs of one kind."""
 
-    def over_all(name: str, combine: Callable) -> str:
-        values = [record[name] for record in records if record[name] is not None]
-        return str(combine(values)) if values else "-"
-
     ends = Counter(str(record["ended"]).replace("|", "/") for record in records)
     ended = ["%d of %d" % (ends.pop("well", 0), len(records))]
     ended += ["%d x %s" % (count, reason) for reason, count in ends.items()]
     seconds = [record["seconds"] for record in records]
-    requests = over_all("failed_requests", sum)
-    if requests != "-":
-        others = over_all("requests", sum), over_all("retried_requests", sum)
-        requests += " of %s (%s)" % others
+    asked = [record for record in records if record["failed_requests"] is not None]
+    failed, sent, retried = (
+        sum(record[name] for record in asked)
+        for name in ("failed_requests", "requests", "retried_requests")
+    )
     return [
-        str(len(records)),
         "; ".join(ended),
-        over_all("starts_out_of_sync", sum),
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
-        over_all("longest_write_gap", max),
-        requests,
+        "%.0f" % (failed / REQUESTS_PER_SECOND / len(asked)) if asked else "-",
+        "%d of %d (%d)" % (failed, sent, retried) if asked else "-",
         str(records[-1]["at"]).partition("T")[0],
     ]
