@@ -21,6 +21,9 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         status = lab.play("status").text
         assert "n2-1" in status and "Release: 1.0.0-rc4" in status and "Saved state" in status
         assert "Needs attention" not in status
+        assert "org.example" in lab.play("slices").text
+        for play in ("capacity", "migrations", "preflight"):
+            lab.play(play)
 
         lab.pool.kill("n3")
         lab.pool.boot("n3")

@@ -107,7 +107,7 @@ def test_the_way_back_has_fresh_ids(tmp_path):
         assert lab.is_cluster(THREE) and lab.serves(THREE)
 
 
-def test_a_play_that_is_killed_goes_on(tmp_path):
+def test_a_play_that_is_killed_goes_on_and_a_majority_is_recovered(tmp_path):
     """Each run comes one step further than the one before."""
     with Rc4Lab("t-killed", FIVE, tmp_path) as lab, lab.watched() as witness:
         lab.play_until("site", THREE, "Step 2 of 3", kill)
@@ -124,3 +124,31 @@ def test_a_play_that_is_killed_goes_on(tmp_path):
                 lab.play_until("add_node", FIVE, line, kill)
         forms_anew(lab, witness, "add_node", FIVE, FIVE)
         assert lab.play("add_node").changes == []
+
+        lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
+        with witness.excusing("the majority is lost"):
+            for host in ("n3", "n4", "n5"):
+                lab.pool.kill(host)
+            lab.pool.boot("n3")
+            lab.wait(lambda: not any(map(lab.runs, THREE)), "the others to halt")
+        lab.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
+        lab.play("recover", given={"aether_remove": "n4,n5", "aether_remove_dead": True})
+        assert lab.is_cluster(THREE) and lab.serves(THREE)
+        for host in ("n4", "n5"):  # their nodes stay down
+            lab.pool.boot(host)
+        assert not lab.runs("n4") and lab.is_cluster(THREE)
+
+
+def test_a_replacement_that_is_killed_goes_on(tmp_path):
+    with Rc4Lab("t-killed-3", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
+        lab.variables["aether_keeper"] = False
+        lab.play("site")
+
+        def when_a_node_is_down(process):
+            lab.wait(lambda: not all(map(lab.runs, THREE)), "a node to stop")
+            kill(process)
+
+        lab.play_until("rolling_restart", THREE, "PLAY [Plan", when_a_node_is_down)
+        lab.play_until("rolling_restart", THREE, "Step 1 of", kill)
+        lab.play("site")
+        assert lab.is_cluster(THREE)

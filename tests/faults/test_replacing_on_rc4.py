@@ -26,16 +26,15 @@ def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
 
 def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_path):
     """No provider confirms the end of the founder n1, so that record stays open."""
-    with Rc4Lab("t-moves", [*THREE, "n4"], tmp_path) as lab, lab.watched():
+    with Rc4Lab("t-moves", [*THREE, "n4", "n5"], tmp_path) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
         lab.play("site", THREE)
 
-        def move(name, **more):
-            hosts = [host for host in lab.hosts if host != name]
+        def move(name, hosts, **more):
             given = {"aether_replace": name, "aether_old_host": name}
             return lab.play("replace_node", hosts, others=[name], given=given, **more)
 
-        assert "[cannot_replace]" in move("n1", ids={"n4": "n1"}).text
-        assert lab.node_id("n4") == "n1-2" and lab.is_cluster(["n2", "n3", "n4"])
-        refused = move("n2", ids={"n1": "n2", "n4": "n1"}, ok=False)
+        assert "[cannot_replace]" in move("n1", ["n2", "n3", "n4"]).text
+        assert lab.node_id("n4") == "n4-2" and lab.is_cluster(["n2", "n3", "n4"])
+        refused = move("n2", ["n3", "n4", "n5"], ids={"n5": "n2"}, ok=False)
         assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()
