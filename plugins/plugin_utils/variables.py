@@ -86,6 +86,9 @@ def options() -> Specs:
     return found
 
 
+options()  # read once here: Ansible forks a process from this one for each host of a task
+
+
 @cache
 def of_nodes() -> list[str]:
     """The variables that a change of a member may need: those of every role but the exporter's."""

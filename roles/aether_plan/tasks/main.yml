@@ -20,7 +20,8 @@
     tasks_from: look.yml
   ignore_unreachable: true
   vars:
-    aether__cpu_seconds: 0.5
+    # Only a refusal needs this, and on busy processors it takes 15 s.
+    aether__cpu_seconds: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
     aether__is_verified: true
 
 - name: Read the nodes that were installed by hand
