@@ -76,6 +76,7 @@ replace_node:
     description: >-
       The same id once more, where the old host cannot be reached, to say that it never comes back; this or O(aether_old_host) is needed. For
       C(full_restart) and C(recover) the ids, with commas between them, that stand in the members' lists and not in the inventory any more.
+      For C(uninstall) also those whose hosts are unreachable.
   aether_old_host:
     type: str
     description: The inventory name of the old host, which is not in C(aether_nodes) any more and is still reached; its node is stopped and kept from starting.
@@ -266,3 +267,8 @@ migrations:
     aliases: [version]
     type: int
     description: The version for O(aether_migration_baseline). By default the one that the cluster shows.
+uninstall:
+  aether_remove_states:
+    type: bool
+    default: false
+    description: Whether the saved states on the hosts are removed, too. Else they move to the folder C(uninstalled) in O(aether_keeper_dir).

@@ -53,6 +53,7 @@ plugin_routing:
     aether_preflight_info: *host
     aether_reach_info: *host
     aether_support_info: *host
+    aether_uninstall: *host
     aether_start_info:
       redirect: pragmatica.aether.aether_service
   filter:

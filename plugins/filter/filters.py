@@ -25,6 +25,7 @@ from ..plugin_utils.newest_state import newest_state
 from ..plugin_utils.node_files import node_secrets
 from ..plugin_utils.program_files import exporter_files, keeper_files
 from ..plugin_utils.steps_left import pauses, planned, starts_at_once, steps_left
+from ..plugin_utils.uninstalling import uninstall_plan
 from ..plugin_utils.variables import HostVariables, options, refusing, wrong_variables
 from ..plugin_utils.way_back import note_for_way_back, way_back
 
@@ -89,6 +90,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     shows_state,
     steps_left,
     unchecked,
+    uninstall_plan,
     uses_facts,
     watching,
     way_back,

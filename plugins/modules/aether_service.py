@@ -96,6 +96,13 @@ options:
     type: list
     elements: path
     default: []
+  purge:
+    description:
+      - With O(state=stopped), remove unit, configuration and data of this node or keeper.
+      - Releases, users, saved states and files of others stay.
+    type: bool
+    default: false
+    version_added: 0.5.0
   install_dir:
     description: Where C(releases/) and the link C(current) are.
     type: path
@@ -289,6 +296,7 @@ from ..module_utils.host.belonging import node_id_of, with_identity
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.process import end
+from ..module_utils.host.removal import purge
 from ..module_utils.host.running import UNIT, overwritten, refuse_foreign
 from ..module_utils.host.service import last_start, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
@@ -315,7 +323,7 @@ ARGUMENT_SPEC = {
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
-    **options(process=""),
+    **options(process="", purge=False),
     **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
 }
 
@@ -396,6 +404,8 @@ def main() -> None:
         files.keep({})  # nothing of them can come back
         if is_real:
             systemctl(module, "daemon-reload")
+    if state == "stopped" and given["purge"]:
+        files.changed += purge(module)
     changed = acted or bool(files.changed)
     result = {"changed": changed, "changed_files": files.changed, "diff": files.diffs, **noted}
     if given["report"] and state != "stopped" and (is_real or not changed):

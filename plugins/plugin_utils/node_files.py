@@ -74,9 +74,7 @@ class NodeFiles:
             more = {"seconds": self["lock_seconds"], "path": self["lock_path"]}
             found["lock"] = {**self.step["lock"], **more}
         if self.step["action"] == "stop":
-            # What only this cluster needs. With the unit, which comes last, a purge is complete.
-            own = [self["data_dir"], self["config_dir"], self.unit_path + ".d", self.unit_path]
-            return {**found, "enabled": False, "absent": own if self["purge"] else []}
+            return {**found, "enabled": False, "absent": [], "purge": self["purge"]}
         fence = self.unit_path + ".d/replaced.conf"
         found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
         return taking_over(found, self.step["adoption"]) if self.step.get("adoption") else found

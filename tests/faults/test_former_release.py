@@ -27,12 +27,16 @@ def proxies(name):
     return {variable: "http://%s:3128" % name for variable in ("HTTP_PROXY", "HTTPS_PROXY")}
 
 
-@pytest.fixture(scope="module")
-def lab(tmp_path_factory):
-    collections = tmp_path_factory.mktemp("collections")
+def former_release(collections):
+    """Put it into this folder. Returns the environment in which plays use it."""
     packed = subprocess.run(["git", "archive", RELEASE], cwd=ROOT, check=True, capture_output=True)
     with tarfile.open(fileobj=io.BytesIO(packed.stdout)) as archive:
         archive.extractall(collections / "ansible_collections/pragmatica/aether", filter="data")
+    return {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
+
+
+@pytest.fixture(scope="module")
+def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("former")
     with Lab("t-former", THREE, folder, time_factor=0.2, formation="ok") as made:
         made.variables = {
@@ -40,7 +44,7 @@ def lab(tmp_path_factory):
             "aether_java_options": [OPTION],
             "aether_keeper": True,
         }
-        made.more = {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
+        made.more = former_release(tmp_path_factory.mktemp("collections"))
         made.form(THREE)
         made.more = {}
         yield made

@@ -117,6 +117,13 @@ def test_undeploy(lab, play):
     assert lab.active("n1") == 0
 
 
+def test_uninstall(lab, play):
+    play.works(MEMBERS, monitoring=[WATCHER])
+    left = "find /etc /opt /var/lib -maxdepth 3 -name 'aether*' ! -name aether-sim.json; pgrep java"
+    found = {h: lab.pool.exec(h, "sh", "-c", left, check=False).stdout for h in (WATCHER, "n1")}
+    assert found[WATCHER] == "" and all("aether-state" in line for line in found["n1"].split())
+
+
 def test_no_play_of_readme_lacks_a_test():
     modules = (test_adopt, test_plays_of_members, test_recover, sys.modules[__name__])
     tests = {name for m in modules for name, value in vars(m).items() if callable(value)}

@@ -69,9 +69,9 @@ def test_a_host_may_differ_from_its_cluster():
 
 
 def test_a_node_that_leaves_keeps_its_files_unless_they_are_purged():
-    for purge, absent in ((False, []), (True, ["/var/lib/aether", "/etc/aether"])):
+    for purge in (False, True):
         service = NodeFiles({"aether_purge": purge}, {**STEP, "action": "stop"}).service()
-        assert service["absent"][:2] == absent and "files" not in service
+        assert service["purge"] is purge and "files" not in service
 
 
 def templated(value):

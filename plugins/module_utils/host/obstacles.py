@@ -46,7 +46,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     hidden = [path for path in used if not is_seen(path, given["service"])]
     text = "%s is in a folder that the service of the node cannot see. Use a path such as /opt."
     found = [
-        *_not_root(),
+        *not_root(),
         *(obstacle for folder in [*folders, UNITS] for obstacle in _not_writable(folder)),
         *(Obstacle("path", text % path) for path in hidden),
         *_closed(set(used).difference(hidden), given["user"], given["group"]),
@@ -63,7 +63,7 @@ def is_seen(path: str, service: str) -> bool:
     return not is_hidden or "ProtectHome" in text or "PrivateTmp" in text
 
 
-def _not_root() -> Iterator[Obstacle]:
+def not_root() -> Iterator[Obstacle]:
     if os.geteuid() != 0:
         yield Obstacle(
             "not_root",

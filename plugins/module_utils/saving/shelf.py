@@ -7,6 +7,7 @@
     FOLDER/
         CLUSTER-20261220T181500Z-12/    a saved state (saved.py) with its date and number
         confirmed.json                  when the cluster last showed the newest one
+        uninstalled/                    states of a cluster that was removed; no keeper reads them
 
 A file may be damaged. Then an older state is not taken for the newest one: ``confirmed.json`` has
 all versions, too.
@@ -31,6 +32,7 @@ from .versions import Report, Version, mark, version_from
 from .wanted_state import Removals
 
 CONFIRMED = "confirmed.json"
+SET_ASIDE = "uninstalled"
 FORMAT = 1
 FORM = {
     "clock": (float,),
@@ -41,6 +43,11 @@ FORM = {
     "deletions": ([str],),
     "past": ([str],),
 }
+
+
+def folder_name(cluster: str) -> str:
+    """How the folders of its states begin. tasks/find.yml does the same."""
+    return re.sub(r"[^A-Za-z0-9_.-]", "_", cluster)
 
 
 def clock() -> float:
@@ -56,8 +63,7 @@ class Shelf:
 
     def __init__(self, folder: str, cluster: str, keep: int, say: Callable[[str], None]):
         self.folder, self.cluster, self.keep, self.say = folder, cluster, keep, say
-        # Different characters in the name of a folder: tasks/find.yml does the same.
-        self.name = re.sub(r"[^A-Za-z0-9_.-]", "_", cluster)
+        self.name = folder_name(cluster)
         for left in Path(folder).glob("%s-????????T??????Z-*%s" % (self.name, PART)):
             shutil.rmtree(left, ignore_errors=True)  # the keeper was stopped while it saved
         memory = self._memory()
@@ -142,6 +148,8 @@ class Shelf:
     def _in_manifests(self) -> Iterator[Version]:
         """The versions in manifests, if the names of their folders have the same ones."""
         for manifest in list(Path(self.folder).rglob(MANIFEST)):
+            if manifest.is_relative_to(Path(self.folder, SET_ASIDE)):
+                continue
             try:
                 about = json.loads(manifest.read_text(encoding="utf-8"))
             except (OSError, ValueError, RecursionError):

@@ -16,7 +16,7 @@
     state: "{{ 'started' if aether__keeper_wanted else 'stopped' }}"
     enabled: "{{ aether__keeper_wanted }}"
     files: "{{ aether__keeper_files if aether__keeper_wanted else [] }}"
-    absent: "{{ aether__keeper_paths if aether__keeper_leaves else [] }}"
+    purge: "{{ aether__keeper_leaves }}"
     management_port: "{{ aether_keeper_port }}"
     timeout: 10
     settle: 0

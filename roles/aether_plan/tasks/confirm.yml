@@ -10,21 +10,10 @@
   when: aether__starts and not aether__has_new_hosts
 
 - name: Confirm the change
-  when: aether__asks and not (aether_yes | bool or ansible_check_mode)
+  ansible.builtin.import_tasks: ask.yml
+  when: aether__asks
   vars:
     aether__answer: "{{ aether_remove if aether_change == 'remove' else aether__cluster }}"
-  run_once: true
-  block:
-    - name: Ask for a confirmation
-      ansible.builtin.pause:
-        prompt: To confirm this plan, type {{ aether__answer }}
-      register: aether__typed
-
-    - name: Refuse without a confirmation
-      ansible.builtin.assert:
-        that: aether__typed.user_input | default('') == aether__answer
-        fail_msg: "No changes were made: '{{ aether__answer }}' was not typed. Without a terminal, confirm with -e aether_yes=true. [not_confirmed]"
-        quiet: true
 
 - name: Save the state on the controller and the hosts
   when: aether__plan.plan.save

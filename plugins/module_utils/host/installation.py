@@ -1,0 +1,270 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the collection has put on this host for a node, a keeper or an exporter, and what not.
+
+Only reads. A unit of the collection says where the files of its service are, whichever release has
+written it. Without a unit, the inventory says it. Others may have files in the same folders.
+"""
+
+from __future__ import annotations
+
+import grp
+import json
+import os
+import pwd
+import re
+import time
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass, field
+from glob import escape, glob
+from pathlib import Path
+from typing import Any
+
+from ..basics.errors import Data
+from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
+from .belonging import node_id_of, peers_of
+from .foreign_node import COPIES, RECORD
+from .machine import read_text
+from .running import ENVIRONMENT_FILES, FENCE, MARK, UNIT, USED_IDS, foreign
+from .shared_file import with_lines
+
+# Where the units of all releases name their folders and their user.
+IN_UNIT = {
+    "data_dir": r"^WorkingDirectory=(\S+)",
+    "config_dir": r"^EnvironmentFile=-(\S+)/secrets\.env$",
+    "install_dir": r"^ExecStart=.* (\S+)/(?:current/aether-node\.jar|aether_\w+\.py) ",
+    "user": r"^User=(\S+)",
+    "group": r"^Group=(\S+)",
+}
+FOLDERS = ("data_dir", "config_dir", "install_dir")
+# In the node's folder, besides what belongs to its user.
+OF_NODE = ("repository", "storage", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)
+CERTIFICATES = ("ca.pem", "node.pem", "node.key")
+PROGRAMS = ("current", "booting.py", "note-id.sh")
+RELEASE = "[0-9a-f]" * 12
+IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
+OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")
+OF_EXPORTER = ("exporter.json", "secrets.env", "ca.pem", "client.pem", "client.key")
+NO_LOGIN = "/usr/sbin/nologin"
+FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
+
+
+@dataclass
+class Part:
+    """What belongs to one service, in the order in which it is removed.
+
+    ``set_aside``: saved states, and where each is moved to. ``files``: data and configuration.
+    ``shared``: files that lose the collection's lines. ``programs``: what another cluster could use
+    again. ``folders``: they go if nothing is left in them. ``stays``: what else stays, in words;
+    ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
+    """
+
+    service: str
+    has_unit: bool
+    set_aside: dict[str, str] = field(default_factory=dict)
+    files: list[str] = field(default_factory=list)
+    shared: list[str] = field(default_factory=list)
+    user: str = ""
+    group: str = ""
+    programs: list[str] = field(default_factory=list)
+    folders: list[str] = field(default_factory=list)
+    stays: list[str] = field(default_factory=list)
+    named: list[str] = field(default_factory=list)
+    facts: Data = field(default_factory=dict)
+
+
+def is_own(path: str) -> bool:
+    return any(line.startswith(MARK) for line in read_text(path).splitlines())
+
+
+def named_in(unit: str) -> dict[str, str]:
+    """The keys of IN_UNIT that the text of a unit has."""
+    found = {name: re.search(pattern, unit, re.M) for name, pattern in IN_UNIT.items()}
+    return {name: os.path.normpath(match[1]) for name, match in found.items() if match}
+
+
+def inside(folder: str, *patterns: str) -> list[str]:
+    """What the folder has of these names, also if it was not written to its end."""
+    names = [pattern + ending for pattern in patterns for ending in ("", ".new")]
+    return sorted({path for name in names for path in glob(os.path.join(escape(folder), name))})
+
+
+def entries(folder: str) -> list[str]:
+    return inside(folder, "*", ".*")
+
+
+def read_json(path: str) -> Data:
+    try:
+        return dict(json.loads(read_text(path)))
+    except (TypeError, ValueError):
+        return {}
+
+
+class Installation:
+    """``leaving``: all services that are removed together. What other units name stays."""
+
+    def __init__(self, leaving: Collection[str]):
+        units = {path.stem: str(path) for path in Path(UNIT).parent.glob("*.service")}
+        self.leaving = leaving
+        self.others = {name: read_text(path) for name, path in units.items() if name not in leaving}
+        self.used = {
+            os.path.realpath(folder): name
+            for name in self.others
+            if is_own(units[name])
+            for folder in _folders_of(self.others[name])
+        }
+        self.mounts = [line.split()[1] for line in read_text("/proc/self/mounts").splitlines()]
+
+    def node(self, service: str, given: Mapping[str, Any], loaded_unit: str = "") -> Part:
+        """``given``: the keys of IN_UNIT. ``loaded_unit``: where systemd has found the service."""
+        part, named = self._begin(service, given)
+        data, config, install = (named[name] for name in FOLDERS)
+        unit, toml = read_text(UNIT % service), config + "/aether.toml"
+        not_ours = foreign(UNIT % service, loaded_unit, toml)
+        part.facts = {"node_id": node_id_of(unit), "peers": peers_of(unit), "foreign": not_ours}
+        releases = inside(install, "releases/" + RELEASE)
+        if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
+            return Part(service, has_unit=False, facts=part.facts)
+        if os.path.exists(COPIES % service):  # the user is older than the collection's files
+            part.stays += [COPIES % service, "the user " + named["user"]]
+            part.files += filter(os.path.exists, [RECORD % service])
+        else:
+            self._add_user(part, named["user"], named["group"], home=data)
+        if not (part.has_unit or releases):
+            return part
+        own = filter(lambda path: _belongs_to(path, named["user"]), entries(data))
+        part.files += self._take(part, data, {*own, *inside(data, *OF_NODE)})
+        shared = self._take(part, config, inside(config, *ENVIRONMENT_FILES))
+        part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
+        part.files += [path for path in shared if path not in part.shared]
+        written = [*filter(is_own, inside(config, "aether.toml")), *inside(config, *CERTIFICATES)]
+        part.files += self._take(part, config, written)
+        part.programs = self._take(part, install, [*inside(install, *PROGRAMS), *releases])
+        part.folders += [install + "/releases"] if install in part.folders else []
+        return part
+
+    def keeper(self, service: str) -> Part:
+        own = {"install_dir": "/opt/" + service, "config_dir": "/etc/" + service}
+        part, named = self._begin(service, own)
+        program, config = named["install_dir"], named["config_dir"]
+        settings = read_json(config + "/keeper.json")
+        part.facts = {name: settings[name] for name in ("cluster", "folder") if name in settings}
+        if part.has_unit or not os.path.exists(UNIT % service):
+            names = ("aether_keeper.py", "place_jars.py", "keeper", "aether", "__pycache__")
+            part.files += self._take(part, program, inside(program, *names))
+            part.files += self._take(part, config, inside(config, "secrets.env", "keeper.json"))
+        return part
+
+    def add_states(self, part: Part, folder: str, cluster: str, remove: bool) -> None:
+        """Those that stay are set aside: the keepers of a new cluster would restore them."""
+        aside, name = "%s/%s" % (folder, SET_ASIDE), folder_name(cluster)
+        pattern = name + "-????????T??????Z*"
+        states = self._take(part, folder, inside(folder, pattern))
+        notes = self._take(part, folder, inside(folder, *OF_KEEPER))
+        unfinished = self._take(part, folder, inside(folder, "full-restart"))
+        part.files[:0] = notes
+        if remove:
+            part.files += [*states, *unfinished, *self._take(part, aside, inside(aside, pattern))]
+        else:
+            part.set_aside = {path: "%s/%s" % (aside, os.path.basename(path)) for path in states}
+            for path in unfinished:
+                part.set_aside[path] = "%s/%s-%s-full-restart" % (aside, name, _written(path))
+            if part.set_aside or os.path.isdir(aside):
+                part.stays.append("the saved states, in " + aside)
+                part.named.append(aside)
+
+    def exporter(self, service: str, given: Mapping[str, Any], prometheus: Iterable[str]) -> Part:
+        """``prometheus``: the files of Prometheus that the collection may have written."""
+        part, named = self._begin(service, given)
+        program, config = named["install_dir"], named["config_dir"]
+        settings = read_json(config + "/exporter.json")
+        part.facts = {"endpoints": settings.get("options", {}).get("endpoints", [])}
+        if os.path.exists(UNIT % service) and not part.has_unit:
+            return part
+        self._add_user(part, named["user"], named["group"], home=program)
+        if part.has_unit or settings:
+            written = list(filter(is_own, prometheus))
+            is_needed = any("/aether_exporter.py " in unit for unit in self.others.values())
+            (part.stays if is_needed else part.files).extend(written)
+            names = ("aether_exporter.py", "exporter", "aether", "__pycache__")
+            part.files += self._take(part, program, inside(program, *names))
+            part.files += self._take(part, config, inside(config, *OF_EXPORTER))
+        return part
+
+    def _begin(self, service: str, given: Mapping[str, Any]) -> tuple[Part, Data]:
+        unit = UNIT % service
+        part = Part(service, has_unit=is_own(unit))
+        if part.has_unit or not os.path.exists(unit):
+            own = [*(path % service for path in IN_MEMORY), "%s.d/%s" % (unit, FENCE)]
+            part.files += filter(os.path.exists, own)
+            part.folders.append(unit + ".d")
+        named = {name: os.path.normpath(value) for name, value in given.items()}
+        return part, {**named, **(named_in(read_text(unit)) if part.has_unit else {})}
+
+    def _take(self, part: Part, folder: str, paths: Iterable[str]) -> list[str]:
+        """Those of the folder's ``paths`` that no other service uses, and that hold no disk."""
+        user = self.used.get(os.path.realpath(folder))
+        if user:
+            part.stays.append("%s, which the service %s uses" % (folder, user))
+            return []
+        part.folders.append(folder)
+        apart = [Path(path) for path in (*self.used, *self.mounts)]
+        return [
+            path
+            for path in sorted(paths)
+            if os.path.islink(path)
+            or not any(other.is_relative_to(os.path.realpath(path)) for other in apart)
+        ]
+
+    def _add_user(self, part: Part, user: str, group: str, home: str) -> None:
+        """If they are as the collection makes them, and nothing else needs them."""
+        with suppress(KeyError):
+            account = pwd.getpwnam(user)
+            is_made = (os.path.normpath(account.pw_dir), account.pw_shell) == (home, NO_LOGIN)
+            is_needed = self._is_named(user) or self._has_process(account.pw_uid)
+            if is_needed or not (is_made and 0 < account.pw_uid < FIRST_PERSON):
+                part.stays.append("the user " + user)
+                return
+            part.user = user
+        with suppress(KeyError):
+            found = grp.getgrnam(group)
+            users = {one.pw_name for one in pwd.getpwall() if one.pw_gid == found.gr_gid}
+            is_needed = bool({*users, *found.gr_mem} - {user}) or self._is_named(group)
+            if group in (user, "aether") and found.gr_gid < FIRST_PERSON and not is_needed:
+                part.group = group
+
+    def _is_named(self, name: str) -> bool:
+        line = re.compile(
+            r"^(User|Group|SupplementaryGroups)=(.* )?%s( |$)" % re.escape(name), re.M
+        )
+        return any(map(line.search, self.others.values()))
+
+    def _has_process(self, user: int) -> bool:
+        """Outside of the services that leave."""
+        own = tuple("/%s.service" % service for service in self.leaving)
+        return any(
+            "\nUid:\t%d\t" % user in read_text(process + "/status")
+            and not any(line.endswith(own) for line in read_text(process + "/cgroup").split())
+            for process in glob("/proc/[0-9]*")
+        )
+
+
+def _folders_of(unit: str) -> list[str]:
+    named = named_in(unit)
+    states = read_json(named.get("config_dir", "") + "/keeper.json").get("folder")
+    return [folder for folder in (*map(named.get, FOLDERS), states) if folder]
+
+
+def _belongs_to(path: str, user: str) -> bool:
+    """Never to root: everything else on the host does, too."""
+    try:
+        return 0 < os.lstat(path).st_uid == pwd.getpwnam(user).pw_uid
+    except (KeyError, OSError):
+        return False
+
+
+def _written(path: str) -> str:
+    return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(os.path.getmtime(path)))

@@ -1,0 +1,75 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""uninstall leaves the hosts as they were, whichever release of the collection or of Aether ran."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from habits import keeps
+from lab_rc4 import SECRET, Rc4Lab
+from test_former_release import former_release
+
+THREE = ["n1", "n2", "n3"]
+# All that has the product's name, but for the switches of the simulated node and the lock's guard.
+TRACES = """
+find /etc /opt /run /var/lib /var/backups -name '*aether*' -prune 2>/dev/null
+grep aether /etc/passwd /etc/group; systemctl list-units --all --no-legend 'aether*'
+"""
+GUARD = "/run/aether.lock.guard"
+STATES = {"/var/lib/aether-state", "/var/lib/private/aether-state"}
+SU = {
+    "ansible_user": "ansible",
+    "ansible_become_method": "su",
+    "ansible_become_password": "Pw-4711",
+}
+
+
+@pytest.fixture
+def lab(tmp_path):
+    with Rc4Lab("t-uninstall", THREE, tmp_path, 0.2) as made:
+        del made.variables["aether_yes"]
+        yield made
+
+
+def traces(lab):
+    found = (lab.pool.exec(host, "sh", "-c", TRACES, check=False).stdout for host in THREE)
+    return {line for text in found for line in text.splitlines()} - {GUARD}
+
+
+def test_three_lives_on_the_same_hosts(lab, tmp_path):
+    new, rc4, yes = traces(lab), lab.jar, ("-e", "aether_yes=true")
+    lab.jar, lab.variables["aether_cluster_secret"] = lab.april, ""
+    lab.more = former_release(tmp_path / "collections")
+    lab.form(THREE)
+    lab.more = {}
+    saved = "grep -q org.example:shop /var/lib/aether-state/*/state.json"
+    lab.wait(lambda: not lab.pool.exec("n1", "sh", "-c", saved, check=False).returncode, "a state")
+
+    asked = lab.play("uninstall", ok=False).text
+    assert "/etc/aether-keeper" in asked and "[not_confirmed]" in asked and lab.runs("n1")
+    lab.play("uninstall", THREE, *yes)
+    assert traces(lab) == new | STATES
+
+    for host in THREE:
+        lab.pool.exec(host, "chpasswd", input="root:" + SU["ansible_become_password"])
+    lab.play("site", **SU)
+    lab.wait(lambda: all(keeps(lab, host) for host in THREE), "the new keepers to save")
+    assert not lab.has_state("n1")
+    aside = lab.pool.exec("n1", "sh", "-c", "ls -d /var/lib/aether-state/uninstalled/*").stdout
+    path = max(aside.split(), key=lambda name: int(re.findall(r"\d+", name)[-1]))
+    lab.play("restore_state", given={"aether_state_host": "n1", "aether_state_path": path}, **SU)
+    assert lab.active("n1") == 5
+    lab.play("uninstall", THREE, *yes, "-e", "aether_remove_states=true", **SU)
+    assert traces(lab) == new
+
+    lab.jar, lab.variables = rc4, {**lab.variables, **SECRET}
+    lab.play("site")
+    lab.pool.kill("n3")
+    lab.more = {"ANSIBLE_TIMEOUT": "2"}
+    given = {"aether_confirm_dead": "n3", "aether_remove_states": True}
+    assert "This stays on n3" in lab.play("uninstall", THREE, *yes, given=given).text
+    assert set(lab.pool.exec("n1", "sh", "-c", TRACES, check=False).stdout.split()) <= new | {GUARD}

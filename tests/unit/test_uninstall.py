@@ -1,0 +1,231 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What uninstall and aether_purge remove, and from which hosts."""
+
+from __future__ import annotations
+
+import json
+import os
+import pwd
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import installation, removal
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import MARK
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.uninstalling import uninstall_plan
+
+STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"
+RELEASE = "releases/9f86d081884c/aether-node.jar"
+
+
+class Host:
+    """``commands``: what it was asked to run."""
+
+    def __init__(self, root):
+        self.root, self.commands = root, []
+        self.module = SimpleNamespace(
+            params={"service": "aether"},
+            check_mode=False,
+            get_bin_path=lambda name, required: name,
+            run_command=lambda words: self.commands.append(" ".join(words)) or (0, "", ""),
+        )
+
+    def write(self, path, text=""):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / path).write_text(text, encoding="utf-8")
+
+    def given(self, name="aether", **other):
+        places = {"install_dir": "opt/", "config_dir": "etc/", "data_dir": "lib/"}
+        folders = {option: str(self.root / (place + name)) for option, place in places.items()}
+        return {**folders, "user": USER, "group": USER, **other}
+
+    def install(self, name="aether", api="v1", **other):
+        given = self.given(name, **other)
+        variables = {"aether_" + option: given[option] for option in given if option != "group"}
+        self.write("units/%s.service" % name, NodeFiles(variables, {**NO_STEP, "api": api}).unit())
+        self.write(given["install_dir"] + "/" + RELEASE)
+        self.write(given["install_dir"] + "/booting.py")
+        self.write(given["config_dir"] + "/aether.toml", MARK)
+        self.write(given["config_dir"] + "/secrets.env", with_lines("", 'KEY="secret"\n'))
+        self.write(given["data_dir"] + "/repository/a.jar")
+        self.write(given["data_dir"] + "/used-ids")
+
+    def node(self, **other):
+        return installation.Installation(["aether"]).node("aether", self.given(**other))
+
+    def files(self):
+        found = (path for path in self.root.rglob("*") if path.is_file())
+        return sorted(str(path.relative_to(self.root)) for path in found)
+
+
+@pytest.fixture
+def host(tmp_path, monkeypatch):
+    for module in (installation, removal):
+        monkeypatch.setattr(module, "UNIT", str(tmp_path / "units" / "%s.service"))
+    monkeypatch.setattr(installation, "IN_MEMORY", [str(tmp_path / "%s.former")])
+    monkeypatch.setattr(installation, "COPIES", str(tmp_path / "%s-before-adopt"))
+    return Host(tmp_path)
+
+
+@pytest.mark.parametrize("api", ["v1", "rc4"])
+def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
+    host.install(api=api)
+    host.write("aether.former")
+    host.write("lib/aether/.rolling")  # of the first release
+    host.write("elsewhere/repository/other.jar")
+    part = host.node(data_dir=str(host.root / "elsewhere"))
+    shown = ["aether.former", "etc/aether", "lib/aether", "opt/aether", "units/aether.service"]
+    assert removal.paths_of(part) == ([str(host.root / path) for path in shown], [])
+    removal.remove(host.module, part)
+    assert host.files() == ["elsewhere/repository/other.jar"]
+    assert not any((host.root / path).exists() for path in shown)
+    assert removal.paths_of(host.node()) == ([], [])
+
+
+def test_files_lines_and_linked_folders_of_others_stay_and_are_named(host):
+    host.install()
+    others = [
+        "etc/aether/company.pem",
+        "opt/aether/releases/mine/a",
+        "units/aether.service.d/a.conf",
+    ]
+    for path in [*others, "home/.m2/a.jar"]:
+        host.write(path)
+    (host.root / "lib/aether/storage").symlink_to(host.root / "home/.m2")
+    host.write("etc/aether/aether.env", with_lines("MINE=1\n", 'OWN="2"\n'))
+    part = host.node()
+    assert len(removal.paths_of(part)[1]) == 4
+    removal.remove(host.module, part)
+    assert host.files() == sorted([*others, "etc/aether/aether.env", "home/.m2/a.jar"])
+    assert (host.root / "etc/aether/aether.env").read_text() == "MINE=1\n"
+
+
+def test_a_folder_that_another_cluster_uses_stays(host):
+    host.install()
+    inner = str(host.root / "lib/aether/storage/second")
+    host.install("second", install_dir=host.given()["install_dir"], data_dir=inner)
+    part = host.node()
+    removal.remove(host.module, part)
+    assert "which the service second uses" in part.stays[0]
+    assert {"opt/aether/" + RELEASE, "lib/aether/storage/second/used-ids"} < set(host.files())
+    assert not (host.root / "etc/aether").exists()
+
+
+@pytest.mark.parametrize("file", ["units/aether.service", "etc/aether/aether.toml", "lib/aether/a"])
+def test_nothing_of_a_node_that_was_installed_by_hand_goes(host, file):
+    host.write(file, "by hand")
+    host.write("lib/aether/repository/a.jar")
+    assert removal.paths_of(host.node())[0] == []
+
+
+def test_purge_leaves_the_releases_and_uninstall_finds_them_without_the_unit(host):
+    host.install()
+    removal.purge(host.module)
+    assert host.files() == ["opt/aether/booting.py", "opt/aether/" + RELEASE]
+    removal.remove(host.module, host.node())
+    assert host.files() == []
+
+
+@pytest.mark.parametrize(
+    ("differs", "unit", "goes"),
+    [
+        ({}, "", True),
+        ({"pw_dir": "/srv/service"}, "", False),
+        ({"pw_shell": "/bin/bash"}, "", False),
+        ({"pw_uid": 1001}, "", False),
+        ({}, "[Service]\nUser=" + USER, False),
+    ],
+)
+def test_only_a_user_goes_that_is_as_the_collection_makes_it(
+    host, monkeypatch, differs, unit, goes
+):
+    host.install()
+    host.write("units/backup.service", unit)
+    made = {"pw_dir": host.given()["data_dir"], "pw_shell": "/usr/sbin/nologin", "pw_uid": 431}
+    monkeypatch.setattr(pwd, "getpwnam", lambda name: SimpleNamespace(**{**made, **differs}))
+    part = host.node()
+    removal.remove(host.module, part)
+    assert ("userdel " + USER in host.commands) is goes
+    assert ("the user " + USER in part.stays) is not goes
+
+
+def test_saved_states_are_set_aside_until_their_removal_is_asked_for(host):
+    other = "states/shop-20261220T181500Z-1/state.json"
+    for path in (other, "states/%s/state.json" % STATE, "states/confirmed.json"):
+        host.write(path)
+    host.write("states/full-restart/former.json")  # has secrets
+
+    def uninstall(remove):
+        part = installation.Part("keeper", has_unit=False)
+        installation.Installation([]).add_states(part, str(host.root / "states"), "aether", remove)
+        removal.remove(host.module, part)
+        return host.files()
+
+    assert uninstall(False) == [other, "states/uninstalled/%s/state.json" % STATE]
+    assert uninstall(True) == [other] and os.listdir(host.root / "states") == [other.split("/")[1]]
+
+
+# --- from which hosts
+
+PEERS = ["n%d:10.0.0.%d:8090" % (number, number) for number in (1, 2, 3)]
+ALL = ["exporter", "keeper", "node"]
+
+
+def seen(node_id="", peers=PEERS, foreign=(), cluster="aether", endpoints=()):
+    part = {"removes": ["/opt/aether"], "stays": [], "changes": True}
+    node = {"node_id": node_id, "peers": peers, "foreign": foreign, "active": True}
+    keeper, exporter = {**part, "cluster": cluster}, {**part, "endpoints": endpoints}
+    return {"parts": {"node": {**part, **node}, "keeper": keeper, "exporter": exporter}}
+
+
+def planned(dead="", left_out=(), **differs):
+    looks = {"n1": seen("n1"), "n2": seen("n2-7"), "n3": seen("n3"), **differs}
+    hostvars = {
+        host: {
+            "ansible_host": "10.0.0." + host[1],
+            "aether__installed": json.loads(json.dumps(look)),
+        }
+        for host, look in looks.items()
+    }
+    groups = {"aether_nodes": ["n1", "n2", "n3"]}
+    in_play = [host for host in looks if host not in left_out]
+    return uninstall_plan(hostvars, groups, "aether_nodes", in_play, "aether", dead)
+
+
+def test_the_plan_names_hosts_with_the_same_things_together():
+    plan = planned()
+    assert (plan["msg"], plan["parts"]) == ("", dict.fromkeys(["n1", "n2", "n3"], ALL))
+    assert plan["summary"][0] == "This is removed from n1, n2, n3:"
+
+
+@pytest.mark.parametrize(
+    ("differs", "code"),
+    [
+        ({"n3": {"unreachable": True}}, "unreachable"),
+        ({"left_out": ["n2"]}, "left_out"),
+        ({"n3": seen("n3", foreign=["/etc/aether/aether.toml"])}, "not_ours"),
+        ({"n3": seen("n4")}, "other_node"),
+        ({"n3": seen("n3", [peer.replace(".0.0.", ".9.9.") for peer in PEERS])}, "other_node"),
+        ({"n3": seen("n3", cluster="production")}, "other_node"),
+        ({"n1": seen("n1", [*PEERS, "n4:10.0.0.4:8090"])}, "lists"),
+        ({"n1": seen("n1", [*PEERS[:2], "n3:10.0.0.9:8090"]), "n3": seen(peers=[])}, "lists"),
+    ],
+)
+def test_the_plan_refuses_to_leave_a_member_or_to_touch_another_cluster(differs, code):
+    assert planned(**differs)["msg"].endswith("[%s]" % code)
+
+
+def test_members_that_are_gone_for_good_are_left_alone():
+    plan = planned("n3,n4", n1=seen("n1", [*PEERS, "n4-2:10.0.0.4:8090"]), n3={"unreachable": True})
+    assert (plan["msg"], list(plan["parts"])) == ("", ["n1", "n2"])
+    assert "This stays on n3:" in plan["summary"]
+
+
+def test_a_monitoring_host_loses_only_an_exporter_of_this_cluster():
+    own, other = (seen("x", endpoints=["n1=http://10.0.%d.1:8080" % net]) for net in (0, 9))
+    parts = planned(m7=own, m8=other)["parts"]
+    assert (parts["m7"], parts["m8"]) == (["exporter"], [])
