@@ -21,9 +21,8 @@ from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, name_in_use, present
-from ..plugin_utils.inventory import LOOPBACK, RETIRED, Inventory, member_of, members, needed
+from ..plugin_utils.inventory import RETIRED, Inventory, members, needed
 from ..plugin_utils.node_files import NodeFiles
-from ..plugin_utils.ssh_names import address_of_ssh
 from ..plugin_utils.variables import EMPTY, corrected, options, wrong_variables
 from ..plugin_utils.window import window
 
@@ -181,15 +180,6 @@ class ActionModule(ActionBase):
             return
         if self._change:  # the preflight puts wrong members into its list
             members(inventory.hostvars, inventory.hosts)
-        for node in inventory.nodes if not inventory.variable("aether_via") else ():
-            reached = address_of_ssh(member_of(node)["address"], node)
-            if LOOPBACK.fullmatch(reached):  # a tunnel
-                self._warnings.append(
-                    "The controller reaches %s through a tunnel of ssh only. Set aether_address, or"
-                    " name a host that asks the members instead: aether_via." % node.host
-                )
-            elif reached:
-                self._set(node.host, "aether__reached_at", reached)
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import re
-from collections import ChainMap
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any
@@ -17,7 +16,7 @@ from ansible.errors import AnsibleError
 from ..module_utils.host.booting import ask_at_once
 from ..module_utils.host.jar_folder import JarFolder
 from .inventory import Inventory, members_of
-from .other_hosts import connect_as_root, run_script
+from .other_hosts import connect_as_root, run_script, variables_to_connect
 from .variables import Variables, value_of
 
 SLOWEST = 2**20  # bytes in a second
@@ -105,11 +104,7 @@ class HostDisks:
         return done
 
     def _connect(self, host: str) -> Any:
-        variables = self._inventory.hostvars[host]
-        own = self._inventory.variable("inventory_hostname")
-        if "ansible_connection" not in variables and own not in self._inventory.hosts:
-            # The connection of a play for localhost is not that of the members' hosts.
-            variables = ChainMap({"ansible_connection": "ssh"}, variables)
+        variables = variables_to_connect(self._action, self._inventory, host)
         return connect_as_root(self._action, host, variables)
 
 

@@ -179,15 +179,13 @@ def member_of(variables: HostVariables) -> Member:
     port = value_of("aether_cluster_port", variables)
     management_port = value_of("aether_management_port", variables)
     scheme = "https" if variables.get("aether_tls") else "http"
-    # The controller may know the host by another name than the other hosts do.
-    reached = variables.get("aether__reached_at") or address
     return {
         "id": identity,
         "host": variables.host,
         "address": address,
         "cluster_port": port,
         "management_port": management_port,
-        "endpoint": "%s=%s://%s:%d" % (identity, scheme, reached, management_port),
+        "endpoint": "%s=%s://%s:%d" % (identity, scheme, address, management_port),
         "peer": "%s:%s:%d" % (identity, address, port),
         "socket": "%s:%d" % (address, port),
     }

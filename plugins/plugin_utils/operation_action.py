@@ -5,8 +5,9 @@
 """Runs an operation of the collection on the controller, inside Ansible's own process.
 
 It finds the cluster in the inventory. The host, the connection and ``become`` of the task do not
-matter. That saves 0.3 to 0.5 s per task, and can show progress. With ``delegate_to``, ``async`` or
-the variable ``aether_via``, the module runs on a host.
+matter. That saves 0.3 to 0.5 s per task, and can show progress. If the controller does not reach
+the members, its connections go through hosts (way.py). With ``delegate_to`` or ``async``, the
+module runs on a host.
 """
 
 from __future__ import annotations
@@ -15,10 +16,12 @@ import importlib
 import os
 import traceback
 from collections.abc import Iterable, Mapping
+from contextlib import closing
+from functools import partial
 from typing import Any
 
 from ansible import constants as C
-from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure
+from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
@@ -27,6 +30,7 @@ from ansible.utils.display import Display
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
+from ..module_utils.api.way import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.run_operation import failure, needs_cluster, run_operation
 from .carried_jars import CarriedJars
@@ -38,9 +42,11 @@ from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
+from .relay_hosts import are_of_members, way_of
 from .runs import belong_to_run
 from .task_results import module_of
 from .variables import as_list
+from .via import can_only_ask_there, lacks_files, via_of
 
 SHORTEST_SECRET = 6  # as the value of a header
 
@@ -61,14 +67,23 @@ class OperationAction(ActionBase):
         if notes:
             result["warnings"] = notes
         arguments = self._complete(name, arguments, operation, inventory)
-        via = inventory.variable("aether_via") if needs_cluster(operation) else None
-        if via:
-            task_vars = {**task_vars, **self._go_via(str(via), inventory)}
-        if via or self._task.async_val or runs_on_host(self):
-            use_pipelining(self)
-            outcome = self._run_on_host(name, arguments, task_vars)
+        via = via_of(inventory) if needs_cluster(operation) else ""
+        here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
+        there = partial(self._run_via, via, name, arguments, inventory, task_vars)
+        if self._task.async_val or runs_on_host(self):
+            is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
+            is_via = via and not is_member
+            outcome = there() if is_via else self._run_on_host(name, arguments, task_vars)
+        elif via and can_only_ask_there(inventory, via, arguments):
+            outcome = there()
+        elif via and lacks_files(name, arguments, self._is_here):
+            outcome = there()
+            if str(outcome.get("msg")).endswith("[no_httpx]"):  # so the file was meant to be here
+                outcome = here()
         else:
-            outcome = self._run_here(operation, arguments, inventory, task_vars)
+            outcome = here()
+            if via and kind_of_failure(outcome) == "no_cli":  # nothing has happened yet
+                outcome = there()
         result.update(outcome)
         if result.get("not_on_disks"):
             result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
@@ -96,6 +111,7 @@ class OperationAction(ActionBase):
             if value is not None and (value != "" or is_text):  # else a variable that is not set
                 found[option] = value
         is_known = "endpoints" in found or not needs_cluster(operation)
+        self._has_endpoints = "endpoints" in found
         # A plan has the hosts of the inventory, also with the endpoints of a former TLS setting.
         has_hosts = name == "plan_info" and "hosts" not in found and bool(inventory.hosts)
         self._disks = HostDisks(self, inventory) if has_hosts or not is_known else None
@@ -125,6 +141,7 @@ class OperationAction(ActionBase):
 
     def _run_on_host(self, name: str, arguments: Data, task_vars: Any) -> Data:
         """Run the module there. The JARs that it names get to the disks of all hosts."""
+        use_pipelining(self)
 
         def run() -> Data:
             wrap = bool(self._task.async_val)
@@ -202,13 +219,33 @@ class OperationAction(ActionBase):
         """Print one line on stderr, because some callbacks print JSON on stdout."""
         Display().display("    %s" % line, stderr=True)
 
-    def _go_via(self, host: str, inventory: Inventory) -> Data:
-        """Run the module on ``host`` (aether_via). Returns the variables for that."""
-        is_known = host in inventory.hostvars
-        if not is_known or inventory.cluster_of(host) not in ("", inventory.group):
-            text = "aether_via names %s. Name a host of the inventory that is in no other cluster."
-            raise AnsibleActionFail(with_code(text % host, "bad_inventory"))
-        return delegate(self, host, inventory.variables_of(host))
+    def _run_on_way(
+        self, via: str, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
+    ) -> Data:
+        """Run it here, with connections that go through hosts where they have to."""
+        endpoints = as_list(arguments["endpoints"]) if self._has_endpoints and not via else None
+        if endpoints is not None and not are_of_members(inventory, endpoints):
+            return self._run_here(operation, arguments, inventory, task_vars)
+        with closing(way_of(self, inventory, via, self._progress)) as way, taking(way):
+            outcome = self._run_here(operation, arguments, inventory, task_vars)
+        is_unreachable = via and kind_of_failure(outcome) == OUT_OF_REACH
+        return {**outcome, "unreachable": True} if is_unreachable else outcome
+
+    def _run_via(
+        self, via: str, name: str, arguments: Data, inventory: Inventory, task_vars: Any
+    ) -> Data:
+        delegated = delegate(self, via, inventory.variables_of(via))
+        return self._run_on_host(name, arguments, {**task_vars, **delegated})
+
+    def _is_here(self, path: str) -> bool:
+        try:
+            return os.path.exists(path) or bool(self._find_needle("files", path))
+        except AnsibleError:
+            return False
+
+
+def kind_of_failure(outcome: Data) -> str:
+    return str((outcome.get("failure") or {}).get("kind", ""))
 
 
 def moves_jars(name: str, arguments: Data) -> bool:

@@ -10,7 +10,9 @@ Ansible has no public way for this. Only this file uses private parts of Ansible
 from __future__ import annotations
 
 import os
+import re
 import shlex
+from collections import ChainMap
 from collections.abc import Mapping
 from copy import copy
 from typing import Any
@@ -21,14 +23,34 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.loader import become_loader, connection_loader
 
 LOCAL = ("local", "ansible.builtin.local")
+SSH = ("ssh", "ansible.builtin.ssh")
+# What a play or a task may set for all of its hosts.
+SETTINGS = re.compile(r"ansible_(ssh_(common_|extra_)?args|(ssh_)?(user|pass\w*|private_key\w*))")
+SHARED = " -o ControlMaster=auto -o ControlPersist=60s"
+
+
+def variables_to_connect(action: Any, inventory: Any, host: str) -> Mapping[str, Any]:
+    """Those of ``host``, and the settings of ssh that the play or the task of ``action`` has."""
+    variables, given = inventory.hostvars[host], {}
+    if action is not None and action._task._parent is not None:
+        names = filter(SETTINGS.fullmatch, {*action._task.play.vars, *action._task.get_vars()})
+        given = {name: inventory.variable(name) for name in names}
+    is_outside = inventory.variable("inventory_hostname") not in inventory.hosts
+    if is_outside and host in inventory.hosts and "ansible_connection" not in variables:
+        given["ansible_connection"] = "ssh"  # that of a play for localhost is not the members'
+    return ChainMap(given, variables)
+
+
+def kind_of(variables: Mapping[str, Any]) -> str:
+    """The connection plugin of a host. That of the task may be the one to the controller."""
+    kind = variables.get("ansible_connection") or context.CLIARGS.get("connection") or "ssh"
+    return "ssh" if kind == "smart" else str(kind)
 
 
 def connect(action: Any, host: str, variables: Mapping[str, Any]) -> Any:
     """A connection to ``host``, as the user of the task. ``variables``: those of that host."""
-    # The connection of the task may be the one to the controller.
-    kind = variables.get("ansible_connection") or context.CLIARGS.get("connection") or "ssh"
     connection = connection_loader.get(
-        "ssh" if kind == "smart" else str(kind),
+        kind_of(variables),
         action._play_context.copy(),
         new_stdin=None,
         task_uuid=action._task._uuid,
@@ -81,6 +103,22 @@ def run_script(connection: Any, script: str, **more: Any) -> Any:
         command = become.build_become_command(command, connection._shell)
         command = "/bin/sh -c " + shlex.quote(command)
     return connection.exec_command(command, sudoable=become is not None, **more)
+
+
+def ssh_command(connection: Any, script: str = "") -> list[bytes]:
+    """The words with which Ansible's ssh runs ``script``. Without one, ssh prints its settings."""
+    if connection.get_option("password") or connection._play_context.password:
+        # Only Ansible can hand over a password. So it opens a connection that others share.
+        more = (connection.get_option("ssh_extra_args") or "") + SHARED
+        connection.set_option("ssh_extra_args", more)
+        if script:
+            run_script(connection, "true")
+        connection._play_context.password = None
+        connection.set_option("password", None)
+    connection.host = connection.get_option("host")
+    program, command = connection.get_option("ssh_executable"), "/bin/sh -c " + shlex.quote(script)
+    words = ("-T", connection.host, command) if script else ("-G", connection.host)
+    return list(connection._build_command(program, "ssh", *words))
 
 
 def delegate(action: Any, host: str, variables: Mapping[str, Any]) -> dict[str, Any]:

@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
     OperationAction,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.other_hosts import delegate
 
 TRUSTED = getattr(ansible.template, "trust_as_template", str)  # core 2.18 trusts every text
 
@@ -39,7 +40,7 @@ def via(options, remote_user=None):
     action = OperationAction(task, None, PlayContext(), loader, None)
     groups = manager.get_groups_dict()
     task_vars = {"hostvars": hostvars, "groups": groups, "inventory_hostname": "localhost"}
-    given = action._go_via("n1", Inventory(task_vars, lambda value: value))
+    given = delegate(action, "n1", Inventory(task_vars, lambda value: value).variables_of("n1"))
     assert action._connection.transport == "ssh"
     return SimpleNamespace(get=action._connection.get_option, delegated=given, task=action._task)
 

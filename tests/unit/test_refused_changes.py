@@ -19,7 +19,6 @@ from ansible_collections.pragmatica.aether.plugins.action.aether_inventory_check
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import members
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory_check import cut_variables
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import options_of
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
     HostVariables,
     value_of,
@@ -147,22 +146,6 @@ def test_a_blueprint_that_is_missing_is_refused_before_the_lock_is_taken(tmp_pat
     assert "failed" not in checked(play={"blueprint": "shop.toml", "playbook_dir": str(tmp_path)})
     assert "failed" not in checked(play={"blueprint": "org.example:shop:1.0.0"})
     assert "failed" not in checked(blueprint="shop.toml")  # of the inventory
-
-
-def test_the_address_of_a_host_that_only_ssh_knows(tmp_path):
-    """The other hosts know its name, so the peer list keeps it."""
-    (tmp_path / "config").write_text("Host n1.invalid\n  HostName 198.51.100.11\n")
-    given = {"ansible_host": "n1.invalid", "ansible_ssh_common_args": "-F %s/config" % tmp_path}
-    (found,) = checked(**given)["translated"]
-    assert found == {"host": "n1", "name": "aether__reached_at", "value": "198.51.100.11"}
-    assert checked(**given, play={"aether_via": "n1"})["translated"] == []
-    (tmp_path / "tunnel").write_text("Host n1.invalid\n  HostName 127.0.0.1\n  Port 2201\n")
-    tunnel = {**given, "ansible_ssh_common_args": "-F %s/tunnel" % tmp_path}
-    assert "Set aether_address, or name a host" in checked(**tunnel)["warnings"][0]
-    (member,) = members({"n1": {**given, found["name"]: found["value"]}}, ["n1"])
-    assert member["endpoint"] == "n1=http://198.51.100.11:8080"
-    assert member["peer"] == "n1:n1.invalid:8090"
-    assert options_of([member], "v1")["endpoints"] == ["n1=http://n1.invalid:8080"]  # of a keeper
 
 
 def test_an_address_that_leads_every_host_to_itself():

@@ -36,12 +36,14 @@ from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner
+from .way import Way, current_way
 
 HTTPX_ERROR: ImportError | None = None
 try:
     # Otherwise httpx imports it with its first client, again in every worker that Ansible forks.
-    import httpcore  # noqa: F401  # pylint: disable=unused-import
+    import httpcore
     import httpx
+    from httpcore._backends.sync import SyncStream
 except ImportError as error:
     httpx = None  # type: ignore[assignment]
     HTTPX_ERROR = error
@@ -120,6 +122,7 @@ class Client:
         self.allow_writes = allow_writes
         self._timeouts = connect_timeout, read_timeout
         self._use_proxy, self._transport, self._sleep = use_proxy, transport, time.sleep
+        self.way = None if use_proxy else current_way()
         # One for all connections: creating it is slow.
         self._verify = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.own_files: tuple[str, ...] = ()  # files with our own certificates
@@ -302,9 +305,12 @@ class Client:
     def _connection(self, url: str) -> Any:
         """httpx searches all connections of a client for each request, so each URL has its own."""
         if url not in self._connections:
-            new = httpx.Client(
-                verify=self._verify, trust_env=self._use_proxy, transport=self._transport
-            )
+            transport = self._transport
+            if self.way and transport is None:
+                transport = httpx.HTTPTransport(verify=self._verify, trust_env=False)
+                backend: Any = _Backend(self.way)
+                transport._pool._network_backend = backend  # httpx has no option for it
+            new = httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
             self._connections.setdefault(url, new)  # another thread may have been faster
         return self._connections[url]
 
@@ -321,7 +327,7 @@ class Client:
         # Parts of the answer may be in it.
         said = self._cleaner.text(str(error) or type(error).__name__)[:200]
         is_cut = isinstance(error, httpx.RemoteProtocolError)
-        meaning = tls_trouble(endpoint, said, connect, is_cut)
+        meaning = tls_trouble(endpoint, said, connect, is_cut, self.way)
         if meaning:
             return EndpointTrouble("tls", "No secure connection to %s: %s." % (url, meaning))
         if is_connected:
@@ -331,6 +337,19 @@ class Client:
         text = "no connection to %s (%s); is the node running?" % (url, said)
         # Where the port is closed, another try does not help.
         return EndpointTrouble("down", text, may_pass="refused" not in said.lower())
+
+
+@dataclass(frozen=True)
+class _Backend:
+    """Makes the connections of httpcore, which speaks TLS and HTTP on them."""
+
+    way: Way
+
+    def connect_tcp(self, host: str, port: int, timeout: float, **unused: object) -> Any:
+        try:
+            return SyncStream(self.way.connect(host, port, timeout))
+        except OSError as error:
+            raise httpcore.ConnectError(str(error)) from None
 
 
 def _remember(sockets: WeakSet[socket.socket], event: str, info: Mapping[str, Any]) -> None:

@@ -23,9 +23,10 @@ TICK = 0.1  # seconds
 
 @dataclass
 class Deadline:
-    """``ends``: by the monotonic clock."""
+    """``ends``: by the monotonic clock. ``outer``: the deadline around this one."""
 
     ends: float
+    outer: Deadline | None = None
 
     def left(self) -> float:
         return self.ends - time.monotonic()
@@ -81,12 +82,26 @@ def within(seconds: float) -> Iterator[Deadline]:
     """What this thread exchanges inside ends after so many seconds, or at an outer deadline."""
     outer = _current.get()
     ends = time.monotonic() + seconds
-    deadline = Deadline(min(ends, outer.ends) if outer else ends)
+    deadline = Deadline(min(ends, outer.ends) if outer else ends, outer)
     token = _current.set(deadline)
     try:
         yield deadline
     finally:
         _current.reset(token)
+
+
+@contextlib.contextmanager
+def not_counted() -> Iterator[None]:
+    """Move all deadlines around this block by its time, for which no member is to blame."""
+    around, deadline, begun = [], _current.get(), time.monotonic()
+    while deadline:
+        around.append((deadline, deadline.ends))
+        deadline = deadline.outer
+    try:
+        yield
+    finally:
+        for deadline, ends in around:  # threads that share one wait at the same time
+            deadline.ends = max(deadline.ends, ends + time.monotonic() - begun)
 
 
 def leave(seconds: float) -> None:

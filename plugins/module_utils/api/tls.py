@@ -7,13 +7,13 @@
 from __future__ import annotations
 
 import re
-import socket
 import ssl
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
 from . import minting
-from .endpoints import Endpoint
+from .endpoints import Endpoint, EndpointTrouble
+from .way import Way, connect_directly
 
 # Texts of OpenSSL and of answers, and their meaning. The first match counts. Alerts come from the
 # node, other texts from this side.
@@ -80,7 +80,9 @@ def tls_context(
     return context
 
 
-def tls_trouble(endpoint: Endpoint, said: str, timeout: float, is_cut: bool) -> str:
+def tls_trouble(
+    endpoint: Endpoint, said: str, timeout: float, is_cut: bool, way: Way | None = None
+) -> str:
     """The TLS problem, as the end of a sentence about the endpoint. Empty for other errors.
 
     ``said``: the text of the error. ``is_cut``: the connection was closed without an answer, as
@@ -88,7 +90,7 @@ def tls_trouble(endpoint: Endpoint, said: str, timeout: float, is_cut: bool) -> 
     """
     text = said.lower()
     if not endpoint.url.startswith("https:"):
-        uses_tls = is_cut and _speaks_tls(endpoint.url, timeout)
+        uses_tls = is_cut and _speaks_tls(endpoint.url, timeout, way)
         return "it uses HTTPS. Write https:// in its endpoint" if uses_tls else ""
     if "ssl" not in text and "certificate" not in text:
         return ""
@@ -96,13 +98,15 @@ def tls_trouble(endpoint: Endpoint, said: str, timeout: float, is_cut: bool) -> 
     return next(meanings, "TLS fails (%s)" % said)
 
 
-def _speaks_tls(url: str, timeout: float) -> bool:
+def _speaks_tls(url: str, timeout: float, way: Way | None) -> bool:
     """True if a TLS handshake succeeds. It verifies no certificate, and sends no data."""
     place = urlsplit(url)
     context = tls_context(validate_certs=False)
+    connect = way.connect if way else connect_directly
     try:
-        with socket.create_connection((place.hostname, place.port or 80), timeout) as connection:
+        with connect(place.hostname or "", place.port or 80, timeout) as connection:
+            connection.settimeout(timeout)
             context.wrap_socket(connection).close()
             return True
-    except OSError:
+    except (OSError, EndpointTrouble):
         return False

@@ -26,7 +26,7 @@ class Trouble:
 
     ``kind``: ``down`` (no connection), ``hanging`` (connected, no answer in time),
     ``unauthorized`` (401/403), ``tls`` (certificates, or HTTP instead of HTTPS), ``not_aether`` (an
-    unexpected answer).
+    unexpected answer), ``out_of_reach`` (the way there is closed, and it may be healthy).
     ``text``: a part of a message, without secrets.
     """
 

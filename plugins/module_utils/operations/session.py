@@ -24,6 +24,7 @@ from ..api.deadlines import leave, within
 from ..api.endpoints import parse_endpoints
 from ..api.management.api import Api
 from ..api.node_release import not_operated, refusal_of
+from ..api.way import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
 from ..basics.times import utc
@@ -229,6 +230,7 @@ class Session(ABC):
         before: set[tuple[str, str | None]] | None = None
         for is_last in (False, False, True):
             look = replace(self.observe(), baseline=tuple(baseline), without=tuple(without))
+            _refuse_out_of_reach(look)
             clusters = separate_clusters(look)
             if clusters:
                 text = (
@@ -281,6 +283,18 @@ def _refuse(found: dict[Endpoint, Release]) -> None:
     if found:
         releases = {e.name or e.url: release.name for e, release in found.items()}
         raise AetherError("release", refusal_of(found), releases=releases)
+
+
+def _refuse_out_of_reach(look: Look) -> None:
+    """Raise AetherError if no member answers, and that may be because of the way to them."""
+    troubles = [view.trouble for view in look.views if view.trouble]
+    reasons = [trouble.text for trouble in troubles if trouble.kind == OUT_OF_REACH]
+    if reasons and not look.answering:
+        text = (
+            "Nothing is known about the cluster, which may be healthy: %s. Check the network and"
+            " ssh, and whether the hosts are on."
+        )
+        raise AetherError("out_of_reach", text % reasons[0])
 
 
 def common_result(

@@ -6,11 +6,17 @@
 
 from __future__ import annotations
 
+import socket
 import subprocess
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from urllib.parse import urlsplit
 
+from ...api.endpoints import EndpointTrouble
+from ...api.way import Way
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Polled
+from ...host.relay import CHUNK, in_background
 from ..session import Session
 from ..through import able
 
@@ -24,21 +30,22 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
     It is never repeated: it may have been applied although it failed.
     """
     member, line = able(session)[0], "blueprint update %s --instances=%d" % (artifact, instances)
-    words = [program, "--host", urlsplit(session.endpoint_of(member).url).netloc, "-c", line]
     action = {"method": "CLI", "path": line, "node": member, "why": "scale " + artifact}
     session.actions.append(dict(action, sent=not session.check_mode))
     if session.check_mode:
         return ""
     try:
-        # AnsibleModule.run_command does not exist in Ansible's own process.
-        done = subprocess.run(  # pylint: disable=ansible-bad-function
-            words,
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            timeout=ENDS_WITHIN,
-            check=False,
-        )
+        with _reached_at(session.client.way, session.endpoint_of(member).url) as place:
+            words = [program, "--host", place, "-c", line]
+            # AnsibleModule.run_command does not exist in Ansible's own process.
+            done = subprocess.run(  # pylint: disable=ansible-bad-function
+                words,
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.STDOUT,
+                timeout=ENDS_WITHIN,
+                check=False,
+            )
     except subprocess.TimeoutExpired as error:
         return str(error)  # it may have been applied
     except OSError as error:
@@ -59,3 +66,40 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
         text = "%s says (exit code %d): %s" % (" ".join(words), done.returncode, said)
         raise AetherError("write_failed", text, node=member)
     return said
+
+
+@contextmanager
+def _reached_at(way: Way | None, url: str) -> Iterator[str]:
+    """HOST:PORT for a program on this machine. It is on the loopback, unless the way is direct."""
+    place = urlsplit(url)
+    if way is None or way.is_direct:
+        yield place.netloc
+        return
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        in_background(_forward, server, way, place.hostname, place.port or 80)
+        try:
+            yield "%s:%d" % server.getsockname()
+        finally:
+            with suppress(OSError):
+                server.shutdown(socket.SHUT_RDWR)
+
+
+def _forward(server: socket.socket, way: Way, address: str, port: int) -> None:
+    with suppress(OSError):
+        while True:
+            near = server.accept()[0]
+            try:
+                far = way.connect(address, port, SHOWS_AFTER)
+            except (OSError, EndpointTrouble):
+                near.close()
+                continue
+            far.settimeout(None)
+            in_background(_copy, near, far)
+            in_background(_copy, far, near)
+
+
+def _copy(source: socket.socket, sink: socket.socket) -> None:
+    with source, suppress(OSError):
+        for data in iter(lambda: source.recv(CHUNK), b""):
+            sink.sendall(data)
+        sink.shutdown(socket.SHUT_RDWR)

@@ -1,0 +1,51 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The way that connections take from here to the members, their keepers and their applications.
+
+Only the bytes take it. Keys, TLS and deadlines stay with the client. Without a way, connections
+are direct. The controller has one that leads through hosts (plugin_utils/way.py).
+"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from typing import Protocol
+
+OUT_OF_REACH = "out_of_reach"  # the kind of a trouble that says nothing about the member
+
+
+class Way(Protocol):
+    @property
+    def is_direct(self) -> bool:
+        """Whether another program on this machine would reach the members, too."""
+
+    def connect(self, address: str, port: int, timeout: float) -> socket.socket:
+        """Raises OSError if nothing listens there, and EndpointTrouble if nobody can tell."""
+
+
+_current: ContextVar[Way | None] = ContextVar("way", default=None)
+
+
+def current_way() -> Way | None:
+    return _current.get()
+
+
+@contextmanager
+def taking(way: Way | None) -> Iterator[None]:
+    """Every client that is made inside takes this way."""
+    token = _current.set(way)
+    try:
+        yield
+    finally:
+        _current.reset(token)
+
+
+def connect_directly(address: str, port: int, timeout: float) -> socket.socket:
+    connection = socket.create_connection((address, port), timeout)
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    return connection

@@ -1,0 +1,194 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Every play of README's table from a controller that reaches only the ssh of a jump host.
+
+The hosts' sshd forwards nothing.
+"""
+
+from __future__ import annotations
+
+import json
+
+import by_hand
+import hosts as sandbox
+import pytest
+from gate import GATE, SAID, behind_a_gate, close_ports
+from habits import keeps
+from lab import BLUEPRINT, SLICES, Lab, slice_jar
+from lab_rc4 import SHOP, Rc4Lab
+from readme import CART, commands
+from slice_jars import slice_jar as jar_with_routes
+
+THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
+REFUSES = "reject with tcp reset"
+VARIABLES = {
+    "aether_keeper": True,
+    "aether_min_healthy_time": 1,
+    "aether_trial_seconds": 1,
+    "aether_window_seconds": 1,
+    "aether_yes": True,  # nobody is there to confirm
+}
+ONLY_HOSTS = ("preflight", "rehearse", "monitoring", "keeper")  # they may ask no member
+OF_APPLICATIONS = (
+    *("deploy", "scale_slices", "slices", "migrations", "capacity", "thresholds", "keeper"),
+    *("support_bundle", "save_state", "restore_state", "status"),
+)
+OTHERS = (
+    *("preflight", "site", "rehearse", "monitoring", "full_restart", "undeploy", "add_node"),
+    *("remove_node", "rolling_restart", "upgrade", "replace_node", "recover", "adopt", "uninstall"),
+)
+
+
+def play(lab, name, hosts, *more, **variables):
+    """As README shows it."""
+    result = lab.play(name, hosts, *commands()[name], *more, **variables)
+    may_not_say = name in ONLY_HOSTS or "aether_via" in variables
+    assert result.text.count(SAID) in ((0, 1) if may_not_say else (1,)), result.tail()
+    return result.text
+
+
+def with_files(lab):
+    own = {"aether_bundle_dir": str(lab.folder), "aether_state_dir": str(lab.folder / "states")}
+    lab.variables = {**lab.variables, **VARIABLES, **own}
+    (lab.folder / "shop.toml").write_text(SHOP % (CART, 3))
+    routes = [("GET", "/notes/count", "public")]
+    jar_with_routes(lab.folder / "cart-1.0.0.jar", CART, routes=routes)
+    return lab
+
+
+def lab_of(name, hosts, folder, **switches):
+    return Lab(name, hosts, folder, time_factor=0.2, formation="ok", **switches)
+
+
+def test_no_play_of_readme_is_left_out():
+    assert set(commands()) <= {*OF_APPLICATIONS, *OTHERS}
+
+
+def test_the_plays_of_applications(tmp_path):
+    with with_files(lab_of("t-gate-apps", THREE, tmp_path)) as lab, behind_a_gate(lab):
+        assert "Ready" in play(lab, "preflight", THREE)
+        play(lab, "site", THREE)
+        shown = {name: play(lab, name, THREE) for name in OF_APPLICATIONS}
+        assert lab.active("n1") == 3 and CART in shown["slices"]
+        assert "3 of 3 healthy" in shown["status"] and "Needs attention" not in shown["status"]
+        assert "Every member is healthy" in shown["support_bundle"]
+        assert len(list((tmp_path / "states").iterdir())) == 1
+        play(lab, "monitoring", THREE, monitoring=["n3"])
+        play(lab, "rehearse", THREE)
+        play(lab, "full_restart", THREE)
+        assert lab.active("n1") == 3
+        play(lab, "undeploy", THREE)
+        assert lab.active("n1") == 0
+
+
+def test_the_plays_of_members(tmp_path):
+    with with_files(lab_of("t-gate-members", FIVE, tmp_path)) as lab, behind_a_gate(lab):
+        close_ports(lab, REFUSES)  # so a new node looks the same before and after its start
+        lab.variables["aether_keeper"] = False
+        play(lab, "site", THREE)
+        lab.fill(THREE)
+        with lab.witness(baseline=THREE) as witness:
+            play(lab, "add_node", FIVE)
+            close_ports(lab, "drop")
+            play(lab, "remove_node", FIVE)
+            play(lab, "rolling_restart", THREE, aether_via="n1")
+            lab.jar, before = sandbox.jar("other"), lab.release("n1")
+            play(lab, "upgrade", THREE)
+        lab.judge(witness)
+        assert before not in map(lab.release, THREE)
+        lab.wipe("n4")
+        lab.pool.kill("n3")
+        play(lab, "replace_node", ["n1", "n2", "n4"], ids={"n4": "n3"})
+        assert lab.has_state("n4") and lab.active("n4") == 5
+
+
+def test_recover(tmp_path):
+    with with_files(lab_of("t-gate-recover", FIVE, tmp_path)) as lab:
+        lab.form(FIVE)
+        lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
+        with behind_a_gate(lab):
+            for host in ("n4", "n5"):
+                lab.pool.kill(host)
+            stop = "systemctl kill --signal=KILL aether; systemctl stop aether aether-keeper"
+            lab.pool.exec("n3", "sh", "-c", stop)
+            play(lab, "recover", FIVE)
+        assert lab.lists(THREE) == dict.fromkeys(THREE, THREE) and lab.active("n1") == 5
+
+
+def test_adopt(tmp_path):
+    with lab_of("t-gate-adopt", THREE, tmp_path, artifacts="none") as lab, behind_a_gate(lab):
+        names = [entry["artifact"].split(":") for entry in SLICES]
+        paths = ["org/example/{1}/{2}/{1}-{2}.jar".format(*name) for name in names]
+        for host in THREE:
+            by_hand.install(lab, host, THREE, dict.fromkeys(paths, slice_jar()))
+        by_hand.start(lab, THREE)
+        lab.request("POST", "n1", "/api/blueprint", BLUEPRINT)
+        lab.wait(lambda: lab.active("n1") == 5, "the slices to be active")
+        lab.variables = {"aether_jar": ""}
+        refused = lab.play("adopt", THREE, "-vv", ok=False)
+        play(lab, "adopt", THREE, *by_hand.paste(lab, refused.output))
+        assert all(lab.release(host) and lab.active(host) == 5 for host in THREE)
+
+
+def test_on_rc4(tmp_path):
+    with with_files(Rc4Lab("t-gate-rc4", THREE, tmp_path)) as lab, behind_a_gate(lab):
+        for name in ("site", "deploy", "rolling_restart", "full_restart"):
+            play(lab, name, THREE)
+        assert lab.is_cluster(THREE) and lab.serves(THREE)
+        assert "3 of 3 healthy" in play(lab, "status", THREE)
+
+
+@pytest.fixture(scope="module")
+def gated(tmp_path_factory):
+    """A cluster with TLS, which only the controller checks."""
+    folder = tmp_path_factory.mktemp("gate")
+    with lab_of("t-gate", THREE, folder, api="runbook", own_ca=True) as lab:
+        lab.play("site")
+        with behind_a_gate(lab):
+            yield lab
+
+
+@pytest.mark.parametrize("place", ["ansible.cfg", "inventory", "command", "play"])
+def test_the_settings_of_ssh_count_wherever_they_are(gated, monkeypatch, tmp_path, place):
+    option = "-F %s/ssh.cfg" % gated.folder
+    environment = {**gated.environment(), "ANSIBLE_SSH_CONTROL_PATH_DIR": str(tmp_path)}
+    environment["ANSIBLE_SSH_ARGS"] = "-C"  # no connection is shared
+    own = {"hosts": "aether_nodes[0]", "gather_facts": False}
+    own["tasks"] = [{"pragmatica.aether.aether_quorum_check": {"require": "majority"}}]
+    given = {"ansible_ssh_common_args": option}
+    if place == "ansible.cfg":
+        (tmp_path / "ansible.cfg").write_text("[ssh_connection]\nssh_args = " + option)
+        environment["ANSIBLE_CONFIG"] = str(tmp_path / "ansible.cfg")
+        del environment["ANSIBLE_SSH_ARGS"]
+    monkeypatch.setattr(gated, "environment", lambda: environment)
+    (tmp_path / "own.yml").write_text(
+        json.dumps([dict(own, vars=given if place == "play" else {})])
+    )
+    words = ["--ssh-common-args=" + option] if place == "command" else []
+    result = gated.play(
+        str(tmp_path / "own"), THREE, *words, **given if place == "inventory" else {}
+    )
+    assert SAID in result.text
+
+
+def test_a_user_with_a_password(gated):
+    login = "echo ansible:words-4711 | chpasswd; echo 'PasswordAuthentication yes' > %s; " % (
+        "/etc/ssh/sshd_config.d/04-password.conf"
+    )
+    for host in THREE:
+        gated.pool.exec(host, "sh", "-c", login + "rm -r ~ansible/.ssh; systemctl reload ssh")
+    given = {"ansible_user": "ansible", "ansible_password": "words-4711"}
+    assert SAID in gated.play("slices", THREE, **given).text
+
+
+def test_a_dead_host_is_down_and_a_dead_jump_host_says_nothing(gated):
+    gated.pool.kill("n1")
+    result = gated.play("status", aether_compare_hosts=False)
+    assert "2 of 3 healthy" in result.text and "out_of_reach" not in result.text
+    gated.pool.kill(GATE)
+    for firewall in ("drop", REFUSES):
+        close_ports(gated, firewall)
+        result = gated.play("status", ok=False, aether_compare_hosts=False)
+        assert "[out_of_reach]" in result.text and "NO MAJORITY" not in result.text
