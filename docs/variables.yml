@@ -13,7 +13,7 @@ every play:
   aether_via:
     type: str
     description: >-
-      A host of the inventory from which the members are asked, for a controller that reaches the hosts by ssh only. That host needs the Python library httpx.
+      A host of the inventory through which all requests go. By default they are direct, and go through the members' hosts if only ssh gets there.
   aether_connect_timeout:
     type: float
     default: 2

@@ -92,7 +92,8 @@ options:
 notes:
   - The module runs on the controller and finds the cluster in the inventory, whatever host, connection and C(become) the task has. It needs no
     C(delegate_to). The variable C(aether_group) names the group of the cluster; the default is C(aether_nodes).
-  - It is sent to another host when the task has C(delegate_to) or C(async), or when the variable C(aether_via) names a host. The host then needs httpx.
+  - If the controller gets no connection to the members, the requests go through their hosts by ssh. The variable C(aether_via) names one host for that.
+  - The module is sent to another host when the task has C(delegate_to) or C(async). The host then needs httpx.
 requirements:
   - httpx >= 0.27 where the task runs
 """

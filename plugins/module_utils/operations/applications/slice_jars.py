@@ -92,7 +92,7 @@ def run(params: Options, session: Session) -> Data:
     if session.disks is None or not look.reliable:
         text = (
             "No JAR was copied. The task needs a cluster with a majority, and a controller that"
-            " reaches the hosts: no endpoints, delegate_to, async or aether_via."
+            " reaches the hosts: no endpoints, delegate_to or async."
         )
         raise refused([Finding("jar_disk", text)])
     refusals = provide(session, look, look.reliable_ids)
