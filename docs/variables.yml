@@ -14,6 +14,11 @@ every play:
     type: str
     description: >-
       A host of the inventory through which all requests go. By default they are direct, and go through the members' hosts if only ssh gets there.
+  aether_artifacts_dir:
+    type: path
+    description: >-
+      A folder on the controller that outlasts a job of AWX or of a pipeline. Bundles and saved states go there instead of to the home folder.
+      With ansible-runner, it is by default the folder of the job's artifacts.
   aether_connect_timeout:
     type: float
     default: 2

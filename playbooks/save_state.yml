@@ -21,7 +21,7 @@
         cluster: "{{ aether__name }}"
       vars:
         aether__options: [aether_state_source, aether_blueprint_files, aether_overrides, aether_state_allow]
-        aether__directory: "{{ aether_state_dir | default('~/aether-state') }}"
+        aether__directory: "{{ aether_state_dir | default(aether__inventory.job.state_dir | default('~/aether-state')) }}"
         aether__new_path: "{{ aether__directory }}/{{ aether__name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
         aether__name: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
       run_once: true

@@ -23,6 +23,9 @@ def pytest_configure(config):
         link.symlink_to(os.path.relpath(ROOT, link.parent))
     os.environ.setdefault("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
     os.environ.setdefault("ANSIBLE_STDOUT_CALLBACK", "ansible.builtin.default")  # tests read its output
+    # In a job, the plays write to other places, and warn.
+    for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
+        os.environ.pop(name, None)
     folders = ("unit", "plays", "faults", "sandbox", "sandbox/node")
     for path in (COLLECTIONS, *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:

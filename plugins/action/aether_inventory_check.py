@@ -22,6 +22,7 @@ from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, name_in_use, present
 from ..plugin_utils.inventory import RETIRED, Inventory, members, needed
+from ..plugin_utils.jobs import job_of
 from ..plugin_utils.node_files import NodeFiles
 from ..plugin_utils.variables import EMPTY, corrected, options, wrong_variables
 from ..plugin_utils.window import window
@@ -73,6 +74,7 @@ class ActionModule(ActionBase):
                 return
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
+            self._note_job()
             yield from self._former_names()
             yield from self._two_names(playbooks)
             yield from self._files()
@@ -97,6 +99,11 @@ class ActionModule(ActionBase):
                 "The plays of this collection do not read %s. They read group_vars and host_vars"
                 " beside the inventory. Move the folder there." % folder
             )
+
+    def _note_job(self) -> None:
+        job = job_of(self._inventory.here)
+        self._result["job"] = {"state_dir": job.place_of("aether-state"), "can_ask": job.can_ask}
+        self._warnings += job.warnings_of(self._inventory.here, bool(self._change))
 
     def _former_names(self) -> Iterator[str]:
         """Variables with a former name or a typing error, on hosts that a play may use."""

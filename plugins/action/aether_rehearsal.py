@@ -23,6 +23,7 @@ from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host.node_jar import of_jar
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.inventory import Inventory
+from ..plugin_utils.jobs import job_of
 from ..plugin_utils.other_hosts import use_pipelining
 from ..plugin_utils.plain import plain
 from ..plugin_utils.rehearsal import Rehearsal
@@ -48,7 +49,8 @@ class ActionModule(ActionBase):
 
     def _rehearse(self, given: Data, variables: Any, task_vars: Any) -> Data:
         jar = os.path.expanduser(given.get("jar") or "")
-        folder = os.path.expanduser(given.get("directory") or "~/aether-support")
+        job = job_of(variables)
+        folder = os.path.expanduser(given.get("directory") or job.place_of("aether-support"))
         name, api = _release_of(jar, variables)
         wrong = why_not_writable(folder, mode=0o700)
         if wrong:
@@ -72,6 +74,7 @@ class ActionModule(ActionBase):
             return result
         about = {"release": name, "sha256": sha256, "rows": result["rows"]}
         path = _write(folder, {**about, **result.pop("record")})
+        result["warnings"] = [*result.get("warnings", ()), *job.warnings(path, "aether_bundle_dir")]
         return {**result, "release": name, "path": path, "msg": _verdict(name, result, path)}
 
 

@@ -30,6 +30,7 @@ from ..module_utils.host.machine import read_text
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.host_facts import for_plan
 from ..plugin_utils.inventory import Inventory
+from ..plugin_utils.jobs import job_of
 from ..plugin_utils.known_secrets import known_secrets
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.plain import plain
@@ -38,7 +39,9 @@ from ..plugin_utils.plain import plain
 class ActionModule(OperationAction):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         given, check_mode = self._task.args, self._task.check_mode
-        folder = os.path.expanduser(given.get("directory") or "~/aether-support")
+        inventory = Inventory(task_vars, self._templar.template)
+        job = job_of(inventory.here)
+        folder = os.path.expanduser(given.get("directory") or job.place_of("aether-support"))
         wrong = "" if check_mode else why_not_writable(folder, mode=0o700)
         if wrong:
             text = "The controller cannot write to %s: %s. Set aether_bundle_dir."
@@ -47,7 +50,6 @@ class ActionModule(OperationAction):
             cluster = super().run(tmp, task_vars)
         except AnsibleError as error:  # continue: the reports of the hosts may show the reason
             cluster = {"msg": str(error)}
-        inventory = Inventory(task_vars, self._templar.template)
         redactor = Redactor(known_secrets(inventory))
         hosts = [host for host in for_plan(inventory) if not host["retired"]]
         for host in hosts:
@@ -64,7 +66,8 @@ class ActionModule(OperationAction):
             path = _write(folder, name, files, redactor)
             text = "The support bundle is %s. Its file README.md begins with what looks wrong."
             message = text % path
-        return brief({"changed": False, "findings": found, "path": path, "msg": message})
+        result = brief({"changed": False, "findings": found, "path": path, "msg": message})
+        return {**result, "warnings": job.warnings(path, "aether_bundle_dir") if path else []}
 
 
 def _registered(variables: Mapping[str, Any], name: str) -> Any:

@@ -17,8 +17,10 @@ description:
     once.
   - A drain that cannot be finished is undone. The node is back on duty, the numbers of instances
     are as before, and the task fails with the reason for each slice.
-  - Before the first write, the task writes to a file in O(intent_path) how to undo the drain. The
-    next run finishes or undoes an interrupted drain, and reports that in RV(abandoned).
+  - Before the first write, the task notes how to undo the drain, on the members' hosts and in
+    O(intent_path). The next run finishes or undoes an interrupted drain, also on another
+    controller, and reports that in RV(abandoned). For the hosts it needs the inventory, ssh and
+    root, and must run on the controller.
   - B(On Aether 1.0.0-rc4 a drain cannot be undone.) It ends the node's process, and does not wait
     for its slices to run elsewhere. The play C(site) starts the member again, under a fresh id.
     The drain is refused while the cluster could not take the member back. V(active),
@@ -81,7 +83,7 @@ options:
     type: path
   intents:
     description:
-      - Copies of RV(intent) that you keep elsewhere, for example on the members' hosts. A file in
+      - Copies of RV(intent) that you keep elsewhere. A file in
         O(intent_path) for the same node is used first.
       - If RV(intent) is null, nothing is left to undo for the node, and you can delete your copy.
     type: list

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs scripts as root on the members' hosts, to read and write the JARs of slices there."""
+"""Runs scripts as root on the members' hosts, for JARs, notes and saved states there."""
 
 from __future__ import annotations
 
@@ -40,7 +40,8 @@ def jar_folder_of(variables: Variables) -> str:
 class HostDisks:
     """``folders``: id of each node of the inventory -> the folder of its JARs.
 
-    ``service``: the systemd unit of the nodes. ``application_ports``: by the id of each node.
+    ``service``: the systemd unit of the nodes. ``application_ports``, ``data_folders``: by the id
+    of each node.
     """
 
     def __init__(self, action: Any, inventory: Inventory):
@@ -60,6 +61,11 @@ class HostDisks:
     def application_ports(self) -> dict[str, int]:
         ports = (value_of("aether_app_http_port", variables) for variables in self._inventory.nodes)
         return dict(zip(self._hosts, ports))
+
+    @cached_property
+    def data_folders(self) -> dict[str, str]:
+        folders = (value_of("aether_data_dir", variables) for variables in self._inventory.nodes)
+        return dict(zip(self._hosts, folders))
 
     @cached_property
     def folders(self) -> dict[str, JarFolder]:

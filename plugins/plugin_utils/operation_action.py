@@ -39,11 +39,13 @@ from .former_names import tolerated, with_present_options
 from .host_disks import HostDisks, disks_behind
 from .host_facts import HOSTS_FOR, options_for
 from .inventory import SERVICE_OPTIONS, Inventory, members_of
+from .jobs import job_of
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
 from .relay_hosts import are_of_members, way_of
 from .runs import belong_to_run
+from .state_copies import from_hosts, kept_for_later
 from .task_results import module_of
 from .variables import as_list
 from .via import can_only_ask_there, lacks_files, via_of
@@ -68,9 +70,13 @@ class OperationAction(ActionBase):
             result["warnings"] = notes
         arguments = self._complete(name, arguments, operation, inventory)
         via = via_of(inventory) if needs_cluster(operation) else ""
+        is_sent = self._task.async_val or runs_on_host(self)
+        state = arguments.get("state", "restored") if name == "state" and not is_sent else ""
+        if state == "restored":
+            arguments["path"] = self._state_here(arguments.get("path"))
         here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
         there = partial(self._run_via, via, name, arguments, inventory, task_vars)
-        if self._task.async_val or runs_on_host(self):
+        if is_sent:
             is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
             is_via = via and not is_member
             outcome = there() if is_via else self._run_on_host(name, arguments, task_vars)
@@ -84,7 +90,11 @@ class OperationAction(ActionBase):
             outcome = here()
             if via and kind_of_failure(outcome) == "no_cli":  # nothing has happened yet
                 outcome = there()
+        if state == "saved":
+            outcome = kept_for_later(job_of(inventory.here), self._disks, outcome)
         result.update(outcome)
+        if notes and outcome.get("warnings"):
+            result["warnings"] = [*notes, *outcome["warnings"]]
         if result.get("not_on_disks"):
             result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
         if tolerated(module, self._task.args, result.get("failure") or {}):
@@ -115,7 +125,8 @@ class OperationAction(ActionBase):
         # A plan has the hosts of the inventory, also with the endpoints of a former TLS setting.
         has_hosts = name == "plan_info" and "hosts" not in found and bool(inventory.hosts)
         self._disks = HostDisks(self, inventory) if has_hosts or not is_known else None
-        if "endpoints" in found and moves_jars(name, found):
+        keeps_notes = name == "drain" and not self._task.check_mode
+        if "endpoints" in found and (keeps_notes or moves_jars(name, found)):
             self._disks = disks_behind(self, inventory, as_list(found["endpoints"]))
         known = {} if is_known else self._members(inventory, found.get("members"))
         known.update(inventory.access())
@@ -236,6 +247,18 @@ class OperationAction(ActionBase):
     ) -> Data:
         delegated = delegate(self, via, inventory.variables_of(via))
         return self._run_on_host(name, arguments, {**task_vars, **delegated})
+
+    def _state_here(self, path: Any) -> Any:
+        """The path, or that of the copy that a job has left on the hosts under this name."""
+        if not path or not self._disks or os.path.lexists(os.path.expanduser(path)):
+            return path
+        try:
+            found = from_hosts(self._disks, path)
+        except AetherError as error:
+            raise AnsibleActionFail(with_code(error.message, error.kind)) from None
+        if found:
+            self._progress("%s is not here. The host of %s has a copy." % (path, found[1]))
+        return found[0] if found else path
 
     def _is_here(self, path: str) -> bool:
         try:

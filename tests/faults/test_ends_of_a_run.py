@@ -129,9 +129,10 @@ def test_a_leader_that_the_run_has_stopped_starts_again(lab, monkeypatch, versio
 @pytest.mark.parametrize("stop", [signal.SIGKILL, signal.SIGTERM], ids=lambda stop: stop.name)
 def test_a_task_on_a_host_ends_with_its_run(lab, monkeypatch, tmp_path, version, stop):
     use_core(lab, monkeypatch, version)
-    play = {"hosts": "aether_nodes", "gather_facts": False, "tasks": [WAITING]}
+    task = {**WAITING, "delegate_to": "n1"}
+    play = {"hosts": "aether_nodes", "gather_facts": False, "tasks": [task]}
     (tmp_path / "own.yml").write_text(json.dumps([play]), encoding="utf-8")
-    process = start(lab, lab.command(str(tmp_path / "own.yml"), THREE, aether_via="n1"))
+    process = start(lab, lab.command(str(tmp_path / "own.yml"), THREE))
 
     def is_asking():
         """Only the module on n1 keeps a connection to the management port of n3."""

@@ -25,6 +25,7 @@ class LocalDisks:
 
     def __init__(self, folder, nodes):
         self.folders, self.down, self.application_ports = {}, set(), {}
+        self.data_folders = {node: str(folder / "hosts" / node) for node in nodes}
         for node in nodes:
             data = folder / "hosts" / node
             data.mkdir(parents=True, exist_ok=True)

@@ -47,6 +47,7 @@ PROGRAMS = ("current", "booting.py", "note-id.sh")
 RELEASE = "[0-9a-f]" * 12
 IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
 OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")
+OF_JOBS = "of-jobs"  # in the keeper's folder
 OF_EXPORTER = ("exporter.json", "secrets.env", "ca.pem", "client.pem", "client.key")
 NO_LOGIN = "/usr/sbin/nologin"
 FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
@@ -166,9 +167,13 @@ class Installation:
         notes = self._take(part, folder, inside(folder, *OF_KEEPER))
         unfinished = self._take(part, folder, inside(folder, "full-restart"))
         part.files[:0] = notes
+        of_jobs = self._take(part, folder, inside(folder, OF_JOBS))
         if remove:
             part.files += [*states, *unfinished, *self._take(part, aside, inside(aside, pattern))]
+            part.files += of_jobs
         else:
+            part.stays += ["the states that jobs have saved, in " + path for path in of_jobs]
+            part.named += of_jobs
             part.set_aside = {path: "%s/%s" % (aside, os.path.basename(path)) for path in states}
             for path in unfinished:
                 part.set_aside[path] = "%s/%s-%s-full-restart" % (aside, name, _written(path))

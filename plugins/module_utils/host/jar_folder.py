@@ -119,7 +119,12 @@ class JarFolder:
 
     def _as_user(self, script: str, *words: str) -> str:
         """``$1`` is the folder, then come the words."""
-        user, line = quote(self.user), " ".join(map(quote, (script, "sh", self.path, *words)))
-        if not self.user:
-            return "sh -c " + line
-        return "$([ $(id -un) = %s ] || echo runuser -u %s --) sh -c %s" % (user, user, line)
+        return as_user(self.user, script, self.path, *words)
+
+
+def as_user(user: str, script: str, *words: str) -> str:
+    """A script for root that runs ``script`` as this user. Empty: as the same one."""
+    name, line = quote(user), " ".join(map(quote, (script, "sh", *words)))
+    if not user:
+        return "sh -c " + line
+    return "$([ $(id -un) = %s ] || echo runuser -u %s --) sh -c %s" % (name, name, line)

@@ -11,6 +11,7 @@
       ansible.builtin.pause:
         prompt: To confirm this plan, type {{ aether__answer }}
       register: aether__typed
+      when: aether__inventory.job.can_ask | default(true)
 
     - name: Refuse without a confirmation
       ansible.builtin.assert:

@@ -7,7 +7,7 @@
 The product does not report a drain that is stuck, or that a restart has cancelled, and refuses one
 with HTTP 200 (docs/product.md 5). So each step is followed in every member's view.
 
-How to undo a drain is written to disk before the first write. A drain that cannot be finished is
+How to undo a drain is noted before the first write. A drain that cannot be finished is
 undone, by this run or by the next.
 """
 
@@ -34,6 +34,7 @@ from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY
 from ...cluster.placement import unsettled
 from ...operations.session import Session, common_result
 from ...operations.through import ask, key_refusals, write_through
+from .host_notes import HostNotes
 from .intents import Intents
 
 OFF_DUTY = {DRAINING, DECOMMISSIONED}
@@ -63,7 +64,10 @@ def run(params: Options, session: Session) -> Data:
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
         raise AetherError("cannot", CANNOT % (dialect.NAME, name))
     urls = [endpoint.url for endpoint in session.endpoints]
-    intents = Intents(params["intent_path"], urls, params["intents"])
+    hosts = session.disks and HostNotes(
+        session.disks, lambda: [v.id for v in session.last.answering]
+    )
+    intents = Intents(params["intent_path"], urls, params["intents"], hosts)
     with intents.locked(name) if name and not session.check_mode else nullcontext():
         drain = Drain(name, params, session, intents)
         try:
@@ -129,6 +133,8 @@ class Drain:
 
     def finish_interrupted(self) -> None:
         """Finish or undo the drains that an interrupted run has left."""
+        if not self.check_mode:
+            self.intents.remove_ended()
         for intent in self.intents.all():
             node, states = intent["node"], self._states(intent["node"])
             is_off_duty = states == {None} or states & OFF_DUTY and intent["hold"]
@@ -236,8 +242,8 @@ class Drain:
             outcome = self._undo(self.node, self.intent["restore"])
             done = self.dialect.CAN_ACTIVATE
         except Exception as second:
-            text = "The drain could not be undone: %s The next run of aether_drain undoes it (%s)."
-            outcome = text % (second, self.intents.path(self.node))
+            text = "The drain could not be undone: %s The next run of aether_drain undoes it."
+            outcome = text % second
         error.message += " " + outcome
         error.data["undone"] = done
         return error
@@ -365,8 +371,9 @@ class Drain:
         if phase == "drained" and (hold and not restore or not self.dialect.CAN_ACTIVATE):
             self.intents.drop(self.node)
             self.intent = {}
-        else:
-            self.intents.store(self.intent)
+        elif not self.intents.store(self.intent):
+            text = "The note of this drain is not on the hosts. It is lost unless %s is kept."
+            self.session.say(text % self.intents.directory)
 
     # --- the result
 
