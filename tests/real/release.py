@@ -44,8 +44,8 @@ def releases(cluster: Cluster, first: Slice) -> None:
     release_well(cluster, first)
 
 
-def release_well(cluster: Cluster, version: Slice) -> None:
-    requests = measured(cluster, version, "a good version")
+def release_well(cluster: Cluster, version: Slice, what: str = "a good version") -> None:
+    requests = measured(cluster, version, what)
     cluster.slice = version
     if requests.failed + requests.retried > MOST_FAILED:
         raise ScenarioFailed("%d requests failed" % (requests.failed + requests.retried))

@@ -24,6 +24,7 @@ from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
+from jump_host import behind_a_jump_host
 from release import release
 from upgrade import upgrade
 
@@ -303,6 +304,7 @@ SCENARIOS = {
     for function in (
         rehearse,
         main_job_at_a_company,
+        behind_a_jump_host,
         adopt,
         form,
         blueprint,

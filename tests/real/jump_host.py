@@ -1,0 +1,35 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The main job from a controller that reaches only the ssh of a jump host."""
+
+from __future__ import annotations
+
+from cluster import Cluster, ScenarioFailed
+from gate import SAID, behind_a_gate
+from release import release_well
+from upgrade import build
+
+WHERE = " behind a jump host"
+
+
+def behind_a_jump_host(cluster: Cluster) -> None:
+    """form, release, grow and upgrade from a controller that reaches only the ssh of a jump host"""
+    lab, first = cluster.lab, cluster.lab.jar
+    cluster.wipe()
+    earlier = len(lab.results)
+    try:
+        with behind_a_gate(lab):
+            cluster.measure("`site`: form 3" + WHERE, "site", cluster.with_new("n1", "n2", "n3"))
+            release_well(cluster, cluster.slice, "a good version" + WHERE)
+            cluster.measure("`add_node`: 3 -> 5" + WHERE, "add_node", cluster.with_new("n4", "n5"))
+            lab.jar = lab.folder / "build.jar"
+            build(first, lab.jar)
+            cluster.measure("`upgrade`: 5" + WHERE, "upgrade", cluster.members)
+    finally:
+        lab.jar = first
+    direct = [result.name for result in lab.results[earlier:] if SAID not in result.text]
+    if direct:
+        raise ScenarioFailed("%s did not go through the hosts" % ", ".join(direct))
+    cluster.wipe()
