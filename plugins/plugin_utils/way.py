@@ -106,7 +106,7 @@ class Way:
         self._hosts, self._notes, self._say = hosts, notes, say
         self._is_through = bool(hosts.named) or notes.has(THROUGH)
         self._relays: dict[str, Relay] = {}
-        self._failures: dict[str, str] = {}  # of hosts that have not answered since
+        self._failed: set[str] = set()  # hosts that get no head start any more
         self._starting = threading.Lock()
 
     @property
@@ -186,13 +186,15 @@ class Way:
                 host = self._ready(first, others, port, began)
                 if not host:
                     return None
+                relay = self._relays[host]
+                if not relay.is_ready:  # it has just ended
+                    continue
                 try:
-                    connection = self._relays[host].connect(address, port, timeout, host == own)
-                    return Tried(connection, host=host)
+                    return Tried(relay.connect(address, port, timeout, host == own), host=host)
                 except OSError as error:
                     return Tried(error=error, host=host)
                 except Lost:
-                    self._relays[host].end("its answer cannot be read")
+                    relay.end("its answer cannot be read")
 
     def _in_turn(self, own: str, address: str) -> tuple[str, list[str]]:
         """The host that is asked first, and the others."""
@@ -206,7 +208,7 @@ class Way:
             hosts = [first] if first else []
             relay = self._relay(first, since) if first else None
             is_early = relay is not None and time.monotonic() < relay.began + HEAD_START
-            if not (relay and (relay.is_ready or is_early and first not in self._failures)):
+            if not (relay and (relay.is_ready or is_early and first not in self._failed)):
                 hosts += others
             relays = {host: self._relay(host, since) for host in hosts}
             ready = next((host for host in hosts if relays[host].is_ready), "")
@@ -222,7 +224,7 @@ class Way:
         with self._starting:
             relay = self._relays.get(host)
             if relay and relay.failure:
-                self._failures[host] = relay.failure
+                self._failed.add(host)
             if relay is None or relay.failure and relay.ended + AGAIN_AFTER < since:
                 relay = self._relays[host] = self._hosts.start(host)
             return relay

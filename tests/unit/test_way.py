@@ -27,10 +27,17 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     runbook_program,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    info,
+    support_bundle,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import ask_keepers
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import relay, way
 from fakes import run
+from simnode.testing import SimCluster
 from test_tls import node_context, served
 
 HERE = "127.0.0.1"
@@ -101,6 +108,10 @@ def stopped():
     with socket.socket() as unused:
         unused.bind((HERE, 0))
         yield Endpoint("http://%s:%d" % unused.getsockname(), "n1")
+
+
+def cluster_of(endpoint):
+    return SimpleNamespace(endpoint_list=lambda _ids: [str(endpoint)])
 
 
 def port_of(endpoint):
@@ -180,11 +191,28 @@ def test_what_nobody_reaches_is_not_down(play, member, firewall, behind, kind):
     assert ("cannot go through n1 (ssh: No route to host)" in play.trouble) == (kind != "down")
 
 
-def test_a_cluster_that_is_out_of_reach_is_not_judged(play, member):
+@pytest.mark.parametrize(
+    ("task", "given"),
+    [
+        (info, {}),
+        (info, {"wait_for": ["majority"], "timeout": 0.3}),
+        (quorum_check, {"timeout": 0.3}),
+        (support_bundle, {}),
+    ],
+)
+def test_a_cluster_that_is_out_of_reach_is_not_judged(play, member, task, given):
     play.firewall, play.scripts = DROPS, {"n1": DEAD, "n2": DEAD}
     with play.task(), pytest.raises(AetherError, match="may be healthy") as raised:
-        run(info, SimpleNamespace(endpoint_list=lambda _ids: [str(member())]))
+        run(task, cluster_of(member()), **given)
     assert raised.value.kind == "out_of_reach"
+
+
+def test_a_wait_outlasts_a_moment_out_of_reach(play):
+    play.firewall, play.scripts = DROPS, {"n1": DEAD, "n2": DEAD}
+    with SimCluster(3) as cluster, play.task():
+        cluster.start_all()
+        run(quorum_check, cluster, timeout=10, progress=lambda _: setattr(play, "firewall", None))
+    assert play.blocked
 
 
 @pytest.mark.parametrize("own", [DEAD, "exec sleep 60", "true"])

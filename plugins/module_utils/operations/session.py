@@ -230,7 +230,7 @@ class Session(ABC):
         before: set[tuple[str, str | None]] | None = None
         for is_last in (False, False, True):
             look = replace(self.observe(), baseline=tuple(baseline), without=tuple(without))
-            _refuse_out_of_reach(look)
+            refuse_out_of_reach(look)
             clusters = separate_clusters(look)
             if clusters:
                 text = (
@@ -263,19 +263,28 @@ class Session(ABC):
         """Wait until ``poll`` says True.
 
         Members that do not answer in time hold up no look beyond the end, but each has a second.
+        Raises AetherError (``out_of_reach``) if the members cannot be reached at the end.
         """
         ends = time.monotonic() + timeout + stable_for
 
         def poll_in_time() -> Polled:
             if not timeout:  # a single look
                 return poll()
-            with within(max(SHORTEST_LOOK, ends - time.monotonic())):
-                met, sentence = poll()
+            try:
+                with within(max(SHORTEST_LOOK, ends - time.monotonic())):
+                    met, sentence = poll()
+            except AetherError as error:
+                if error.kind != OUT_OF_REACH:
+                    raise
+                met, sentence = False, "no member can be reached"
             if self.history:
                 self.history.waits_for("" if met else sentence)
             return met, sentence
 
-        return wait_until(poll_in_time, timeout, self.progress, stable_for, longest_pause)
+        waited = wait_until(poll_in_time, timeout, self.progress, stable_for, longest_pause)
+        if not waited.met:
+            refuse_out_of_reach(self.last)
+        return waited
 
 
 def _refuse(found: dict[Endpoint, Release]) -> None:
@@ -285,7 +294,7 @@ def _refuse(found: dict[Endpoint, Release]) -> None:
         raise AetherError("release", refusal_of(found), releases=releases)
 
 
-def _refuse_out_of_reach(look: Look) -> None:
+def refuse_out_of_reach(look: Look) -> None:
     """Raise AetherError if no member answers, and that may be because of the way to them."""
     troubles = [view.trouble for view in look.views if view.trouble]
     reasons = [trouble.text for trouble in troubles if trouble.kind == OUT_OF_REACH]

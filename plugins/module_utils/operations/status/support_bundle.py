@@ -18,7 +18,7 @@ from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
 from ..members.hosts import disk_lists, generation_to_start, silent, wanted
-from ..session import Session, common_result
+from ..session import Session, common_result, refuse_out_of_reach
 from .document import SUBSETS, gather
 
 ARGUMENT_SPEC: Data = {
@@ -32,6 +32,7 @@ def run(params: Options, session: Session) -> Data:
     session.watches = True
     session.disk_lists = disk_lists(params["hosts"])
     look = session.observe()
+    refuse_out_of_reach(look)
     if len(look.answering) == len(look.ids):
         look = session.look()  # a dead member costs seconds each time
     document, troubles = gather(session, look, SUBSETS)
