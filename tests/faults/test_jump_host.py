@@ -30,7 +30,13 @@ VARIABLES = {
     "aether_window_seconds": 1,
     "aether_yes": True,  # nobody is there to confirm
 }
-ONLY_HOSTS = ("preflight", "rehearse", "monitoring", "keeper")  # they may ask no member
+ONLY_HOSTS = (
+    "preflight",
+    "rehearse",
+    "monitoring",
+    "keeper",
+    "uninstall",
+)  # they may ask no member
 OF_APPLICATIONS = (
     *("deploy", "scale_slices", "slices", "migrations", "capacity", "thresholds", "keeper"),
     *("support_bundle", "save_state", "restore_state", "status"),
@@ -62,12 +68,22 @@ def lab_of(name, hosts, folder, **switches):
     return Lab(name, hosts, folder, time_factor=0.2, formation="ok", **switches)
 
 
+def status_with_names_of_ssh(lab, config):
+    """The inventory has names that neither the controller nor the hosts can look up."""
+    entries = "".join("Host shop-%s\n  HostName %s\n" % entry for entry in lab.ips.items())
+    config.write_text(entries + config.read_text())
+    names = {host: {"ansible_host": "shop-" + host} for host in THREE}
+    for host in THREE:
+        lab.pool.exec(host, "sh", "-c", ": > /etc/resolv.conf")
+    return play(lab, "status", THREE, *lab.of_hosts(**names))
+
+
 def test_no_play_of_readme_is_left_out():
     assert set(commands()) <= {*OF_APPLICATIONS, *OTHERS}
 
 
 def test_the_plays_of_applications(tmp_path):
-    with with_files(lab_of("t-gate-apps", THREE, tmp_path)) as lab, behind_a_gate(lab):
+    with with_files(lab_of("t-gate-apps", THREE, tmp_path)) as lab, behind_a_gate(lab) as config:
         assert "Ready" in play(lab, "preflight", THREE)
         play(lab, "site", THREE)
         shown = {name: play(lab, name, THREE) for name in OF_APPLICATIONS}
@@ -75,12 +91,15 @@ def test_the_plays_of_applications(tmp_path):
         assert "3 of 3 healthy" in shown["status"] and "Needs attention" not in shown["status"]
         assert "Every member is healthy" in shown["support_bundle"]
         assert len(list((tmp_path / "states").iterdir())) == 1
+        assert "3 of 3 healthy" in status_with_names_of_ssh(lab, config)
         play(lab, "monitoring", THREE, monitoring=["n3"])
         play(lab, "rehearse", THREE)
         play(lab, "full_restart", THREE)
         assert lab.active("n1") == 3
         play(lab, "undeploy", THREE)
         assert lab.active("n1") == 0
+        play(lab, "uninstall", THREE)
+        assert not any(map(lab.runs, THREE))
 
 
 def test_the_plays_of_members(tmp_path):
