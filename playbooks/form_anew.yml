@@ -113,9 +113,10 @@
   become: true
   vars_files: vars/anew.yml
   tasks:
-    - name: End this play after a failure, or if no node has stopped
+    # Each task adds to the downtime.
+    - name: End this play after a failure, or if it has nothing to do
       ansible.builtin.meta: end_play
-      when: aether__failed | length > 0 or aether__plan.plan.steps | length == 0
+      when: not (aether__has_hook or aether__lost) or aether__failed | length > 0 or aether__plan.plan.steps | length == 0
 
     - name: Do what needs all nodes stopped
       block:

@@ -24,6 +24,7 @@ from lab_rc4 import CART, SHOP, Rc4Lab
 THREE = ["n1", "n2", "n3"]
 ROUNDS = 3
 RATIO_BAR = 1.3
+FILES = {"aether_blueprint_files": ["shop.toml"]}  # the program leaves no note of its blueprint
 PAUSE = 0.05  # seconds between two questions
 # $1: the number of the fresh ids. systemd keeps the running process, so this costs no downtime.
 RENUMBER = (
@@ -45,7 +46,7 @@ def measure(say) -> dict:
         for number in range(1, ROUNDS + 1):
             say("round %d of %d" % (number, ROUNDS))
             alone.append(downtime(lab, lambda number=number: by_program(lab, 100 * number)))
-            played.append(downtime(lab, lambda: lab.play("full_restart")))
+            played.append(downtime(lab, lambda: lab.play("full_restart", given=FILES)))
     ratio = statistics.median(played) / statistics.median(alone)
     return {
         "downtime_seconds": round(statistics.median(played), 1),
