@@ -39,3 +39,26 @@ options:
     type: str
     default: aether
 """
+
+    NEEDS = r"""
+options:
+  java_version:
+    description: The oldest major version of Java that the node can run on.
+    type: int
+    default: 25
+    version_added: 0.5.0
+  keeper:
+    description: Whether the host gets a keeper, whose files must be written, too.
+    type: bool
+    default: true
+    version_added: 0.5.0
+  keeper_service_name:
+    description: Name of the keeper's systemd service.
+    type: str
+    default: aether-keeper
+    version_added: 0.5.0
+  state_dir:
+    description: Where saved states of the cluster are.
+    type: path
+    default: /var/lib/aether-state
+"""

@@ -13,10 +13,6 @@ description:
   - Returns Java, user, directories, releases, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
 options:
-  state_dir:
-    description: Where saved states of the cluster are.
-    type: path
-    default: /var/lib/aether-state
   cpu_seconds:
     description:
       - Seconds for which the processors are measured. V(0) does not measure them.
@@ -53,6 +49,7 @@ attributes:
     description: Has no differences to show.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.needs
 author: Contributors to the pragmatica.aether project (@pragmaticalabs)
 """
 
@@ -63,8 +60,21 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+java:
+  description: The command of Java for a node. It is another one than O(java) if that is V(java) and
+    too old, and the host has a newer one in a usual folder.
+  returned: always
+  type: str
+  version_added: 0.5.0
+  sample: /usr/lib/jvm/jre-25/bin/java
+python:
+  description: The Python for the programs of the collection. It is F(/usr/bin/python3), unless that
+    is missing or older than 3.9.
+  returned: always
+  type: str
+  version_added: 0.5.0
 java_version:
-  description: Major version of Java, V(0) without Java.
+  description: Major version of that Java, V(0) without Java.
   returned: always
   type: int
 user_exists:
@@ -269,8 +279,9 @@ from ..module_utils.host import machine
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.node_jar import installed, of_jar
-from ..module_utils.host.obstacles import OF_NODE, obstacles_of
+from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
 from ..module_utils.host.running import UNIT, refuse_foreign, what_runs
+from ..module_utils.host.runtimes import find_java, find_python
 from ..module_utils.host.sections import repositories_in
 from ..module_utils.host.service import properties
 
@@ -279,7 +290,8 @@ COMMAND = re.compile(r"^ExecStart=.*", re.M)
 SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
 ARGUMENT_SPEC = {
     **OF_NODE,
-    **options("path", paths=[], state_dir="/var/lib/aether-state"),
+    **NEEDS,
+    **options("path", paths=[]),
     **options(cpu_seconds=0.0, wanted_release="", keep_releases=3, refuse_foreign=False),
 }
 
@@ -336,15 +348,18 @@ def main() -> None:
     why = refusal("The node runs", of_jar(link + "/aether-node.jar"))
     if why and is_active and given["refuse_foreign"]:
         module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
+    java, java_version = find_java(module.run_command, given["java"], given["java_version"])
     module.exit_json(
         changed=False,
-        java_version=machine.java_version(module.run_command, given["java"]),
+        java=java,
+        java_version=java_version,
+        python=find_python(module.run_command),
         user_exists=bool(account),
         makes_group=bool(has_user_groups and not known(grp.getgrnam, user)),
         release=release,
         default_group=default_group,
         group_exists=bool(known(grp.getgrnam, given["group"])),
-        obstacles=obstacles_of(given),
+        obstacles=obstacles_of({**given, "java": java}),
         releases=names,
         jar_releases=installed(given["install_dir"]),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),

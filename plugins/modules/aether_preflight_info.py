@@ -17,6 +17,16 @@ description:
     M(pragmatica.aether.aether_reach_info) can test them from the other hosts. It ends by itself.
   - Run it as root. Other users do not see which process uses a port.
 options:
+  java_package:
+    description: The package that the plays install on a host without a suitable Java.
+    type: str
+    default: openjdk-25-jre-headless
+    version_added: 0.5.0
+  keeper_python:
+    description: The Python of the keeper.
+    type: path
+    default: /usr/bin/python3
+    version_added: 0.5.0
   cluster_port:
     description: Port of the cluster. Gossip takes this port + 100. Invalid ports are ignored here,
       and reported by M(pragmatica.aether.aether_preflight).
@@ -54,6 +64,7 @@ attributes:
     description: Has no differences to show.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
+  - pragmatica.aether.installed_node.needs
 author: Contributors to the pragmatica.aether project (@pragmaticalabs)
 """
 
@@ -111,6 +122,21 @@ obstacles:
   returned: always
   type: list
   elements: dict
+java:
+  description: The command of Java for a node, as M(pragmatica.aether.aether_host_info) finds it.
+  returned: always
+  type: str
+  version_added: 0.5.0
+lacks_java_package:
+  description: Whether the host needs O(java_package), and certainly cannot install it.
+  returned: always
+  type: bool
+  version_added: 0.5.0
+keeper_without_httpx:
+  description: The Python of the keeper, if it lacks the library httpx. Else empty.
+  returned: always
+  type: str
+  version_added: 0.5.0
 java_version:
   description: Major version of Java, V(0) without Java.
   returned: always
@@ -172,15 +198,18 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
-from ..module_utils.host import listening, machine, service
+from ..module_utils.host import listening, machine, runtimes, service
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.node_jar import installed
-from ..module_utils.host.obstacles import OF_NODE, obstacles_of
+from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
 from ..module_utils.host.ports import named_ports
 
 PACKAGE_MANAGERS = ("apt-get", "dnf", "yum", "zypper")
 ARGUMENT_SPEC = {
     **OF_NODE,
+    **NEEDS,
+    **options(java_package="openjdk-25-jre-headless"),
+    **options("path", keeper_python=runtimes.PYTHON),
     **options(cluster_port=8090, management_port=8080, app_http_port=8070),
     **options(cluster_protocol=("quic", "tcp"), listen=0.0, askers=1),
 }
@@ -189,6 +218,20 @@ ARGUMENT_SPEC = {
 def ports_of(given: dict[str, Any], unit: dict[str, str]) -> list[dict[str, Any]]:
     """The ports of the node, with the processes that use them."""
     return [{**p._asdict(), **service.use_of(p.protocol, p.port, unit)} for p in named_ports(given)]
+
+
+def runtimes_of(module: Any) -> dict[str, Any]:
+    given, run = module.params, module.run_command
+    java, version = runtimes.find_java(run, given["java"], given["java_version"])
+    is_old, python = version < given["java_version"], given["keeper_python"]
+    python = runtimes.find_python(run) if python == runtimes.PYTHON else python
+    lacks_httpx = given["keeper"] and not runtimes.has_library(run, python, "httpx")
+    return {
+        "java": java,
+        "java_version": version,
+        "lacks_java_package": is_old and runtimes.lacks_package(run, given["java_package"]),
+        "keeper_without_httpx": python if lacks_httpx else "",
+    }
 
 
 def main() -> None:
@@ -207,6 +250,7 @@ def main() -> None:
     errors = listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
     command = " ".join(service.command_of(unit))
     manager = next(filter(shutil.which, PACKAGE_MANAGERS), "")
+    found = runtimes_of(module)
     module.exit_json(
         changed=False,
         cores=machine.cores(),
@@ -217,8 +261,8 @@ def main() -> None:
         ],
         releases=machine.releases(given["install_dir"]),
         jar_releases=installed(given["install_dir"]),
-        obstacles=obstacles_of(given),
-        java_version=machine.java_version(module.run_command, given["java"]),
+        obstacles=obstacles_of({**given, "java": found["java"]}),
+        **found,
         apt=manager == "apt-get",
         package_manager=manager,
         active=unit["ActiveState"] in ("active", "activating", "reloading"),

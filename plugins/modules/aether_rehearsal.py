@@ -101,6 +101,7 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.options import options, with_defaults
 from ..module_utils.generations import rehearsal
+from ..module_utils.host.runtimes import find_java
 from ..module_utils.host.scratch import NODE, Scratch
 from ..module_utils.host.written_files import FILE
 from ..module_utils.operations.ending import end_with_reader
@@ -115,10 +116,11 @@ ARGUMENT_SPEC = {
 
 def on_this_host(module: Any, node: Data) -> Data:
     """The node with the group that its user has here. Makes its folders."""
-    java = node["command"][0]
-    if not module.get_bin_path(java):
+    java, version = find_java(module.run_command, node["command"][0])
+    if not version:
         text = "The host has no program %s. Install Java 25, or set aether_java to its path."
         raise AetherError("java", text % java)
+    node = {**node, "command": [java, *node["command"][1:]]}
     user = pwd.getpwnam(node["user"])
     group = grp.getgrgid(user.pw_gid).gr_name
     for folder in node["folders"]:

@@ -25,6 +25,7 @@ from ..module_utils.host.sections import Database
 from ..module_utils.host.shared_file import with_lines
 from ..module_utils.host.systemd import arguments, environment_lines, plain_value
 from .inventory import SERVICE_OPTIONS, variable_of
+from .runtimes import java_of, python_of
 from .units import UNIT, unit
 from .variables import Variables, value_of
 
@@ -119,6 +120,8 @@ class NodeFiles:
             at_boot=self.kind.RETURNS,
             node_id=plain_value(node, "aether_node_id"),
             group=plain_value(self.group, "aether_user_group"),
+            java=plain_value(java_of(self.variables), "aether_java"),
+            python=python_of(self.variables),
             gc="UseZGC" if self["gc"] == "zgc" else "UseG1GC",
             java_options=arguments(self["java_options"]),
             more=arguments(more),

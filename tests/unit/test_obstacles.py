@@ -39,7 +39,7 @@ def test_nothing_is_in_the_way_of_new_folders(place):
 def test_file_in_the_place_of_a_folder(place):
     (place / "opt").write_text("")
     (message,) = found(place, "opt/aether")
-    assert message.startswith("/opt is no folder, and the node needs one there.")
+    assert message.startswith("/opt is no folder, and one is needed there.")
 
 
 def test_read_only_file_system(place, monkeypatch):
@@ -49,6 +49,31 @@ def test_read_only_file_system(place, monkeypatch):
     (place / "opt").mkdir()
     (message,) = found(place, "opt/aether")
     assert message.startswith("/opt is on a read-only file system.")
+
+
+@pytest.mark.parametrize(
+    "path", ["opt/aether.toml", "opt/secrets.env", "opt/current", "units/aether.service"]
+)
+def test_folder_in_the_place_of_a_file(place, path):
+    (place / path).mkdir(parents=True)
+    (message,) = found(place, "opt")
+    assert message.startswith("/%s is a folder, and a file is needed there." % path)
+
+
+def test_file_that_even_root_may_not_change(place, monkeypatch):
+    """As after chattr +i."""
+    (place / "opt").mkdir()
+    (place / "opt" / "aether.env").touch()
+    monkeypatch.setattr(os, "access", lambda path, mode: not str(path).endswith("aether.env"))
+    (message,) = found(place, "opt")
+    assert message.startswith("/opt/aether.env may not be changed.")
+
+
+def test_folder_of_the_keeper_that_comes_after_the_last_step(place):
+    (place / "states").touch()
+    keeper = {"keeper": True, "keeper_service_name": "k", "state_dir": str(place / "states")}
+    told = module.obstacles_of({**OPTIONS, **keeper})
+    assert any("/states is no folder" in obstacle["message"] for obstacle in told)
 
 
 def test_folder_that_the_user_cannot_enter(place):

@@ -342,3 +342,11 @@ def test_without_a_state_it_tells_how_the_last_start_went(machine):
     answer, asked = machine.run()
     assert not answer["changed"] and asked == []
     assert (answer["start"]["running"], answer["start"]["exit_code"]) == (False, 143)
+
+
+def test_no_file_is_written_if_one_of_them_cannot_be(machine):
+    (machine.folder / "second").mkdir()
+    files = [machine.file("first", "1"), machine.file("second", "2")]
+    answer, asked = machine.run(fails=True, files=files, state="restarted")
+    assert answer["msg"].endswith("No file was written. [path]") and asked == []
+    assert not (machine.folder / "first").exists()

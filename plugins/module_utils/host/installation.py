@@ -28,6 +28,7 @@ from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
 from .belonging import node_id_of, peers_of
 from .foreign_node import COPIES, RECORD
 from .machine import read_text
+from .obstacles import PROGRAMS
 from .running import ENVIRONMENT_FILES, FENCE, MARK, UNIT, USED_IDS, foreign
 from .shared_file import with_lines
 
@@ -43,7 +44,6 @@ FOLDERS = ("data_dir", "config_dir", "install_dir")
 # In the node's folder, besides what belongs to its user.
 OF_NODE = ("repository", "storage", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)
 CERTIFICATES = ("ca.pem", "node.pem", "node.key")
-PROGRAMS = ("current", "booting.py", "note-id.sh")
 RELEASE = "[0-9a-f]" * 12
 IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
 OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")

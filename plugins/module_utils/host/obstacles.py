@@ -21,7 +21,11 @@ from typing import Any, NamedTuple
 
 from ..basics.options import options
 from .machine import COMMANDS, read_text
+from .running import ENVIRONMENT_FILES
+from .runtimes import JAVA_VERSION
+from .writable import why_no_file, why_no_folder
 
+PROGRAMS = ("current", "booting.py", "note-id.sh")  # beside the releases
 UNITS = "/etc/systemd/system"
 # The unit has ProtectHome and PrivateTmp.
 HIDDEN = ("/home", "/root", "/run/user", "/tmp", "/var/tmp")
@@ -31,6 +35,10 @@ FOLDERS = options(
     "path", install_dir="/opt/aether", config_dir="/etc/aether", data_dir="/var/lib/aether"
 )
 OF_NODE = {**FOLDERS, **options(java="java", user="aether", group="aether", service="aether")}
+NEEDS = {
+    **options(java_version=JAVA_VERSION, keeper=True, keeper_service_name="aether-keeper"),
+    **options("path", state_dir="/var/lib/aether-state"),
+}
 
 
 class Obstacle(NamedTuple):
@@ -39,7 +47,7 @@ class Obstacle(NamedTuple):
 
 
 def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
-    """Everything that is in the way, as plain data. ``given``: the options OF_NODE."""
+    """Everything that is in the way, as plain data. ``given``: the options OF_NODE and NEEDS."""
     folders = [given[name] for name in FOLDERS]
     program = shutil.which(given["java"], path=COMMANDS)
     used = [*folders, program] if program else folders
@@ -47,7 +55,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
     text = "%s is in a folder that the service of the node cannot see. Use a path such as /opt."
     found = [
         *not_root(),
-        *(obstacle for folder in [*folders, UNITS] for obstacle in _not_writable(folder)),
+        *_not_writable(given),
         *(Obstacle("path", text % path) for path in hidden),
         *_closed(set(used).difference(hidden), given["user"], given["group"]),
         *_shared(given),
@@ -73,15 +81,20 @@ def not_root() -> Iterator[Obstacle]:
         )
 
 
-def _not_writable(folder: str) -> Iterator[Obstacle]:
-    while not os.path.lexists(folder):
-        folder = os.path.dirname(folder)
-    if not os.path.isdir(folder):
-        text = "%s is no folder, and the node needs one there. Move it away, or use another path."
-        yield Obstacle("path", text % folder)
-    elif os.statvfs(folder).f_flag & os.ST_RDONLY:
-        text = "%s is on a read-only file system. Mount it read-write, and check its disk."
-        yield Obstacle("path", text % folder)
+def _not_writable(given: Mapping[str, Any]) -> Iterator[Obstacle]:
+    """Of all that a change writes for the node, and afterwards for its keeper."""
+    install, config, data = (given[name] for name in FOLDERS)
+    folders, services = [install + "/releases", config, data], [given["service"]]
+    files = ["%s/%s" % (install, name) for name in PROGRAMS]
+    files += ["%s/%s" % (config, name) for name in ("aether.toml", *ENVIRONMENT_FILES)]
+    if os.path.exists(data + "/repository"):  # a play repairs a link that leads nowhere
+        folders.append(data + "/repository")
+    if given.get("keeper"):
+        services.append(given["keeper_service_name"])
+        folders += ["/opt/" + services[1], "/etc/" + services[1], given["state_dir"]]
+    units = ["%s/%s.service" % (UNITS, service) for service in services]
+    for why in filter(None, [*map(why_no_folder, folders), *map(why_no_file, files + units)]):
+        yield Obstacle("path", why)
 
 
 def _closed(paths: Iterable[str], user: str, group: str) -> Iterator[Obstacle]:

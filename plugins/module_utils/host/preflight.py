@@ -33,6 +33,7 @@ from .config_rules import list_findings
 from .listening import LISTENER
 from .ports import named_ports
 from .reachability import Entry, reach_findings
+from .runtimes import PYTHON
 
 LEVELS = (ERROR, WARNING, NOTE)
 NO_HOST_KEY = "Host key verification failed"
@@ -176,6 +177,7 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
     for text in entry["databases"].get("short", ()):
         yield Finding("database_connections", text, level=WARNING)
     yield from _java(facts, wants)
+    yield from _python(facts)
     yield from _ports(facts)
     yield from _machine(facts, wants, members)
     yield from _disks(entry)
@@ -198,14 +200,44 @@ def _releases(entry: Entry) -> Iterator[Finding]:
 
 def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
     """The play installs a package, but nothing at a path."""
-    if facts["java_version"] < wants["java_version"]:
-        installs = wants["java_install"] and "/" not in wants["java"] and facts["package_manager"]
-        fix = "The play installs it" if installs else "Install it, or set aether_java to its path"
+    needed, java = wants["java_version"], facts.get("java", wants["java"])
+    if facts["java_version"] >= needed:
+        if java != wants["java"]:
+            text = "'%s' is too old or missing, so the node uses %s."
+            yield Finding("java", text % (wants["java"], java), level=NOTE)
+        return
+    installs = wants["java_install"] and "/" not in wants["java"] and facts["package_manager"]
+    fix = "Install it, or set aether_java to its path"
+    if installs and facts.get("lacks_java_package"):
+        installs = False
+        fix = (
+            "This system has no package %s. Unpack a JDK %d, such as Temurin, into /opt: the plays"
+            " find it there. Or add a repository that has one, and set aether_java_package"
+            % (wants["java_package"], needed)
+        )
+    elif installs:
+        fix = (
+            "The play installs it, if the repositories of the host have it. Else unpack a JDK %d"
+            " into /opt" % needed
+        )
+    yield Finding(
+        "java",
+        "'%s' is Java %s, and this release needs Java %d. %s."
+        % (wants["java"], facts["java_version"] or "(missing)", needed, fix),
+        level=NOTE if installs else ERROR,
+    )
+
+
+def _python(facts: Entry) -> Iterator[Finding]:
+    """Debian and Ubuntu have a package for their own Python. The cluster runs without a keeper."""
+    python = facts.get("keeper_without_httpx")
+    if python and (python, facts["package_manager"]) != (PYTHON, "apt-get"):
         yield Finding(
-            "java",
-            "'%s' is Java %s, and this release needs Java %d. %s."
-            % (wants["java"], facts["java_version"] or "(missing)", wants["java_version"], fix),
-            level=NOTE if installs else ERROR,
+            "keeper_python",
+            "The keeper needs the library httpx in %s, and this system may have no package for"
+            " that. Run '%s -m venv /opt/keeper && /opt/keeper/bin/pip install httpx' there, and"
+            " set aether_keeper_python to /opt/keeper/bin/python." % (python, python),
+            level=WARNING,
         )
 
 

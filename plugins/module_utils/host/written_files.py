@@ -25,6 +25,7 @@ from ..basics.options import options, required
 from .machine import read_text
 from .obstacles import is_seen
 from .shared_file import with_lines
+from .writable import why_no_file
 
 # What the last call has replaced, {path: see _former}. In memory, because it may have secrets.
 FORMER = "/run/%s.former.json"
@@ -102,7 +103,10 @@ class WrittenFiles:
         self.replaced: dict[str, File | None] = {}
 
     def write_all(self) -> None:
-        for file in unpacked(self.given["files"]):
+        files = list(unpacked(self.given["files"]))
+        for file in files:
+            self.refuse_obstacle(file)
+        for file in files:
             (self.make_directory if file["directory"] else self.write)(file)
         if self.given["state"] != "stopped":
             self.remove_all()
@@ -112,6 +116,14 @@ class WrittenFiles:
             self.replace(link, {"link": target})
         if self.changed:
             self.keep(self.replaced)
+
+    def refuse_obstacle(self, file: File) -> None:
+        """Else a service would be left with some of its new files."""
+        if file["directory"] or file["shared"] or read_text(file["path"]) == content_of(file):
+            return
+        why = why_no_file(file["path"])
+        if why:
+            self.module.fail_json(msg=with_code(why + " No file was written.", "path"))
 
     def keep(self, replaced: dict[str, File | None]) -> None:
         if self.is_real:

@@ -33,7 +33,9 @@ argument_specs:
       aether_java:
         type: str
         default: java
-        description: The Java command on the host, or its absolute path.
+        description: >-
+          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in F(/usr/lib/jvm), F(/opt) or another usual
+          folder is used.
       aether_java_version:
         type: int
         default: 25

@@ -58,7 +58,9 @@ argument_specs:
       aether_keeper_python:
         type: path
         default: /usr/bin/python3
-        description: The Python that runs the keeper. It needs the library httpx 0.23 or newer, and with TLS cryptography 42 or newer.
+        description: >-
+          The Python that runs the keeper. It needs the library httpx 0.23 or newer, and with TLS cryptography 42 or newer. If the default is missing or
+          older than 3.9, the Python of Ansible on that host is used.
       aether_keeper_packages:
         type: list
         elements: str

@@ -22,6 +22,8 @@ aether__settings: "{{ aether__keeper_given | combine(aether__keeper_found) }}"
 aether__keeper_found:
   aether_cluster_name: "{{ aether__keeper_cluster }}"
   aether_user_group: "{{ aether_user_group | default(aether__keeper_host.default_group | default(''), true) }}"
+  aether_keeper_python: "{{ aether__keeper_host.python | default('') if aether__usual_python else aether_keeper_python }}"
+aether__usual_python: "{{ aether_keeper_python == '/usr/bin/python3' }}"
 aether__keeper_host: "{{ aether__host | default(aether__keeper_look | default({})) }}"
 aether__keeper_given: "{{ dict(aether__keeper_options | zip(aether__keeper_values)) }}"
 aether__keeper_values: "{{ query('ansible.builtin.vars', *aether__keeper_options, default='') }}"
@@ -36,7 +38,6 @@ aether__keeper_options:
   - aether_keeper_dir
   - aether_keeper_listen
   - aether_keeper_port
-  - aether_keeper_python
   - aether_keeper_service_name
   - aether_keeper_versions
   - aether_lock_path

@@ -41,10 +41,10 @@ EnvironmentFile=-{aether_config_dir}/secrets.env
 # Waits where a start now would fail or cost the cluster's state; start.env has a shorter interval
 # where one is needed. The file .running, which only a crash of the host leaves behind, tells that
 # the others may not have noticed it yet.
-ExecStartPre=-/usr/bin/python3 -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
+ExecStartPre=-{python} -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
 /run/{aether_service_name}.soon{members}
 EnvironmentFile=-/run/{aether_service_name}/start.env
-ExecStart={aether_java} -Xmx{aether_heap} -XX:+{gc} \
+ExecStart={java} -Xmx{aether_heap} -XX:+{gc} \
 -Dmaven.repo.local={aether_data_dir}/repository{java_options} \
 -jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
 ExecStartPost=-/bin/sh -c ': > .running'

@@ -37,7 +37,7 @@ EnvironmentFile=-{aether_config_dir}/aether.env
 EnvironmentFile=-{aether_config_dir}/secrets.env
 # An id lives as long as one process. So only a play starts this service, with a fresh one.
 ExecStartPre=/bin/sh {aether_install_dir}/note-id.sh {node_id}
-ExecStart={aether_java} -Xmx{aether_heap} -XX:+{gc} -XX:+ExitOnOutOfMemoryError \
+ExecStart={java} -Xmx{aether_heap} -XX:+{gc} -XX:+ExitOnOutOfMemoryError \
 -Dmaven.repo.local={aether_data_dir}/repository \
 -Daether.storage.defaultRoot={aether_data_dir}/storage{java_options} \
 -jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
