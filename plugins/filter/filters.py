@@ -38,13 +38,17 @@ def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -
 
 
 def uses_facts(host: str, hostvars: Any, change: bool) -> bool:
-    """Whether variables of the host use facts that were not gathered.
+    """Whether variables of the host use its facts. Those of a cache may be out of date.
 
     ``change``: whether the play needs all variables of its node.
     """
-    variables = HostVariables(hostvars, host)
-    wrong_variables([variables], needed(change))
-    return variables.lacks_facts
+    variables, names = HostVariables(hostvars, host), needed(change)
+    wrong_variables([variables], names)
+    if variables.lacks_facts or not variables.data.get("ansible_facts"):
+        return variables.lacks_facts
+    without = HostVariables(hostvars, host, facts=False)
+    usable = (name for name in names if not variables.wrong(name))
+    return any(without.wrong(name) or without.get(name) != variables.get(name) for name in usable)
 
 
 def installed_collection(name: str) -> bool:

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: shows_state
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.5.0
-  short_description: Whether the state of a cluster with this API can be saved
+  short_description: Part of role aether_keeper - whether the state of a cluster with this API can be saved
   description:
     - The API of the runbook shows no blueprints and no thresholds, so its clusters get no keepers.
   options:

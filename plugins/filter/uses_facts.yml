@@ -5,9 +5,9 @@ DOCUMENTATION:
   name: uses_facts
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.2.0
-  short_description: Part of every play - whether variables of a host use facts that were not gathered
+  short_description: Part of every play - whether variables of a host use its facts
   description:
-    - The playbook C(check_inventory.yml) uses it to gather facts only where the inventory needs them.
+    - The playbook C(check_inventory.yml) uses it to gather facts only where the inventory needs them, also if a cache has them.
   positional: hostvars, change
   options:
     _input:

@@ -30,6 +30,7 @@ from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.host.configuration import values
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import PLAIN, PLAIN_FORM
+from .additions import checksum, without_additions
 from .java_options import java_options
 from .other_hosts import loader_of
 from .plain import plain
@@ -44,6 +45,19 @@ FACTS = re.compile(
     r"|nodename|(eth|en|bond|br|vlan|team)\w*)"
 )
 NOT_GATHERED = "uses facts of the host, which were not gathered"
+# A sign in an error of Ansible, which may have the value -> what is wrong.
+CAUSES = {
+    r"decrypt|vault secret": "It is encrypted. Give the right password of the vault",
+    r"lookup": (
+        "Its lookup fails: the controller lacks the file, the command or the plugin. Begin a"
+        " relative path with the variable inventory_dir"
+    ),
+    r"is undefined|has no attribute": (
+        "It names a variable that is not set. If it is no template, as in a password with braces,"
+        " write: !unsafe 'VALUE'"
+    ),
+    "": "If it is none, as in a password with braces, write: !unsafe 'VALUE'",
+}
 # Variables that are, or may have, a secret. No message shows a value of theirs.
 SECRET = re.compile(r"secret|key|pass|token|_env|overrides|config|header|options|url|copy|cert")
 # Lists of names that the roles split at the commas.
@@ -103,7 +117,7 @@ def typed(name: str, value: Any) -> Any:
     """
     if name not in options():
         return value
-    value, option = plain(value), options()[name]
+    value, option = without_additions(name, plain(value)), options()[name]
     if value in EMPTY:
         return None
     if name == "aether_java_options":
@@ -161,10 +175,27 @@ def _understood(name: str, value: Any) -> Any:
     if value in EMPTY:
         return option.get("default", "")
     other = str if option["type"] == "list" else list
-    if (name in NAMES or isinstance(value, other)) and "{{" not in str(value):
+    has_other_form = name in NAMES or isinstance(value, other) or has_additions(name, value)
+    if has_other_form and "{{" not in str(value):
         with suppress(ValueError):  # the check says what is wrong
-            return typed(name, value)
+            found = typed(name, value)
+            return option.get("default", "") if found is None else found
     return value
+
+
+def is_secret(name: str) -> bool:
+    return bool(SECRET.search(name)) and not name.endswith("_dir")
+
+
+def has_additions(name: str, value: Any) -> bool:
+    """Whether a task that reads this text itself would get more than its value.
+
+    Only plugins read secrets, and no play shows them by setting them anew.
+    """
+    if not isinstance(value, str) or is_secret(name):
+        return False
+    is_checksum = name == "aether_jar_sha256" and len(value) != 64
+    return is_checksum or without_additions(name, value) != value
 
 
 def as_list(value: Any) -> list[Any]:
@@ -214,6 +245,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_environment": lambda name: name.replace("k8s", "kubernetes"),
     "aether_gc": str.lower,
     "aether_heap": str.lower,
+    "aether_jar_sha256": checksum,
     "aether_keeper_dir": lambda folder: unit_lines(folder, "", "") and folder,
     "aether_pause": checked_pause,
     "aether_state_copy": lambda command: shlex.split(command) and command,
@@ -239,17 +271,23 @@ class HostVariables(UserDict[str, Any]):
     """The variables of one host, each in its type.
 
     Reading one that cannot be used raises AnsibleError. ``lacks_facts``: whether one that was read
-    needs facts of the host that were not gathered.
+    needs facts of the host that were not gathered. Without ``facts``, none were.
     """
 
     lacks_facts = False
 
-    def __init__(self, hostvars: Any, host: str, template: Callable[[Any], Any] = plain):
+    def __init__(
+        self, hostvars: Any, host: str, template: Callable[[Any], Any] = plain, facts: bool = True
+    ):
         self.host, self._template = host, template
         self._typed: Data = {}
         if hasattr(hostvars, "raw_get"):
             # Templates see the variables of other hosts here, too, as they do in a task.
             self.data = dict(hostvars.raw_get(host), hostvars=hostvars)
+            if not facts:
+                known = self.data.get("ansible_facts") or {}
+                for name in ("ansible_facts", *("ansible_" + fact for fact in known)):
+                    self.data.pop(name, None)
             self._template = Templar(loader=loader_of(hostvars), variables=self.data).template
         else:
             self.data = hostvars.get(host) or {}
@@ -270,7 +308,7 @@ class HostVariables(UserDict[str, Any]):
             value = self._template(value)
             self._typed[name] = typed(name, value)
         except ValueError as error:
-            shown = "not usable" if SECRET.search(name) else repr(plain(value))
+            shown = "not usable" if is_secret(name) else repr(plain(value))
             return "is %s. %s" % (shown, str(error).rstrip("."))
         except AnsibleError:
             switches = (switch for switch, names in SWITCHES.items() if names.fullmatch(name))
@@ -280,6 +318,16 @@ class HostVariables(UserDict[str, Any]):
                 return why
             self._typed[name] = None
         return None
+
+    def additions(self, names: Iterable[str]) -> Data:
+        """Those variables whose templates give more than their values, with these values."""
+        found = {}
+        for name in names:
+            is_template = isinstance(self.data.get(name), str) and not is_secret(name)
+            is_template = is_template and "{{" in self.data[name] and self[name] is not None
+            if is_template and has_additions(name, self._template(self.data[name])):
+                found[name] = self[name]
+        return found
 
     def _leaves(self) -> bool:
         """A dead member has no facts any more, and needs no values of its own to leave.
@@ -291,22 +339,19 @@ class HostVariables(UserDict[str, Any]):
 
     def _unreadable(self, name: str) -> str:
         """What may be secret is not shown: a password with braces looks like a template."""
-        text = where = ""
+        text = where = why = ""
         for path, part in values({name: self.data[name]}):
             try:
                 text = str(plain(part))
                 self._template(part)
-            except AnsibleError:
-                where = " in %s" % path.partition(".")[2] if "." in path else ""
+            except AnsibleError as error:
+                where, why = " in %s" % path.partition(".")[2] if "." in path else "", str(error)
                 break
         if FACTS.search(text):
             return NOT_GATHERED
-        where += " (%s)" % text if text and not SECRET.search(name) else ""
-        return (
-            "has a template%s that Ansible cannot read. If it is none, as in a password with"
-            " braces, write: !unsafe 'VALUE'. If it is encrypted, give the password of the vault"
-            % where
-        )
+        where += " (%s)" % text if text and not is_secret(name) else ""
+        cause = next(cause for sign, cause in CAUSES.items() if re.search(sign, why, re.I))
+        return "has a template%s that Ansible cannot read. %s" % (where, cause)
 
 
 def wrong_variables(hosts: Iterable[HostVariables], names: Iterable[str]) -> list[str]:

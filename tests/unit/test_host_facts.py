@@ -70,7 +70,7 @@ def test_nodes_that_stay_in_the_peer_lists_come_last():
 def test_the_wanted_release_is_the_beginning_of_the_jars_checksum(tmp_path):
     jar = tmp_path / "aether-node.jar"
     jar.write_bytes(b"a jar")
-    hostvars = {"n1": {"aether_jar": str(jar)}, "n2": {"aether_jar_sha256": "ABCDEF" * 10}, "n3": {}}
+    hostvars = {"n1": {"aether_jar": str(jar)}, "n2": {"aether_jar_sha256": "ABCDEF" * 10 + "0123"}, "n3": {}}
     releases = [h["wanted_release"] for h in for_plan(inventory(hostvars))]
     assert releases == [hashlib.sha256(b"a jar").hexdigest()[:12], "abcdefabcdef", ""]
     missing = {"n1": {"aether_jar": str(tmp_path / "missing.jar")}}
@@ -142,8 +142,8 @@ def test_a_module_gets_the_options_of_the_node_from_the_inventory():
 def test_the_preflight_names_what_is_wrong_with_a_jar(tmp_path):
     (tmp_path / "a.jar").write_bytes(b"a jar")
     given = {"aether_jar": str(tmp_path / "a.jar")}
-    hosts = {"n1": given, "n2": dict(given, aether_jar_sha256="00"), "n3": {}}
+    hosts = {"n1": given, "n2": dict(given, aether_jar_sha256="0" * 64), "n3": {}}
     right, wrong, none = (entry["jar"] for entry in for_preflight(inventory(hosts)))
     assert (right["size"], right["problem"]) == (5, "")
-    assert "but aether_jar_sha256 is 00. Use the right file" in wrong["problem"]
+    assert "but aether_jar_sha256 is %s. Use the right file" % ("0" * 64) in wrong["problem"]
     assert (none["size"], none["problem"]) == (0, "")

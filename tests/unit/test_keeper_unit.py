@@ -74,7 +74,7 @@ def test_no_value_adds_a_line():
     assert all("Refused, nothing was written" in text for text in refused), refused
 
 
-@pytest.mark.parametrize("name", ["..", "a/b", "a b", "%i", "$HOME", "-x", 'a"b', "a'b", "a\n"])
+@pytest.mark.parametrize("name", ["..", "a/b", "a b", "%i", "$HOME", "-x", 'a"b', "a'b", "a\nb"])
 def test_names_that_no_service_can_have_are_refused(name):
     with pytest.raises(ValueError, match="aether_service_name is"):
         value_of("aether_service_name", {"aether_service_name": name})

@@ -12,9 +12,9 @@
 # The URL may have a password.
 - name: Download the JAR and verify its checksum
   ansible.builtin.get_url:
-    url: "{{ aether_jar_url }}"
+    url: "{{ aether_jar_url | trim }}"
     dest: "{{ aether__local_jar }}"
-    checksum: "sha256:{{ aether_jar_sha256 }}"
+    checksum: "sha256:{{ aether__sha256 }}"
     mode: "0644"
   changed_when: false
   no_log: true

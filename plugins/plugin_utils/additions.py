@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Takes off a value what a file, a vault, a form or a command has added to it."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+# The mark of the byte order, and line ends. No secret that was ever accepted has them at its ends.
+OF_FILES = "\ufeff\r\n"
+BLANKS = OF_FILES + " \t\u00a0\u200b"
+QUOTED = re.compile(r"""(["'])([^"']*)\1""")
+CHECKSUM = re.compile(r"(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])", re.I)
+# Blanks and quotes may be a part of these, and of the values in a dictionary.
+EXACT = re.compile(r"aether_\w*(secret|api_keys?|passphrase|_options|_arguments|_copy)")
+
+
+def without_additions(name: str, value: Any) -> Any:
+    """The plain value of the variable ``name``. A text of several lines stays as it is."""
+    return _cleaned(value, bool(EXACT.fullmatch(name)))
+
+
+def _cleaned(value: Any, is_exact: bool) -> Any:
+    if isinstance(value, dict):
+        return {key: _cleaned(entry, True) for key, entry in value.items()}
+    if isinstance(value, list):
+        return [_cleaned(entry, is_exact) for entry in value]
+    if not isinstance(value, str) or "\n" in value.strip(BLANKS):
+        return value
+    if is_exact:
+        return value.strip(OF_FILES) or value
+    quoted = QUOTED.fullmatch(value.strip(BLANKS))
+    return (quoted[2] if quoted else value).strip(BLANKS)
+
+
+def checksum(text: str) -> str:
+    """From what sha256sum, openssl or a page of downloads has written. Raises ValueError."""
+    found = {digits.lower() for digits in CHECKSUM.findall(text)}
+    if len(found) != 1:
+        raise ValueError("Use the 64 hexadecimal digits of one sha256")
+    return str(found.pop())
