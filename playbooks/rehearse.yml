@@ -13,6 +13,13 @@
   vars:
     aether__nodes: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
   tasks:
+    - name: Check the options of the command
+      pragmatica.aether.aether_inventory_check:
+        hosts: "{{ ansible_play_hosts_all[:1] }}"
+        only_command: true
+      run_once: true
+      tags: always
+
     - name: Refuse to choose among hosts that are no members
       ansible.builtin.fail:
         msg: The cluster has no host here. Name the one for the rehearsal with --limit HOST. [no_hosts]

@@ -45,7 +45,7 @@
       become: "{{ aether__state_host | length > 0 }}"
       delegate_to: "{{ aether__state_host or omit }}"
       vars:
-        aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout]
+        aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout, aether_allow_starting]
         aether__state_host: "{{ aether_state_host | default('') if aether__given_path else aether__on_hosts.host }}"
       run_once: true
       register: aether__restored

@@ -18,6 +18,19 @@
   vars:
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
+    - name: Check that a slice or a blueprint is named
+      ansible.builtin.assert:
+        that:
+          - (aether__blueprint | length > 0) != (aether__scales | length > 0)
+          - aether__blueprint | length > 0 or aether_instances is defined or instances is defined
+        fail_msg: >-
+          No changes were made. Name either a slice, with -e aether_artifact=GROUP:ARTIFACT:VERSION -e aether_instances=NUMBER, or a blueprint, with
+          -e aether_blueprint=shop.toml [no_blueprint]
+        quiet: true
+      vars:
+        aether__scales: "{{ aether_artifact | default(artifact | default(''), true) }}"
+      run_once: true
+
     # Before the lock, so that a typing error holds up nobody.
     - name: Check the slice or the blueprint
       pragmatica.aether.aether_blueprint:

@@ -21,6 +21,13 @@
     ansible_ssh_timeout: 4
     ansible_control_path: none  # a connection to a host that has died since would hang
   tasks:
+    - name: Check the options of the command
+      pragmatica.aether.aether_inventory_check:
+        hosts: "{{ ansible_play_hosts_all }}"
+        only_command: true
+      run_once: true
+      tags: always
+
     - name: Look at the host
       pragmatica.aether.aether_host_info:
         java: ""  # not needed

@@ -31,6 +31,8 @@
       pragmatica.aether.aether_blueprint:
         id: "{{ aether__blueprint.split(':')[:2] | join(':') }}"
         state: absent
+      vars:
+        aether__options: [aether_allow_starting]
       run_once: true
       register: aether__removed
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Refuses ``--start-at-task`` where it leaves out tasks of this collection.
+"""Refuses ``--start-at-task`` and ``--step`` where they leave out tasks of this collection.
 
 Without the first tasks a play has neither the cluster's lock nor a plan. No task can refuse it,
 because Ansible leaves out that task, too.
@@ -23,6 +23,11 @@ TEXT = (
     "No changes were made. --start-at-task leaves out the plan and the cluster's lock, which the"
     " other tasks need. Run the same command without it: a play that was stopped goes on by itself."
 )
+STEP = (
+    "No changes were made. With --step, an answer can leave out the cluster's lock or a check that"
+    " the next task needs. To see the steps, use --check. To confirm each member, use"
+    " -e aether_pause=key."
+)
 
 
 class CallbackModule(TaskResults):
@@ -38,6 +43,7 @@ class CallbackModule(TaskResults):
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         path = os.path.realpath(play.get_path().rpartition(":")[0])
-        if not self._has_begun and os.path.dirname(path) == PLAYBOOKS:
-            self._display.error(with_code(TEXT, "no_tasks"), wrap_text=False)
+        text = STEP if context.CLIARGS.get("step") else "" if self._has_begun else TEXT
+        if text and os.path.dirname(path) == PLAYBOOKS:
+            self._display.error(with_code(text, "no_tasks"), wrap_text=False)
             raise SystemExit(BAD_OPTIONS)

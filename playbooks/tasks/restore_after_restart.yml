@@ -35,7 +35,7 @@
     keep_newer: "{{ aether__on_hosts | default({}) | length > 0 }}"
     since: "{{ aether__since }}"
   vars:
-    aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout]
+    aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout, aether_allow_starting]
   run_once: true
   ignore_errors: true
   register: aether__served

@@ -7,25 +7,31 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from typing import Any
 
 from ansible import context
 from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.action import ActionBase
+from ansible.utils.vars import load_extra_vars
 
 from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils import inventory_check as check
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
+from ..plugin_utils.command import Command
 from ..plugin_utils.core_version import too_old
-from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, name_in_use, present
+from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, present
 from ..plugin_utils.inventory import RETIRED, Inventory, members, needed
 from ..plugin_utils.jobs import job_of
 from ..plugin_utils.node_files import NodeFiles
+from ..plugin_utils.own_files import wrong_files
 from ..plugin_utils.variables import EMPTY, corrected, options, wrong_variables
 from ..plugin_utils.window import window
+from ..plugin_utils.wishes import wishes_of
 
 
 class ActionModule(ActionBase):
@@ -50,6 +56,7 @@ class ActionModule(ActionBase):
         names = ("ansible_run_tags", "ansible_skip_tags")
         tags = (self._variables.get(name) or () for name in names)
         playbooks = context.CLIARGS.get("args", ())
+        only_command = boolean(self._task.args.get("only_command") or False)
         if too_old():
             yield too_old()
         elif check.leaves_out_everything(self._task.tags, *tags):
@@ -72,21 +79,19 @@ class ActionModule(ActionBase):
                     "no_hosts",
                 )
                 return
+            given = load_extra_vars(DataLoader())
+            command = Command(context.CLIARGS, sys.argv, given, self._inventory, self._hosts)
+            yield from command.refusals()
+            self._warnings += command.warnings
+            if only_command:
+                return
+            self._wishes = wishes_of(command.plays if command.is_own else ())
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()
             yield from self._former_names()
             yield from self._two_names(playbooks)
-            yield from self._files()
-            # Also variables of other playbooks.
-            known = check.own_variables(playbooks) | set(VARIABLES)
-            cut = known & set(check.cut_variables(context.CLIARGS.get("extra_vars") or ()))
-            if cut:
-                yield with_code(
-                    "No changes were made. Ansible cuts the value of %s at its first blank. Put"
-                    " quotes inside of the quotes: -e \"NAME='VALUE'\"" % ", ".join(sorted(cut)),
-                    "bad_input",
-                )
+            yield from wrong_files(self._inventory, command.plays, given_by_command)
             yield from self._of_inventory()
 
     def _note_folders(self, playbooks: Any) -> None:
@@ -148,37 +153,12 @@ class ActionModule(ActionBase):
         """The play sets this variable for the plays that follow."""
         self._result["translated"].append({"host": host, "name": name, "value": value})
 
-    def _files(self) -> Iterator[str]:
-        """What a play would miss later. Most plays do not need an inventory's."""
-        own = self._inventory.hostvars.raw_get(self._inventory.here.host)
-        blueprint = name_in_use("aether_blueprint", self._variables)
-        for name in (blueprint, "aether_release_file", "aether_capacity_file"):
-            value = given_by_command(name) or name not in own and self._variables.get(name)
-            path = os.path.expanduser(self._templar.template(value or ""))
-            folder = os.path.dirname(os.path.abspath(path))
-            if name == blueprint:
-                here = self._variables.get("playbook_dir", "")
-                places = [os.path.join(place, path) for place in ("", here, here + "/files")]
-                # undeploy has the id of an application. With aether_via, that host has the file.
-                is_here = path and ":" not in path and not self._inventory.variable("aether_via")
-                if is_here and not any(map(os.path.isfile, places)):
-                    yield with_code(
-                        "No changes were made. The controller has no file %s. Correct %s."
-                        % (path, name),
-                        "bad_input",
-                    )
-            elif path and not os.access(folder, os.W_OK | os.X_OK):
-                yield with_code(
-                    "No changes were made. %s is %s, and the controller has no folder %s, or may"
-                    " not write there. Create it, or name another file." % (name, path, folder),
-                    "bad_input",
-                )
-
     def _of_inventory(self) -> Iterator[str]:
         """Values that cannot be used, on all hosts. Only a change needs every variable."""
         inventory, changes = self._inventory, not self._task.check_mode
         hosts = [inventory.variables_of(host) for host in self._hosts]
-        wrong = wrong_variables(hosts, needed(self._needs_all))
+        names = list(dict.fromkeys([*needed(self._needs_all), *self._wishes]))
+        wrong = wrong_variables(hosts, names)
         if wrong:
             yield with_code(
                 "The inventory is refused, no changes were made: %s." % "; ".join(wrong),
@@ -187,6 +167,9 @@ class ActionModule(ActionBase):
             return
         if self._change:  # the preflight puts wrong members into its list
             members(inventory.hostvars, inventory.hosts)
+        for variables in hosts:
+            for name, value in variables.additions(names).items():
+                self._set(variables.host, name, value)
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

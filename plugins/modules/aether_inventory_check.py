@@ -13,6 +13,8 @@ description:
   - The first task of every play of this collection. It runs on the controller, and changes nothing.
   - It refuses a cluster without hosts, tags that leave out every step, and variables of earlier
     releases that have no equivalent, and values that cannot be used.
+  - It refuses parts of the command that Ansible would cut, drop or redirect, or that have no effect
+    on the play, and a file on the controller that the play could not write.
   - It warns of unknown variables that look like typing errors, and of C(group_vars) and
     C(host_vars) that Ansible does not read.
 options:
@@ -25,6 +27,11 @@ options:
     description: Whether the play needs all variables of its nodes. Each must have a usable value.
     type: bool
     default: false
+  only_command:
+    description: Whether to check the command alone, for a play that needs no usable inventory.
+    type: bool
+    default: false
+    version_added: 0.5.0
 attributes:
   check_mode:
     support: full

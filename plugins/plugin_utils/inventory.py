@@ -14,7 +14,7 @@ import re
 import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
-from itertools import product
+from itertools import combinations, product
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -24,6 +24,7 @@ from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.names import is_host, is_node_id
 from .cluster_group import GROUP, cluster_group, own_group
 from .former_names import name_in_use
+from .option_names import option_of
 from .plain import plain
 from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
 
@@ -57,7 +58,7 @@ def variable_of(option: str) -> str:
 
 def needed(change: bool) -> Collection[str]:
     """The variables that a play needs: all of a node for a change, else those of its address."""
-    return of_nodes() if change else MEMBER_VARIABLES
+    return [*dict.fromkeys([*MEMBER_VARIABLES, *of_nodes()])] if change else MEMBER_VARIABLES
 
 
 class Inventory:
@@ -121,7 +122,7 @@ class Inventory:
         A variable ends with the name of its option: ``aether_scale_timeout`` is ``timeout``.
         """
         return {
-            max(filter(name.endswith, spec), key=len): self.variable(name_in_use(name, self.here))
+            option_of(name, spec): self.variable(name_in_use(name, self.here))
             for name in self.variable("aether__options") or ()
         }
 
@@ -164,6 +165,13 @@ def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
     ids = [member["id"] for member in found]
     twice = "%(host)s and another host have the node id %(id)s. Set aether_node_id"
     wrong += [twice % member for member in found if ids.count(member["id"]) > 1]
+    wrong += [
+        "%s and %s have the same address, %s, and the same port. Correct ansible_host or"
+        " aether_address" % (one["host"], other["host"], one["address"])
+        for one, other in combinations(found, 2)
+        if all(one[name] == other[name] for name in ("address", "management_port"))
+        and not LOOPBACK.fullmatch(one["address"])
+    ]
     if wrong:
         raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
     return found

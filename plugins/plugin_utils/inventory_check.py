@@ -11,11 +11,11 @@ import os
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
+from typing import Any
 
 import yaml
-from ansible.parsing.splitter import parse_kv
 
-from .variables import options
+from .variables import ROOT, options
 
 COLLECTION = "pragmatica.aether."
 # From which likeness on an unknown variable is a typing error: aether_heep, not aether_shop_heap.
@@ -46,10 +46,13 @@ def typing_errors(names: Iterable[str], known: Collection[str]) -> list[tuple[st
     return [(name, near[0]) for name, near in meant.items() if near]
 
 
-def cut_variables(given: Iterable[str]) -> list[str]:
-    """Variables of ``-e NAME=VALUE`` in which Ansible drops what comes after a blank."""
-    found = [parse_kv(text) for text in given if text and text[0] not in "@[{"]
-    return [name for words in found if words.pop("_raw_params", "") for name in words]
+def texts_in(value: Any) -> Iterator[str]:
+    """Those in lists and dictionaries. Nothing is decrypted."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, (dict, list)):
+        for entry in value.values() if isinstance(value, dict) else value:
+            yield from texts_in(entry)
 
 
 def leaves_out_everything(own: Collection[str], run: Sequence[str], skip: Sequence[str]) -> bool:
@@ -62,10 +65,12 @@ def leaves_out_everything(own: Collection[str], run: Sequence[str], skip: Sequen
     return not like & set(run or ["all"]) or bool(like & set(skip))
 
 
-def only_this_collection(playbooks: Sequence[str]) -> bool:
-    """Whether the command runs no play but those of this collection."""
+def plays_of(playbooks: Sequence[str]) -> list[str]:
+    """The plays of this collection that the command runs. An empty name stands for another play."""
     names = []
     for playbook in playbooks:
+        if Path(playbook).resolve().parent == ROOT / "playbooks":
+            playbook = COLLECTION + Path(playbook).stem
         try:
             plays = yaml.safe_load(Path(playbook).read_text(encoding="utf-8"))
             names += [
@@ -73,7 +78,13 @@ def only_this_collection(playbooks: Sequence[str]) -> bool:
             ]
         except (OSError, ValueError, AttributeError, TypeError, yaml.YAMLError):
             names.append(playbook)
-    return all(str(name).startswith(COLLECTION) for name in names)
+    own = (str(name).partition(COLLECTION)[2] for name in names)
+    return [name.removesuffix(".yml") for name in own]
+
+
+def only_this_collection(playbooks: Sequence[str]) -> bool:
+    """Whether the command runs no play but those of this collection."""
+    return all(plays_of(playbooks))
 
 
 def own_variables(playbooks: Sequence[str]) -> set[str]:

@@ -40,6 +40,7 @@ from .host_disks import HostDisks, disks_behind
 from .host_facts import HOSTS_FOR, options_for
 from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .jobs import job_of
+from .option_names import for_reader
 from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
@@ -99,7 +100,10 @@ class OperationAction(ActionBase):
             result["warnings"] = [*result.get("warnings", ()), result["not_on_disks"]]
         if tolerated(module, self._task.args, result.get("failure") or {}):
             del result["failed"], result["failure"]
-        return result
+        spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
+        handed = inventory.variable("aether__options") or ()
+        place = task_vars.get("role_path") or task_vars.get("playbook_dir") or ""
+        return for_reader(result, module, spec, str(place), handed)
 
     def _complete(self, name: str, given: Data, operation: Any, inventory: Inventory) -> Data:
         """The arguments with connection options from the environment, else from the inventory.

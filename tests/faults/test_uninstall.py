@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 
 import pytest
-from habits import keeps
 from lab_rc4 import SECRET, Rc4Lab
 from test_former_release import former_release
 
@@ -57,7 +56,8 @@ def test_three_lives_on_the_same_hosts(lab, tmp_path):
     for host in THREE:
         lab.pool.exec(host, "chpasswd", input="root:" + SU["ansible_become_password"])
     lab.play("site", **SU)
-    lab.wait(lambda: all(keeps(lab, host) for host in THREE), "the new keepers to save")
+    told = ("journalctl", "--unit=aether-keeper", "--lines=1")
+    lab.wait(lambda: "is empty" in lab.pool.exec("n1", *told).stdout, "a look of the new keeper")
     assert not lab.has_state("n1")
     aside = lab.pool.exec("n1", "sh", "-c", "ls -d /var/lib/aether-state/uninstalled/*").stdout
     path = max(aside.split(), key=lambda name: int(re.findall(r"\d+", name)[-1]))

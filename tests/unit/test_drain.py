@@ -306,7 +306,7 @@ def test_bad_names_and_a_place_that_cannot_be_written(lab, tmp_path):
     error = refused(cluster, "n1", intent_path=str(tmp_path / "file"))
     assert (
         error.kind == "intent"
-        and "intent_path" in error.message
+        and "Make that directory writable" in error.message
         and state(cluster, "n1") == "ON_DUTY"
     )
 

@@ -18,7 +18,6 @@ from ansible_collections.pragmatica.aether.plugins.action.aether_inventory_check
 )
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import members
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory_check import cut_variables
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
     HostVariables,
     value_of,
@@ -123,19 +122,12 @@ def test_a_vault_value_that_nothing_uses_may_be_missing():
     assert checked(aether_cluster_secret=missing, aether_tls=True)["failed"]
 
 
-def test_values_that_ansible_has_cut():
-    given = ["aether_window=20:00-23:59 Asia/Tokyo", "aether_remove=n2, n3"]
-    assert cut_variables(given) == ["aether_window", "aether_remove"]
-    right = ["aether_remove='n2, n3'", '{"aether_remove": "n2, n3"}', "@a b", "", "a=1 b=2"]
-    assert cut_variables(right) == []
-
-
 def test_a_file_that_a_play_could_not_write_after_its_work(tmp_path, monkeypatch):
     given = {"aether_release_file": "%s/out/r.json" % tmp_path}
     monkeypatch.setattr(aether_inventory_check, "given_by_command", given.get)
-    assert "the controller has no folder %s/out" % tmp_path in checked()["msg"]
+    assert "the controller has no folder %s/out" % tmp_path in checked(play=given)["msg"]
     (tmp_path / "out").mkdir()
-    assert "failed" not in checked()
+    assert "failed" not in checked(play=given)
 
 
 def test_a_blueprint_that_is_missing_is_refused_before_the_lock_is_taken(tmp_path):

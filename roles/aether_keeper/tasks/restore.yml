@@ -16,7 +16,8 @@
       pragmatica.aether.aether_state:
         path: "{{ aether__on_hosts.path }}"
         keep_newer: true
-        timeout: "{{ aether_restore_timeout | default(omit) }}"
+      vars:
+        aether__options: [aether_restore_timeout, aether_allow_starting]
       become: true
       delegate_to: "{{ aether__on_hosts.host | default(omit) }}"
       register: aether__restored

@@ -200,7 +200,7 @@ class Intents:
         except OSError as error:
             text = (
                 "No changes were made: %s cannot be written (%s), and an interrupted drain could"
-                " not be undone. Set 'intent_path' to another directory."
+                " not be undone. Make that directory writable."
             )
             raise AetherError("intent", text % (self.directory, error.strerror)) from None
 

@@ -96,7 +96,7 @@ def _repair(name: str, params: Options, session: Session) -> str:
     elif params["retry"] and known.status in UNFINISHED:
         text = (
             "The migration %s of %s is not over, and only one that has failed can run again. If it"
-            " hangs, use baseline: it counts as done then, so apply it yourself."
+            " hangs, use 'baseline': it counts as done then, so apply it yourself."
         )
         found.append(Finding("migrating", text % (known.last, name)))
     if found:

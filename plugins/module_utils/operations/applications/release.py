@@ -86,7 +86,9 @@ class Release(Change):
     def _read_files(self, params: Options, session: Session) -> tuple[Blueprint, list[str]]:
         """(blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
         source, path, folders = Path(params["src"]), params["check_path"], params["jars"] or ()
-        found = ["jars: %s is no directory." % f for f in folders if not Path(f).is_dir()]
+        found = [
+            "'jars' has %s, which is no directory." % f for f in folders if not Path(f).is_dir()
+        ]
         self.folders = [Path(folder) for folder in folders or [source.parent]]
         if path and not PATH.fullmatch(path):
             found.append("check_path is %r. Give only the path, such as /notes/count." % path)

@@ -1,0 +1,63 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Variables that say what one run is to do, and the plays on which they have an effect.
+
+Other variables describe the cluster, or allow something. A pipeline may give those to every play.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+
+from .variables import options
+
+RESTARTS = ("full_restart", "recover")
+# On 1.0.0-rc4 each of them may form the cluster anew.
+OF_MEMBERS = (
+    *("remove_node", "add_node", "replace_node", "rolling_restart", "upgrade", "site", "adopt"),
+    *RESTARTS,
+)
+# They write to the cluster through its API, for all members at once.
+OF_CLUSTER = ("deploy", "undeploy", "scale_slices", "thresholds", "restore_state")
+# The first play of each is the one that a message names.
+WISHES: Mapping[str, tuple[str, ...]] = {
+    "aether_" + name: plays
+    for names, plays in {
+        "adopt_accept": ("adopt",),
+        "artifact instances rollback_on_failure": ("scale_slices",),
+        "auto_revert healthy_deadline jars min_healthy_time": ("deploy",),
+        "release_file revert_after stand_in": ("deploy",),
+        "blueprint": ("deploy", "scale_slices", "undeploy"),
+        "capacity_file fail_on window_seconds": ("capacity",),
+        "check_path": ("deploy", *OF_MEMBERS),
+        "confirm_dead": ("replace_node", *OF_MEMBERS, "uninstall"),
+        "keep_lists remove_dead": OF_MEMBERS,
+        "pause report_dir trial_seconds window": ("rolling_restart", *OF_MEMBERS),
+        "migration_baseline migration_retry migration_version": ("migrations",),
+        "old_host": ("replace_node",),
+        "prune": ("deploy", "scale_slices"),
+        "purge": (*OF_MEMBERS, "keeper"),
+        "release": ("upgrade", *OF_MEMBERS, "preflight", "status"),
+        "remove": (*OF_MEMBERS, "preflight"),
+        "remove_states": ("uninstall",),
+        "replace": ("replace_node", *OF_MEMBERS),
+        "restart_hook": RESTARTS,
+        "since": ("rolling_restart",),
+        "state_host": ("restore_state",),
+        "state_path": ("restore_state", "save_state"),
+        "thresholds": ("thresholds",),
+    }.items()
+    for name in names.split()
+}
+
+
+def plays_for(name: str) -> tuple[str, ...]:
+    """Empty if the variable is no wish. ``name`` may be a former one."""
+    present = (wish for wish in WISHES if name in options()[wish].get("aliases", ()))
+    return WISHES.get(next(present, name), ())
+
+
+def wishes_of(plays: Collection[str]) -> list[str]:
+    return [name for name, known in WISHES.items() if set(known) & set(plays)]
