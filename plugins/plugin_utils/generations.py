@@ -14,7 +14,7 @@ from typing import Any
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.generations.nodes import NODES, api_of
-from ..module_utils.generations.rc4.ids import name_of
+from ..module_utils.generations.rc4.ids import members_now, name_of
 from ..module_utils.host.node_jar import generation_on, of_jar
 from .variables import Variables, value_of
 
@@ -40,13 +40,21 @@ def of_hosts(looks: Iterable[Seen]) -> str:
     return mode(map(generation_on, members)) if members else ""
 
 
-def with_names(seen: Seen) -> Seen:
-    """With the names of members in ``node_id`` and ``peers``, where these have ids of processes."""
-    if NODES[api_of(generation_on(seen))].RETURNS:
+def with_names(seen: Seen, looks: Iterable[Seen]) -> Seen:
+    """With the names of members in ``node_id`` and ``peers``, where these have ids of processes.
+
+    ``looks``: of all hosts. Such a unit lists the members as they were at its start, so ``peers``
+    has them as they are now.
+    """
+    if _returns(seen) or not seen["peers"]:
         return seen
-    entries = [peer.partition(":") for peer in seen["peers"]]
-    peers = ["%s:%s" % (name_of(node_id), socket) for node_id, _colon, socket in entries]
+    units = [seen, *(look for look in looks if look.get("peers") and not _returns(look))]
+    peers = ["%s:%s" % member for member in members_now(units).items()]
     return {**seen, "node_id": name_of(seen["node_id"]), "peers": peers}
+
+
+def _returns(seen: Seen) -> bool:
+    return NODES[api_of(generation_on(seen))].RETURNS
 
 
 @cache

@@ -257,7 +257,7 @@ def preflight_entry(
         "wants": wants,
         "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
         "jar": jar,
-        "facts": generations.with_names(look) if "clock" in look else None,
+        "facts": generations.with_names(look, looks) if "clock" in look else None,
         "probes": (variables.get("aether__probed") or {}).get("probes") or [],
         "databases": variables.get("aether__databases") or {},
     }

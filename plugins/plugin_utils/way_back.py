@@ -33,14 +33,12 @@ TRIES = 3
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
     """See note_for_way_back.yml."""
     variables, earlier = HostVariables(hostvars, host), results_of(hostvars, host)
-    node, seen = member_of(variables)["id"], with_names(variables["aether__host"])
     api, looks = earlier["plan"]["api"], _looks(hostvars, earlier["plan"])
+    node, seen = member_of(variables)["id"], with_names(variables["aether__host"], looks.values())
     entries = seen["peers"]
-    # The host of a member that was removed still has its unit.
-    is_wanted = seen["active"] or seen["enabled"]
-    if not NODES[api].RETURNS:  # no unit is enabled, and a member may be down
-        running = [with_names(look) for look in looks.values() if look["active"]]
-        is_wanted = is_wanted or any(_has(look["peers"], node) for look in running)
+    # The host of a member that was removed still has its unit. Where no unit is ever enabled, the
+    # list tells the members.
+    is_wanted = seen["active"] or seen["enabled"] or not NODES[api].RETURNS
     is_member = seen["node_id"] == node and is_wanted and _has(entries, node)
     former = Former(
         node=node,

@@ -28,13 +28,14 @@ def entries(names, number):
     return ["%s-%d:%s:8090" % (name, number, name) for name in names]
 
 
-def hosts_of(members, down=(), left=()):
-    """After a plan that starts three of five hosts with the number 8."""
+def hosts_of(members, down=(), left=(), **lists):
+    """After a plan that starts three of five hosts with the number 8. ``lists``: by host."""
     steps = [{"host": name, "play": 2, "node_id": name + "-8"} for name in FIVE[:3]]
     plan = {"api": "rc4", "change": "full_restart", "steps": steps, "everyone": FIVE}
     hostvars = {}
     for name in FIVE:
         peers = entries(FIVE, 1) if name in left else entries(members, 4) * (name in members)
+        peers = lists.get(name, peers)
         node_id = next((p.partition(":")[0] for p in peers if p.startswith(name)), "")
         seen = {"peers": peers, "node_id": node_id, "last_id": node_id, "release": "old"}
         seen.update(active=name in members and name not in down, enabled=False, fenced=False)
@@ -50,6 +51,23 @@ def test_the_way_back_has_fresh_ids_for_members_that_were_down_and_none_for_thos
     back = way_back(hosts_of(FIVE[:3], down=["n2"], left=["n4"]), FIVE)
     assert [step["node_id"] for step in back["steps"].values()] == ["n1-9", "n2-9", "n3-9"]
     assert back["steps"]["n2"]["identity"] == {"node_id": "n2-9", "peers": entries(FIVE[:3], 9)}
+
+
+@pytest.mark.parametrize(
+    "n2, n3, n4",
+    [
+        (["n1-1:n1:8090", "n2-1:n2:8090", "n3-1:n3:8090"],) * 2
+        + (["n2-1:n2:8090", "n3-1:n3:8090", "n4-2:n4:8090"],),
+        (["n2-2:n2:8090", "n3-1:n3:8090", "n4-1:n4:8090"],)
+        + (["n2-1:former:8090", "n3-1:n3:8090", "n4-1:n4:8090"],) * 2,
+        (["n2-1:n2:8090", "n3-1:n3:8090", "n4-1:n4:8090"],) * 2
+        + (["n2-1:n2:8090", "n4-2:n4:8090"],),
+    ],
+    ids=["a new name", "a new address", "one was down at the last start"],
+)
+def test_it_has_the_members_of_today_whatever_older_units_list(n2, n3, n4):
+    back = way_back(hosts_of(FIVE[1:4], n2=n2, n3=n3, n4=n4), FIVE)
+    assert sorted(back["steps"]["n3"]["entries"]) == entries(FIVE[1:4], 9)
 
 
 def test_it_lists_only_nodes_that_start():

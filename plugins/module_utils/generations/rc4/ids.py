@@ -7,7 +7,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import Any
 
 NUMBERED = re.compile(r"(.+)-([0-9]{1,12})")
 
@@ -31,3 +32,24 @@ def number_of(node_id: str) -> int:
 def fresh_number(used: Iterable[str], names: Collection[str]) -> int:
     """Above that of each id in ``used``. No member's id with it is the name of another."""
     return max(map(number_of, [*used, *names]), default=0) + 1
+
+
+def members_now(units: Sequence[Mapping[str, Any]]) -> dict[str, str]:
+    """Name -> ADDRESS:PORT, by the ``node_id``, ``peers`` and ``active`` of each host.
+
+    Members may have moved or been replaced since a process started. So the last one to start
+    counts, and each host knows its own address. That list lacks members that were down then.
+    """
+
+    def listed(unit: Mapping[str, Any]) -> dict[str, str]:
+        entries = (entry.partition(":") for entry in unit["peers"])
+        return {name_of(node_id): socket for node_id, _colon, socket in entries}
+
+    running = [unit for unit in units if unit["active"]] or units
+    last = max(running, key=lambda unit: (number_of(unit["node_id"]), unit["node_id"]))
+    members, named = listed(last), {name for unit in running for name in listed(unit)}
+    for unit in units:
+        name, known = name_of(unit["node_id"]), listed(unit)
+        if name in named and name in known:
+            members[name] = known[name]
+    return members
