@@ -23,29 +23,12 @@ action_groups:
     - aether_state_info
     - aether_support_bundle
     - aether_threshold
-# The modules that ask the cluster run in one action plugin, plugin_utils/operation_action.py.
+# The modules that look at a host share one action plugin. Those that ask the cluster each have a file in plugins/action: Ansible
+# would load a plugin that is only routed to, and the collection with it, again for every task.
 # The other names are those of release 0.1.0. Its roles and plays are in roles/ and playbooks/, its options and variables in
 # plugins/plugin_utils/former_names.py. tests/tree/test_public_names.py fails if a name is missing.
 plugin_routing:
   modules:
-    aether_application: &operation
-      action_plugin: pragmatica.aether.aether_info
-    aether_artifact: *operation
-    aether_blueprint: *operation
-    aether_capacity_info: *operation
-    aether_config_check: *operation
-    aether_deploy: *operation
-    aether_drain: *operation
-    aether_node: *operation
-    aether_plan_info: *operation
-    aether_preflight: *operation
-    aether_quorum_check: *operation
-    aether_settings: *operation
-    aether_slice_jars: *operation
-    aether_start_check: *operation
-    aether_state: *operation
-    aether_state_info: *operation
-    aether_threshold: *operation
     aether_database_info: &host
       action_plugin: pragmatica.aether.aether_host_info
     aether_adopt: *host

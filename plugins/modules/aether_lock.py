@@ -131,15 +131,17 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.options import options
 from ..module_utils.host.locking import change_lock
 
+ARGUMENT_SPEC = {
+    **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),
+    **options(doing="", boot="", run="", owner=""),
+    **options("path", path="/run/aether.lock"),
+}
+ALWAYS = {"changed": False, "expiring": []}
+
 
 def main() -> None:
-    spec = {
-        **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),
-        **options(doing="", boot="", run="", owner=""),
-        **options("path", path="/run/aether.lock"),
-    }
-    module = AnsibleModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(changed=False, expiring=[], **change_lock(module, **module.params))
+    module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    module.exit_json(**ALWAYS, **change_lock(module, **module.params))
 
 
 if __name__ == "__main__":
