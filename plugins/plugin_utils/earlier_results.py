@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ..module_utils.generations.nodes import api_of
+from .once_per_task import once_per_task
 from .steps_left import NO_PLAN, is_open, plan_of, steps_left
 
 # Where nodes look for slices: in a new cluster, and in one that an earlier release formed.
@@ -23,6 +24,7 @@ FORMER_ORDER = ["builtin", "local"]
 WATCH = "Now run pragmatica.aether.monitoring, so that Prometheus watches the right members."
 
 
+@once_per_task
 def results_of(
     hostvars: Mapping[str, Mapping[str, Any]], host: str, play: int = 1
 ) -> dict[str, Any]:
@@ -69,4 +71,13 @@ def results_of(
         "is_in_window": not hours or is_open(hostvars, host),
         "restart_since": look(host).get("restart_since") or "",
         "has_states": any(look(s["host"]).get("has_states") for s in plan["steps"]),
+        "may_have_keeper": not is_planned or _may_have_keeper(hostvars[host]),
     }
+
+
+def _may_have_keeper(variables: Mapping[str, Any]) -> bool:
+    """A plan looks for one unit, that of the keeper. Its role may have written it since."""
+    paths = (variables.get("aether__host") or {}).get("paths")
+    kept = variables.get("aether__kept")
+    is_known = paths is not None and (kept is None or kept.get("skipped"))
+    return not is_known or any(path.endswith(".service") for path in paths or ())

@@ -21,6 +21,7 @@
     timeout: 10
     settle: 0
   register: aether__kept
+  when: aether__keeper_wanted or aether__keeper_leaves or aether__earlier.may_have_keeper
 
 - name: Install libraries, or restore the state
   ansible.builtin.include_tasks: after_start.yml

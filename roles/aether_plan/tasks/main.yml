@@ -17,12 +17,11 @@
 - name: Look at the hosts
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
-    tasks_from: look.yml
+    tasks_from: host.yml
   ignore_unreachable: true
   vars:
     # Only a refusal needs this, and on busy processors it takes 15 s.
     aether__cpu_seconds: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
-    aether__is_verified: true
 
 - name: Read the nodes that were installed by hand
   ansible.builtin.include_tasks: adopt.yml
@@ -88,13 +87,16 @@
     success_msg: "{{ aether__plan.plan.summary }}"
   run_once: true
 
-- name: Prepare the downtime
-  ansible.builtin.include_tasks: state.yml
-  when: aether_change != 'full_restart' and aether__plan.plan.anew
+# Role aether_preflight has done this where there are new hosts. If a database that the node has already is down, a restart does not make that worse.
+- name: Sign in to the databases of the nodes
+  pragmatica.aether.aether_database_info:
+    config_dir: "{{ aether_config_dir }}"
+    on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
+  when: aether__starts and not aether__has_new_hosts
 
-- name: Check the databases, or confirm the change
+- name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
-  when: aether__asks or not aether__has_new_hosts
+  when: aether__plan.plan.anew or aether__plan.plan.save or (aether__asks and not aether_yes | bool)
 
 # On every host: the play changes them one by one, and until its end another run must find the lock on a majority.
 - name: Renew the cluster's lock
