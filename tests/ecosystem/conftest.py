@@ -32,10 +32,10 @@ def tools():
 
 
 @pytest.fixture(scope="session")
-def tarball(tools):
+def tarball():
     """Built by ansible-galaxy, as it is published."""
     subprocess.run(["rm", "-rf", str(PLACE / "built")], check=True)
-    code, text = tools.run("ansible-galaxy", "collection", "build", "--output-path", str(PLACE / "built"), str(ROOT))
+    code, text = environments.core(min(environments.CORES)).run("ansible-galaxy", "collection", "build", "--output-path", str(PLACE / "built"), str(ROOT))
     assert code == 0 and "WARNING" not in text, text
     (found,) = (PLACE / "built").glob("pragmatica-aether-*.tar.gz")
     return found

@@ -21,4 +21,4 @@ def play(lab, request):
 
     made = ReadmePlay(lab, request.node.name.removeprefix("test_"))
     yield made
-    assert made.ran
+    assert made.runs

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
 import sys
@@ -20,6 +21,8 @@ CHANGED = "find /etc /opt /usr/local /var/lib /root -cnewer /run/mark"
 # What a node, its keeper, systemd and Ansible write at any time.
 ALWAYS = re.compile(r"/var/lib/(aether|aether-state|private|systemd)(/|$)|/root(/.ansible.*)?$")
 SHOWN = ("/api/blueprints", "/api/thresholds", "/api/config/overrides")
+# The part "again" of bin/test sets it.
+IS_THOROUGH = bool(os.environ.get("AETHER_PLAYS_AGAIN"))
 PLACEHOLDER, CART = "GROUP:ARTIFACT:VERSION", "org.example:cart:1.0.0"
 
 
@@ -33,11 +36,14 @@ def commands() -> dict[str, list[str]]:
 
 
 class ReadmePlay:
-    """One play. It does its work on the oldest ansible-core, and the rest on the newest."""
+    """One play. It does its work on the oldest ansible-core.
+
+    With AETHER_PLAYS_AGAIN, the newest runs it with --check before that, and once more afterwards.
+    """
 
     def __init__(self, lab, name):
         self.lab, self.name, self.options = lab, name, commands().get(name, [])
-        self.ran = False
+        self.runs = 0  # without those with --check
 
     def looks(self, hosts, **variables):
         """What a play shows that never changes anything."""
@@ -58,10 +64,13 @@ class ReadmePlay:
         """
         self._check(hosts, **variables)
         result = self._run(hosts, **variables)
+        if not IS_THOROUGH:
+            return result.text
         # To go on with a restart, the command needs what the play has printed.
         printed = re.search(r"-e aether_since=\S+Z", result.text)
         options = [*self.options, *(printed[0].split() if printed else ())]
         again = self.lab.play(self.name, hosts, *options, **variables)
+        self.runs += 1
         changes = [done for done in again.changes if done.partition(": ")[0] != always]
         assert changes == [], "The second run changed something"
         return result.text
@@ -73,10 +82,12 @@ class ReadmePlay:
             result = self.lab.play(self.name, hosts, *self.options, **variables)
         finally:
             self.lab.playbook = newest
-        self.ran = True
+        self.runs += 1
         return result
 
     def _check(self, hosts, **variables):
+        if not IS_THOROUGH:
+            return
         powered = [host for host in self.lab.hosts if self.lab.pool.powered(host)]
         before = self._state(powered)
         for host in powered:

@@ -86,7 +86,7 @@ def test_keeper(play):
 
 def test_save_state(lab, play):
     play.works(MEMBERS, always="Save and verify the state")
-    assert len(list((lab.folder / "states").iterdir())) == 2
+    assert len(list((lab.folder / "states").iterdir())) == play.runs
 
 
 def test_restore_state(lab, play):

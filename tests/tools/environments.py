@@ -56,7 +56,8 @@ class Environment:
 def python(version: str) -> str:
     """Path of a Python ``version``, by name or among those that pyenv has installed; fails when there is none, for nothing else shows what it would."""
     found = sorted(glob.glob("%s/versions/%s.*/bin/python" % (os.environ.get("PYENV_ROOT", os.path.expanduser("~/.pyenv")), version)))
-    for candidate in [*found, shutil.which("python" + version)]:
+    # That of the system is built with optimizations, and runs a play faster.
+    for candidate in [shutil.which("python" + version, path="/usr/bin"), *found, shutil.which("python" + version)]:
         if candidate and subprocess.run([candidate, "-c", "import ensurepip, venv"], stderr=subprocess.DEVNULL).returncode == 0:
             return candidate
     raise LookupError("Python %s with venv is needed and none was found; install it, for instance with 'pyenv install %s'." % (version, version))

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs the parts of the test suite one after the other, says how long each took, and ends with one line of counts.
+"""Runs the parts of the test suite, says how long each took, and ends with one line of counts.
 
 A part is a pytest run, counted by its own report, or one command, counted as one test. A part that runs no test has failed.
 """
@@ -15,6 +15,7 @@ import subprocess
 import sys
 import time
 import xml.etree.ElementTree as ElementTree
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 from typing import List, Tuple
@@ -23,32 +24,42 @@ ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
 QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
-LINT = "tests/tree/test_lint.py"  # takes long, so it runs beside the plays
+LINT = "tests/tree/test_lint.py"
+SANITY = "tests/ecosystem/test_quick_sanity.py"
 LARGE = "tests/unit/test_large_cluster.py"
 # The longest file begins: that of the members, then that of the applications.
 PLAYS = sorted((str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")), reverse=True)
+OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
 # A play alone keeps one core busy, with a rest for the nodes: two clusters at once fill two cores.
 TWO_AT_A_TIME = ("-v", "-n", "2", "--durations=100")
+BY_FILE = ("--dist", "loadfile", "--no-loadscope-reorder")
 # Simulated clusters run 50 times faster than the product. On a busy machine one may miss its moment: it gets one more try, which the report names.
 ONCE_MORE = ("--reruns", "1", "-rR")
 
 
 @dataclass(frozen=True)
 class Part:
-    """``command``: what to run; a pytest run when it begins with "pytest". ``always``: also without --all."""
+    """``command``: what to run; a pytest run when it begins with "pytest". ``always``: also without --all.
+
+    ``beside``: it only computes, so it takes the processor time that the other parts leave while they wait. ``settings``: NAME=VALUE.
+    """
 
     name: str
     what: str
     command: Tuple[str, ...]
     always: bool = True
+    beside: bool = False
+    settings: Tuple[str, ...] = ()
 
 
 PARTS = (
+    Part("sanity", "ansible-lint, and the quick checks of ansible-test sanity", ("pytest", LINT, SANITY, "-n", "2", "--timeout=3600"), beside=True),
     Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
     Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "6", "--dist", "worksteal", *ONCE_MORE)),
+    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, *TWO_AT_A_TIME, *BY_FILE, *ONCE_MORE)),
     Part(
-        "plays", "each play of README on simulated nodes, on the oldest and the newest ansible-core. Beside them ansible-lint",
-        ("pytest", *PLAYS, LINT, *TWO_AT_A_TIME, "--dist", "loadfile", "--no-loadscope-reorder", *ONCE_MORE),
+        "again", "no play of README changes anything with --check, or in a second run",
+        ("pytest", *OF_README, *TWO_AT_A_TIME, *BY_FILE, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
     ),
     Part("large", "simulated nodes grow from 3 to 15 members, and shrink again", ("pytest", LARGE), always=False),
     Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
@@ -58,7 +69,7 @@ PARTS = (
     ),
     Part(
         "ecosystem", "what a collection passes on its way to others: four cores, ansible-test, the importer, the site of its documentation, and every example",
-        ("pytest", "tests/ecosystem", *TWO_AT_A_TIME, "--dist", "loadfile"), always=False,
+        ("pytest", "tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME, "--dist", "loadfile"), always=False,
     ),
 )
 
@@ -66,13 +77,24 @@ PARTS = (
 FORMER = {"lint": "tree", "sandbox": "faults"}
 
 
-def run_part(part: Part) -> Tuple[int, int]:
-    """(passed, failed)."""
-    report = REPORTS / (part.name + ".xml")
+@dataclass(frozen=True)
+class Outcome:
+    """``output``: of a part that ran beside the others. They print theirs at once."""
+
+    passed: int
+    failed: int
+    seconds: float
+    output: str
+
+
+def run_part(part: Part) -> Outcome:
+    report, start = REPORTS / (part.name + ".xml"), time.monotonic()
     report.unlink(missing_ok=True)
     command = [sys.executable, "-m", *part.command, *([] if "-v" in part.command else ["-q"]), "--color=no", "-p", "no:cacheprovider", "--junitxml=%s" % report]
-    code = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL).returncode
-    return count(report, code)
+    before = ["env", *part.settings, *(("nice", "-n", "19") if part.beside else ())]
+    kept = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
+    done = subprocess.run([*before, *command], cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **kept)
+    return Outcome(*count(report, done.returncode), time.monotonic() - start, done.stdout or "")
 
 
 def count(report: Path, code: int) -> Tuple[int, int]:
@@ -110,22 +132,24 @@ def main(argv: List[str]) -> int:
         chosen.append(Part("chosen", " ".join(files), ("pytest", *files, *table)))
     REPORTS.mkdir(parents=True, exist_ok=True)
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # else each process of a part compiles all tests, for 12 s
     os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1")
     os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default core costs a third of the processor time
     if options.all:
         os.environ.setdefault("AETHER_SEQUENCES", "1000")  # tests/unit/test_sequences_of_rc4.py
-    results = []
-    for number, part in enumerate(chosen, 1):
-        print("\n=== %d/%d %s: %s" % (number, len(chosen), part.name, part.what), flush=True)
-        start = time.monotonic()
-        passed, failed = run_part(part)
-        results.append((part, passed, failed, time.monotonic() - start))
-        print("=== %s: %d passed, %d failed in %.0f s" % (part.name, passed, failed, results[-1][3]), flush=True)
+    results, start = {}, time.monotonic()
+    with ThreadPoolExecutor() as pool:
+        begun = {part: pool.submit(run_part, part) for part in chosen if part.beside}
+        for number, part in enumerate(sorted(chosen, key=lambda part: part.beside), 1):
+            print("\n=== %d/%d %s: %s" % (number, len(chosen), part.name, part.what), flush=True)
+            done = results[part.name] = begun[part].result() if part.beside else run_part(part)
+            print("%s=== %s: %d passed, %d failed in %.0f s" % (done.output, part.name, done.passed, done.failed, done.seconds), flush=True)
     print()
-    for part, passed, failed, seconds in results:
-        print("%-10s %4d passed %3d failed %6.0f s" % (part.name, passed, failed, seconds))
-    failures = sum(r[2] for r in results)
-    print("%d passed, %d failed" % (sum(r[1] for r in results), failures), flush=True)
+    for name, done in results.items():
+        print("%-10s %4d passed %3d failed %6.0f s" % (name, done.passed, done.failed, done.seconds))
+    print("%-32s %6.0f s" % ("together", time.monotonic() - start))
+    failures = sum(done.failed for done in results.values())
+    print("%d passed, %d failed" % (sum(done.passed for done in results.values()), failures), flush=True)
     return 1 if failures else 0
 
 

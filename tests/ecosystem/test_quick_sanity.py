@@ -1,0 +1,23 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The checks of ansible-test sanity that are quick enough for each change.
+
+test_gates.py runs all of them, on the oldest and the newest core.
+"""
+
+from __future__ import annotations
+
+from environments import CORES, core
+
+SLOW = ("pylint",)
+
+
+def test_the_quick_checks_of_sanity(shipped):
+    version = min(CORES)
+    words = ["ansible-test", "sanity", "--requirements", "--python", CORES[version][1]]
+    words += [word for name in SLOW for word in ("--skip-test", name)]
+    code, text = core(version).run(*words, "--color", "no", cwd=shipped)
+    assert code == 0, text[-6000:]
+    assert 'Running sanity test "validate-modules"' in text
