@@ -14,6 +14,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder 
 from fakes import parameters
 from simnode.testing import with_application
 
+AS_ON_A_HOST = "PATH=/usr/bin:$PATH; "  # the system's Python starts in half the time
+
 
 class LocalDisks:
     """As plugin_utils/host_disks.py. ``down``: nodes whose hosts are unreachable.
@@ -41,7 +43,8 @@ class LocalDisks:
             if script.startswith("journalctl"):
                 found[node] = 0, self.journal
                 continue
-            done = subprocess.run(["sh", "-c", script], input=data or b"\n", capture_output=True)
+            command = ["sh", "-c", AS_ON_A_HOST + script]
+            done = subprocess.run(command, input=data or b"\n", capture_output=True)
             found[node] = done.returncode, done.stderr if done.returncode else done.stdout
         return found
 

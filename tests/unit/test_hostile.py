@@ -126,6 +126,7 @@ def run_task(task, name, folder):
     return result, time.monotonic() - begun, said
 
 
+@pytest.mark.slow
 def test_a_hostile_leader_costs_no_task_much_time_or_text(tmp_path):
     def judge(pair):
         result, seconds, said = run_task(pair[1], pair[0], Path(tempfile.mkdtemp(dir=tmp_path)))
@@ -138,6 +139,7 @@ def test_a_hostile_leader_costs_no_task_much_time_or_text(tmp_path):
     judge_each(judge, PAIRS)
 
 
+@pytest.mark.slow
 def test_all_members_are_hostile():
     def judge(name):
         behave = BEHAVIOURS[name]

@@ -109,7 +109,7 @@ class JarFolder:
 
     def dependencies(self, artifacts: Iterable[str]) -> str:
         """Prints what ``dependencies_in`` reads. Nothing on a host without python3."""
-        script = ENTER + ' || exit 0; shift; python3 -I -c "$@" 2>/dev/null; :'
+        script = ENTER + ' || exit 0; shift; python3 -I -S -c "$@" 2>/dev/null; :'
         return self._as_user(script, DEPENDENCIES, *map(path_of, artifacts))
 
     def clean(self, needed: Iterable[str], seconds: int = 0) -> str:
