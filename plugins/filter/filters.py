@@ -10,6 +10,8 @@ from collections.abc import Callable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
 
+from ansible.plugins.loader import test_loader
+
 from ..module_utils.api import redaction
 from ..module_utils.generations.session import Session
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
@@ -23,16 +25,18 @@ from ..plugin_utils.inventory import members, needed
 from ..plugin_utils.locking import lock_verdict
 from ..plugin_utils.newest_state import newest_state
 from ..plugin_utils.node_files import node_secrets
+from ..plugin_utils.once_per_task import once_per_task
 from ..plugin_utils.program_files import exporter_files, keeper_files
 from ..plugin_utils.steps_left import pauses, planned, starts_at_once, steps_left
 from ..plugin_utils.uninstalling import uninstall_plan
-from ..plugin_utils.variables import HostVariables, options, refusing, wrong_variables
+from ..plugin_utils.variables import HostVariables, refusing, wrong_variables
 from ..plugin_utils.way_back import note_for_way_back, way_back
 
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:
     """The hosts, or none if check_inventory.yml has checked them already in this run."""
-    options()  # read once here: Ansible forks a process from this one for each host of a task
+    # Loaded once here: Ansible forks a process from this one for each host of a task.
+    test_loader.get("defined")
     done = any("aether__inventory" in hostvars[host] for host in hosts if host in hostvars)
     return [] if done else hosts
 
@@ -59,6 +63,12 @@ def installed_collection(name: str) -> bool:
         return False
 
 
+def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]) -> bool:
+    """See lacks_folders.yml."""
+    as_seen = "directory {0[owner]}:{0[group]} {0[mode]}"
+    return any(paths.get(folder["path"]) != as_seen.format(folder) for folder in folders)
+
+
 def shows_state(apis: Sequence[str]) -> bool:
     """Whether each of these values of the option ``api`` lets a keeper save the state."""
     return all(Session.with_api(api).api.SHOWS_STATE for api in apis)
@@ -77,9 +87,10 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     jar_checksum,
     jar_refusal,
     keeper_files,
+    lacks_folders,
     lock_verdict,
     machines,
-    members,
+    once_per_task(members),
     newest_state,
     node_secrets,
     node_service,

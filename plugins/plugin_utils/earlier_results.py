@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from functools import cache
 from typing import Any
 
 from ..module_utils.generations.nodes import api_of
@@ -30,13 +31,16 @@ def results_of(
 ) -> dict[str, Any]:
     """See results_of.yml."""
 
+    own = hostvars[host]  # each time, Ansible merges all variables of the host
+
+    @cache
     def look(name: str) -> Mapping[str, Any]:
         """What aether_host_info has returned for a host."""
         return hostvars[name].get("aether__host") or {}
 
     plan, step = plan_of(hostvars, host, play)
     is_planned, group = plan is not NO_PLAN, look(host).get("default_group") or "aether"
-    verdict = hostvars[host].get("aether__lock_verdict")
+    verdict = own.get("aether__lock_verdict")
     # As aether_service renews it. The boot of a host that was unreachable is "none".
     lock = {"run": verdict["run"], "boot": verdict["hosts"].get(host, "none")} if verdict else {}
     if step:
@@ -48,14 +52,14 @@ def results_of(
         api = api_of(plan.get("generation", ""), plan["api"])
         step = {**step, "api": api, "group": group, "lock": lock, "repositories": order}
         if plan["change"] == "adopt":
-            runs = hostvars[host]["aether__adoption"]["members"].get(host) or {}
+            runs = own["aether__adoption"]["members"].get(host) or {}
             step.update(adoption=runs, repositories=runs.get("repositories", order))
-    hours, saved = hostvars[host].get("aether_window"), hostvars[host].get("aether__seen") or {}
+    hours, saved = own.get("aether_window"), own.get("aether__seen") or {}
     left = steps_left(hostvars) if hours else {}
     if left:  # the new nodes are no members yet
         plan = {**plan, "members": left["members"], "notes": [*plan["notes"], left["msg"]]}
     changes = plan["change"] in ("add", "remove", "replace") and bool(plan["steps"])
-    if changes and hostvars[host].get("groups", {}).get("aether_monitoring"):
+    if changes and own.get("groups", {}).get("aether_monitoring"):
         plan = {**plan, "notes": [*plan["notes"], WATCH]}
     return {
         "plan": plan,
@@ -71,7 +75,7 @@ def results_of(
         "is_in_window": not hours or is_open(hostvars, host),
         "restart_since": look(host).get("restart_since") or "",
         "has_states": any(look(s["host"]).get("has_states") for s in plan["steps"]),
-        "may_have_keeper": not is_planned or _may_have_keeper(hostvars[host]),
+        "may_have_keeper": not is_planned or _may_have_keeper(own),
     }
 
 

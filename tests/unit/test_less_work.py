@@ -16,7 +16,7 @@ from types import SimpleNamespace
 import pytest
 from ansible.executor.process.worker import WorkerProcess
 from ansible_collections.pragmatica.aether.plugins.action import aether_lock
-from ansible_collections.pragmatica.aether.plugins.filter.folders import lacks_folders
+from ansible_collections.pragmatica.aether.plugins.filter.filters import lacks_folders
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.earlier_results import (
     NO_PLAN,
     results_of,
