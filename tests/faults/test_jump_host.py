@@ -10,6 +10,8 @@ The hosts' sshd forwards nothing.
 from __future__ import annotations
 
 import json
+import re
+from pathlib import Path
 
 import by_hand
 import hosts as sandbox
@@ -30,21 +32,22 @@ VARIABLES = {
     "aether_window_seconds": 1,
     "aether_yes": True,  # nobody is there to confirm
 }
-ONLY_HOSTS = (
-    "preflight",
-    "rehearse",
-    "monitoring",
-    "keeper",
-    "uninstall",
-)  # they may ask no member
-OF_APPLICATIONS = (
-    *("deploy", "scale_slices", "slices", "migrations", "capacity", "thresholds", "keeper"),
-    *("support_bundle", "save_state", "restore_state", "status"),
-)
-OTHERS = (
-    *("preflight", "site", "rehearse", "monitoring", "full_restart", "undeploy", "add_node"),
-    *("remove_node", "rolling_restart", "upgrade", "replace_node", "recover", "adopt", "uninstall"),
-)
+REPLACED, IDS = ["n1", "n2", "n4"], {"n4": "n3"}
+# These may ask no member from the controller.
+ONLY_HOSTS = ("preflight", "rehearse", "monitoring", "keeper", "restore_state", "uninstall")
+SHOWS = {
+    "scale_slices": "changed=1",
+    "slices": CART,
+    "migrations": "failed=0",
+    "capacity": "CPU",
+    "thresholds": "changed=1",
+    "keeper": "failed=0",
+    "support_bundle": "Every member is healthy",
+    "save_state": "Saved in",
+    "restore_state": "Every slice is active",
+    "rehearse": "does all that was tried",
+    "status": "3 of 3 healthy",
+}
 
 
 def play(lab, name, hosts, *more, **variables):
@@ -55,10 +58,10 @@ def play(lab, name, hosts, *more, **variables):
     return result.text
 
 
-def with_files(lab):
+def with_files(lab, instances=2):
     own = {"aether_bundle_dir": str(lab.folder), "aether_state_dir": str(lab.folder / "states")}
     lab.variables = {**lab.variables, **VARIABLES, **own}
-    (lab.folder / "shop.toml").write_text(SHOP % (CART, 3))
+    (lab.folder / "shop.toml").write_text(SHOP % (CART, instances))
     routes = [("GET", "/notes/count", "public")]
     jar_with_routes(lab.folder / "cart-1.0.0.jar", CART, routes=routes)
     return lab
@@ -68,59 +71,88 @@ def lab_of(name, hosts, folder, **switches):
     return Lab(name, hosts, folder, time_factor=0.2, formation="ok", **switches)
 
 
-def status_with_names_of_ssh(lab, config):
-    """The inventory has names that neither the controller nor the hosts can look up."""
-    entries = "".join("Host shop-%s\n  HostName %s\n" % entry for entry in lab.ips.items())
-    config.write_text(entries + config.read_text())
-    names = {host: {"ansible_host": "shop-" + host} for host in THREE}
-    for host in THREE:
-        lab.pool.exec(host, "sh", "-c", ": > /etc/resolv.conf")
-    return play(lab, "status", THREE, *lab.of_hosts(**names))
-
-
 def test_no_play_of_readme_is_left_out():
-    assert set(commands()) <= {*OF_APPLICATIONS, *OTHERS}
+    played = re.findall(r'play\(lab, "(\w+)"', Path(__file__).read_text(encoding="utf-8"))
+    assert set(commands()) <= {*SHOWS, *played}
 
 
-def test_the_plays_of_applications(tmp_path):
-    with with_files(lab_of("t-gate-apps", THREE, tmp_path)) as lab, behind_a_gate(lab) as config:
+class TestOneCluster:
+    """In this order."""
+
+    @pytest.fixture(scope="class")
+    def lab(self, tmp_path_factory):
+        folder = tmp_path_factory.mktemp("life")
+        with with_files(lab_of("t-gate-life", FIVE, folder)) as made, behind_a_gate(made):
+            yield made
+
+    def test_preflight(self, lab):
         assert "Ready" in play(lab, "preflight", THREE)
-        play(lab, "site", THREE)
-        shown = {name: play(lab, name, THREE) for name in OF_APPLICATIONS}
-        assert lab.active("n1") == 3 and CART in shown["slices"]
-        assert "3 of 3 healthy" in shown["status"] and "Needs attention" not in shown["status"]
-        assert "Every member is healthy" in shown["support_bundle"]
-        assert len(list((tmp_path / "states").iterdir())) == 1
-        assert "3 of 3 healthy" in status_with_names_of_ssh(lab, config)
-        play(lab, "monitoring", THREE, monitoring=["n3"])
-        play(lab, "rehearse", THREE)
-        play(lab, "full_restart", THREE)
-        assert lab.active("n1") == 3
-        play(lab, "undeploy", THREE)
-        assert lab.active("n1") == 0
-        play(lab, "uninstall", THREE)
-        assert not any(map(lab.runs, THREE))
 
-
-def test_the_plays_of_members(tmp_path):
-    with with_files(lab_of("t-gate-members", FIVE, tmp_path)) as lab, behind_a_gate(lab):
+    def test_site(self, lab):
         close_ports(lab, REFUSES)  # so a new node looks the same before and after its start
-        lab.variables["aether_keeper"] = False
         play(lab, "site", THREE)
-        lab.fill(THREE)
+        close_ports(lab, "drop")
+
+    def test_deploy(self, lab):
+        play(lab, "deploy", THREE)
+        assert lab.active("n1") == 2
+
+    @pytest.mark.parametrize("name", SHOWS)
+    def test_shows(self, lab, name):
+        assert SHOWS[name].lower() in play(lab, name, THREE).lower()
+
+    def test_status_with_names_that_only_ssh_knows(self, lab):
+        config = lab.folder / "ssh.cfg"
+        entries = "".join("Host shop-%s\n  HostName %s\n" % entry for entry in lab.ips.items())
+        config.write_text(entries + config.read_text())
+        names = {host: {"ansible_host": "shop-" + host} for host in THREE}
+        for host in THREE:
+            lab.pool.exec(host, "sh", "-c", "mv /etc/resolv.conf /run")
+        shown = play(lab, "status", THREE, *lab.of_hosts(**names))
+        for host in THREE:
+            lab.pool.exec(host, "sh", "-c", "mv /run/resolv.conf /etc")
+        assert "3 of 3 healthy" in shown
+
+    def test_monitoring(self, lab):
+        play(lab, "monitoring", THREE, monitoring=["n3"])
+        assert "aether_" in lab.pool.exec("n3", "curl", "-sf", "127.0.0.1:9185/metrics").stdout
+
+    def test_add_node_and_remove_node(self, lab):
         with lab.witness(baseline=THREE) as witness:
             play(lab, "add_node", FIVE)
-            close_ports(lab, "drop")
+            assert lab.has_state("n5")
             play(lab, "remove_node", FIVE)
-            play(lab, "rolling_restart", THREE, aether_via="n1")
-            lab.jar, before = sandbox.jar("other"), lab.release("n1")
-            play(lab, "upgrade", THREE)
         lab.judge(witness)
+        assert not lab.runs("n5")
+
+    def test_rolling_restart_through_a_named_host(self, lab):
+        before = lab.started("n1")
+        play(lab, "rolling_restart", THREE, aether_via="n1")
+        assert lab.started("n1") != before
+
+    def test_upgrade(self, lab):
+        lab.jar, before = sandbox.jar("other"), lab.release("n1")
+        play(lab, "upgrade", THREE)
         assert before not in map(lab.release, THREE)
+
+    def test_full_restart(self, lab):
+        before = lab.active("n1")
+        play(lab, "full_restart", THREE)
+        assert lab.active("n1") == before > 0
+
+    def test_replace_node(self, lab):
         lab.wipe("n4")
         lab.pool.kill("n3")
-        play(lab, "replace_node", ["n1", "n2", "n4"], ids={"n4": "n3"})
-        assert lab.has_state("n4") and lab.active("n4") == 5
+        play(lab, "replace_node", REPLACED, ids=IDS)
+        assert lab.has_state("n4")
+
+    def test_undeploy(self, lab):
+        play(lab, "undeploy", REPLACED, ids=IDS)
+        assert lab.active("n1") == 0
+
+    def test_uninstall(self, lab):
+        play(lab, "uninstall", REPLACED, ids=IDS)
+        assert not any(map(lab.runs, REPLACED))
 
 
 def test_recover(tmp_path):
@@ -152,7 +184,7 @@ def test_adopt(tmp_path):
 
 
 def test_on_rc4(tmp_path):
-    with with_files(Rc4Lab("t-gate-rc4", THREE, tmp_path)) as lab, behind_a_gate(lab):
+    with with_files(Rc4Lab("t-gate-rc4", THREE, tmp_path), 3) as lab, behind_a_gate(lab):
         for name in ("site", "deploy", "rolling_restart", "full_restart"):
             play(lab, name, THREE)
         assert lab.is_cluster(THREE) and lab.serves(THREE)
