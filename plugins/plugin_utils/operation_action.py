@@ -243,8 +243,9 @@ class OperationAction(ActionBase):
             return self._run_here(operation, arguments, inventory, task_vars)
         with closing(way_of(self, inventory, via, self._progress)) as way, taking(way):
             outcome = self._run_here(operation, arguments, inventory, task_vars)
-        is_unreachable = via and kind_of_failure(outcome) == OUT_OF_REACH
-        return {**outcome, "unreachable": True} if is_unreachable else outcome
+        if via and kind_of_failure(outcome) == OUT_OF_REACH:  # as for any task on that host
+            outcome["unreachable"] = outcome.pop("failed")
+        return outcome
 
     def _run_via(
         self, via: str, name: str, arguments: Data, inventory: Inventory, task_vars: Any

@@ -106,7 +106,7 @@ def installed(tarball, tmp_path):
 
 def asking(cluster):
     """A play that asks whether the cluster holds its majority, through both doors, and whether it could do without two of three."""
-    endpoints, shipped = {"endpoints": cluster.endpoint_list()}, {"aether_via": "n1"}
+    endpoints, shipped = {"endpoints": cluster.endpoint_list()}, {"aether_via": "n1", "aether_use_proxy": True}  # with both, the module is sent there
     check = "pragmatica.aether.aether_quorum_check"
     return [{"hosts": "localhost", "connection": "local", "gather_facts": False, "tasks": [
         {check: dict(endpoints, require="complete", timeout=10)},
@@ -150,5 +150,5 @@ def test_the_oldest_python_of_a_host_imports_everything_and_runs_a_module(instal
     assert code == 0 and re.search(r"^\d{3,} passed", text, re.M), text[-4000:]
     # The newest core ships the module to that Python instead of running the operation in its own process.
     run = installed(max(CORES), "", members.ports)
-    code, text = run(*STATUS, "-e", "ansible_python_interpreter=%s" % (old.path / "bin" / "python"), "-e", "aether_via=n1")
+    code, text = run(*STATUS, "-e", "ansible_python_interpreter=%s" % (old.path / "bin" / "python"), "-e", "aether_via=n1 aether_use_proxy=true")
     assert code == 0 and "3 of 3 healthy" in text and "WARNING" not in text, text
