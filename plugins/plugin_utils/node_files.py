@@ -180,7 +180,7 @@ def databases_of(variables: Variables) -> list[Database]:
 
 
 def among_hosts(endpoint: str, address: str) -> str:
-    """The endpoint for other hosts. The controller may reach the node at another address."""
+    """The endpoint with the address that the peer list has."""
     name, _slashes, place = endpoint.partition("://")
     return "%s://%s:%s" % (name, address, place.rpartition(":")[2])
 

@@ -22,7 +22,7 @@ from ..module_utils.host.systemd import plain_value
 from ..module_utils.host.written_files import pack
 from .host_disks import jar_folder_of
 from .inventory import Inventory, Member, members
-from .node_files import among_hosts, secret_file, secrets
+from .node_files import secret_file, secrets
 from .other_hosts import loader_of
 from .units import EXPORTER as EXPORTER_UNIT
 from .units import KEEPER as KEEPER_UNIT
@@ -65,7 +65,7 @@ def _imported(name: str, text: str) -> Iterator[str]:
 def options_of(cluster: Sequence[Member], api: str) -> Data:
     """How the program reaches the members. ``cluster``: the members, from the inventory."""
     return {
-        "endpoints": [among_hosts(member["endpoint"], member["address"]) for member in cluster],
+        "endpoints": [member["endpoint"] for member in cluster],
         "members": [member["id"] for member in cluster],
         "api": api,
     }

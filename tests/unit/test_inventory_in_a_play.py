@@ -292,7 +292,7 @@ def test_two_clusters_in_one_inventory(tmp_path):
 
 @pytest.mark.every_core
 def test_it_can_ask_from_another_host(cluster, tmp_path):
-    """aether_via, delegate_to and async send the module, also to a host that is unreachable."""
+    """With aether_via, delegate_to and async, also from a host that is unreachable."""
     play = Play(tmp_path, {"aether_nodes": group_of(cluster, "aether_nodes")})
     answers = play.run(
         {
@@ -310,7 +310,7 @@ def test_it_can_ask_from_another_host(cluster, tmp_path):
     )
     assert "3 of 3" in answers["via"]["msg"]
     assert "3 of 3" in answers["later"]["msg"] and answers["later"]["ansible_job_id"]
-    assert answers["far"]["unreachable"]
+    assert answers["far"]["unreachable"] and not answers["far"].get("failed")
     assert (
         "aether_via names nobody. Name a host of the inventory that is in no other cluster."
         in answers["unknown"]["msg"]
