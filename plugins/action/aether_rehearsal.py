@@ -24,7 +24,7 @@ from ..module_utils.host.node_jar import of_jar
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.jobs import job_of
-from ..plugin_utils.other_hosts import use_pipelining
+from ..plugin_utils.other_hosts import needs_terminal, run_script, use_pipelining
 from ..plugin_utils.plain import plain
 from ..plugin_utils.rehearsal import Rehearsal
 from ..plugin_utils.runs import belong_to_run
@@ -62,7 +62,7 @@ class ActionModule(ActionBase):
         use_pipelining(self)  # else a kill would leave the module on the host
         self._task.environment = [*(self._task.environment or ()), {"TMPDIR": rehearsal.folder}]
         try:
-            sent = self._low_level_execute_command(rehearsal.receiving(), in_data=content)
+            sent = self._send(rehearsal.receiving(), content)
             if sha256 not in sent["stdout"]:
                 why = sent["stderr"].strip() or "it has not arrived whole."
                 raise AetherError("no_scratch", NO_FOLDER % (variables.host, why))
@@ -76,6 +76,12 @@ class ActionModule(ActionBase):
         path = _write(folder, {**about, **result.pop("record")})
         result["warnings"] = [*result.get("warnings", ()), *job.warnings(path, "aether_bundle_dir")]
         return {**result, "release": name, "path": path, "msg": _verdict(name, result, path)}
+
+    def _send(self, script: str, data: bytes) -> Data:
+        if not needs_terminal(self._connection):
+            return dict(self._low_level_execute_command(script, in_data=data))
+        _code, *said = run_script(self._connection, script, in_data=data)
+        return dict(zip(("stdout", "stderr"), (text.decode(errors="replace") for text in said)))
 
 
 def _release_of(jar: str, variables: Variables) -> tuple[str, str]:

@@ -24,7 +24,7 @@ from . import inventory_check as check
 from .former_names import VARIABLES
 from .inventory import LOOPBACK, Inventory, member_of
 from .other_hosts import LOCAL
-from .variables import EMPTY, NAMES, options, value_of
+from .variables import EMPTY, NAMES, HostVariables, options, value_of
 from .wishes import OF_CLUSTER, OF_MEMBERS, plays_for, wishes_of
 
 # One value for all hosts would make one host of them.
@@ -185,25 +185,16 @@ class Command:
             )
 
     def _local(self) -> Iterator[str]:
-        """One member may be the controller. A test may have them all on its loopback."""
         plays = set(self.plays) - set(WITHOUT_HOSTS)
         if not self.inventory.here.wrong("aether_lock"):
             plays -= set(() if value_of("aether_lock", self.inventory.here) else ONLY_LOCK)
         if self.plays and not plays:
             return
         hosts = self.hosts if plays and plays <= set(OF_SINGLE_HOSTS) else self.inventory.hosts
-        local = [
-            node
-            for node in map(self.inventory.variables_of, hosts)
-            if (node.data.get("ansible_connection") or self.given.get("connection")) in LOCAL
-        ]
-        addresses = {member_of(node)["address"] for node in local if len(local) > 1}
-        if len([address for address in addresses if not LOOPBACK.fullmatch(address)]) > 1:
-            yield (
-                "The connection to %s is local, so the play would do on this machine what is meant"
-                " for these hosts. Leave out -c local, and set ansible_connection: local only for"
-                " the host that Ansible runs on." % ", ".join(node.host for node in local)
-            )
+        why = one_machine(
+            list(map(self.inventory.variables_of, hosts)), self.given.get("connection")
+        )
+        yield from [why + "."] if why else ()
 
     def _sources(self) -> Iterator[str]:
         """With another source, Ansible only warns, and goes on without its hosts and variables."""
@@ -214,6 +205,23 @@ class Command:
     def _user(self) -> Iterator[str]:
         if self.given.get("become_user") not in (None, "root"):
             yield "The plays need root on the hosts. Leave out --become-user."
+
+
+def one_machine(nodes: Sequence[HostVariables], connection: Any) -> str:
+    """Why the controller would stand for several of these hosts, else empty.
+
+    One member may be the controller, and a test may have them all on its loopback.
+    ``connection``: of the command.
+    """
+    local = [node for node in nodes if (node.data.get("ansible_connection") or connection) in LOCAL]
+    addresses = {member_of(node)["address"] for node in local if len(local) > 1}
+    if len([address for address in addresses if not LOOPBACK.fullmatch(address)]) < 2:
+        return ""
+    return (
+        "The connection to %s is local, so this machine would get what is meant for these hosts."
+        " Leave out -c local, and set ansible_connection: local only for the host that Ansible runs"
+        " on" % ", ".join(node.host for node in local)
+    )
 
 
 def _meant(name: str) -> str:

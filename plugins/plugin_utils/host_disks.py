@@ -11,12 +11,14 @@ from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any
 
+from ansible import context
 from ansible.errors import AnsibleError
 
 from ..module_utils.host.booting import ask_at_once
 from ..module_utils.host.jar_folder import JarFolder
+from .command import one_machine
 from .inventory import Inventory, members_of
-from .other_hosts import connect_as_root, run_script, variables_to_connect
+from .other_hosts import LOCAL, connect_as_root, kind_of, run_script, variables_to_connect
 from .variables import Variables, value_of
 
 SLOWEST = 2**20  # bytes in a second
@@ -111,6 +113,11 @@ class HostDisks:
 
     def _connect(self, host: str) -> Any:
         variables = variables_to_connect(self._action, self._inventory, host)
+        why = one_machine(self._inventory.nodes, context.CLIARGS.get("connection"))
+        if why and kind_of(variables) in LOCAL:
+            node = next(node for node, known in self._hosts.items() if known == host)
+            self._silent[node] = UNREACHABLE, why.encode()
+            return None
         return connect_as_root(self._action, host, variables)
 
 

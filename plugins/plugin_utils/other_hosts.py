@@ -27,6 +27,8 @@ SSH = ("ssh", "ansible.builtin.ssh")
 # What a play or a task may set for all of its hosts.
 SETTINGS = re.compile(r"ansible_(ssh_(common_|extra_)?args|(ssh_)?(user|pass\w*|private_key\w*))")
 SHARED = " -o ControlMaster=auto -o ControlPersist=60s"
+RECEIVE = 'folder=$(mktemp -d) && cd "$folder" && : > out > errors && cat > in && echo "$folder"'
+SEND = "cd %s && trap 'rm -r \"$PWD\"' EXIT && cat errors >&2 && cat out"
 
 
 def variables_to_connect(action: Any, inventory: Any, host: str) -> Mapping[str, Any]:
@@ -98,11 +100,41 @@ def use_become(action: Any, connection: Any, variables: Mapping[str, Any]) -> No
 
 def run_script(connection: Any, script: str, **more: Any) -> Any:
     """(exit code, output, errors) of a shell script. ``more``: ``in_data`` for its input."""
+    if more.get("in_data") and needs_terminal(connection):
+        return _run_with_files(connection, script, more["in_data"])
     command, become = "/bin/sh -c " + shlex.quote(script), connection.become
     if become is not None:
         command = become.build_become_command(command, connection._shell)
         command = "/bin/sh -c " + shlex.quote(command)
     return connection.exec_command(command, sudoable=become is not None, **more)
+
+
+def needs_terminal(connection: Any) -> bool:
+    """Whether the host needs one to become root. Only sudo and su take a password without it."""
+    become = connection.become
+    if become is None or become.name.rpartition(".")[2] in ("sudo", "su"):
+        return False
+    has_password = "become_pass" in become.option_definitions and become.get_option("become_pass")
+    return bool(become.require_tty or has_password)
+
+
+def _run_with_files(connection: Any, script: str, data: bytes) -> tuple[int, bytes, bytes]:
+    """A terminal changes bytes. So they pass a folder that only the user of ssh can enter."""
+
+    def as_user(line: str, given: bytes = b"\n") -> Any:
+        command = "/bin/sh -c " + shlex.quote(line)
+        return connection.exec_command(command, in_data=given, sudoable=False)
+
+    code, told, errors = as_user(RECEIVE, data)
+    if code:
+        return code, b"", errors
+    folder = shlex.quote(told.decode().splitlines()[-1])
+    try:
+        line = "(%s\n) < %s/in > %s/out 2> %s/errors" % (script, folder, folder, folder)
+        code, on_terminal, _errors = run_script(connection, line)
+    finally:
+        lost, output, errors = as_user(SEND % folder)
+    return code or lost, output, errors or (on_terminal if code else b"")
 
 
 def ssh_command(connection: Any, script: str = "") -> list[bytes]:

@@ -11,6 +11,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import HostDisks
+from test_command import inventory_of
 
 
 @pytest.fixture
@@ -39,3 +40,9 @@ def test_hosts_that_hang_cost_the_time_of_one(disks):
     found = disks(lambda: (time.sleep(1), b"", b""), patience=0.3)
     assert time.monotonic() - began < 0.55
     assert found["n1"] == found["n2"] == (255, b"the host does not answer")
+
+
+def test_a_task_of_the_user_copies_no_jar_to_one_machine_for_all_hosts():
+    disks = HostDisks(None, inventory_of({"ansible_connection": "local"}))
+    code, why = disks.run({"n2": "true"})["n2"]
+    assert code == 255 and b"Leave out -c local" in why
