@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: results_of
   author: Contributors to the pragmatica.aether project (@pragmaticalabs)
   version_added: 0.3.0
-  short_description: What earlier plays of this run have found out about a host
+  short_description: Part of several roles - what earlier plays of this run have found out about a host
   description:
     - For roles that come after C(aether_plan) and C(aether_lock). Without these, everything is empty.
   positional: host, play

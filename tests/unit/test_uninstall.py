@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.running imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.uninstalling import uninstall_plan
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.units import EXPORTER, unit
 
 STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"
 RELEASE = "releases/9f86d081884c/aether-node.jar"
@@ -151,6 +152,25 @@ def test_only_a_user_goes_that_is_as_the_collection_makes_it(
     removal.remove(host.module, part)
     assert ("userdel " + USER in host.commands) is goes
     assert ("the user " + USER in part.stays) is not goes
+
+
+@pytest.mark.parametrize("second", [False, True])
+def test_the_exporter_goes_with_its_files_of_prometheus_unless_another_needs_them(host, second):
+    for name in ("exporter", "second")[: 1 + second]:
+        given = host.given(name)
+        folders = {"aether_monitoring_dir": given["install_dir"], "aether_monitoring_user": USER}
+        folders["aether_monitoring_config_dir"] = given["config_dir"]
+        host.write("units/%s.service" % name, unit(EXPORTER, folders))
+    for path in ("opt/exporter/aether/a.py", "opt/exporter/aether_exporter.py"):
+        host.write(path)
+    host.write("etc/exporter/exporter.json", '{"options": {"endpoints": ["n1=http://a:1"]}}')
+    host.write("rules.yml", MARK)
+    host.write("prometheus.yml", "of the administrator")
+    files = [str(host.root / name) for name in ("rules.yml", "prometheus.yml")]
+    part = installation.Installation(["exporter"]).exporter("exporter", host.given("x"), files)
+    removal.remove(host.module, part)
+    assert part.facts == {"endpoints": ["n1=http://a:1"]}
+    assert host.files() == ["prometheus.yml", *["rules.yml", "units/second.service"] * second]
 
 
 def test_saved_states_are_set_aside_until_their_removal_is_asked_for(host):
