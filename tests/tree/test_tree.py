@@ -93,7 +93,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
         if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2") or path.name == "former_names.py":
             continue
         text = re.sub(r"(?m)^\s*#.*", "", path.read_text(encoding="utf-8"))
-        read |= set(re.findall(r"(?<![\w.])aether_(?!_)[a-z0-9_]*[a-z0-9]\b", text))
+        read |= set(re.findall(r"(?<![\w./])aether_(?!_)[a-z0-9_]*[a-z0-9]\b", text))
         # In plugin_utils, files of nodes and programs read variables without their beginning.
         short = set(re.findall(r'\b(?:self|node|config)\["([a-z_]+)"\]|\bof\("([a-z_]+)"\)', text)) if place[1] == "plugin_utils" else ()
         read |= {prefix + name for pair in short for name in pair if name for prefix in ("aether_", "aether_monitoring_")} & described
