@@ -52,7 +52,12 @@ def main(argv) -> int:
     parser.add_argument("name", choices=list(BENCHMARKS), type=lambda name: FORMER.get(name, name))
     parser.add_argument("--json", action="store_true", help="print one JSON object as the last line")
     parser.add_argument("--tls", action="store_true", help="gate: measure it on members with TLS, too")
+    parser.add_argument("--rounds", type=int, metavar="N", help="how often to measure; the figures are the medians")
     options = parser.parse_args(argv)
+    if options.rounds is not None and options.rounds < 1:
+        parser.error("--rounds must be 1 or more")
+    if options.rounds:
+        BENCHMARKS[options.name].ROUNDS = options.rounds
     if options.tls and options.name != "gate":
         parser.error("--tls goes with gate")
     before = conditions()

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from environments import CORES, core
 
-SLOW = ("pylint",)
+SLOW = ("ansible-doc", "changelog", "pylint")
 
 
 def test_the_quick_checks_of_sanity(shipped):

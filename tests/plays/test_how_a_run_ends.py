@@ -113,8 +113,15 @@ def test_a_failed_play_returns_the_lock(controller, version):
     assert "Take the lock on every host" in output and controller.locks == []
 
 
-@pytest.mark.parametrize("version", [OLDEST, NEWEST])
-@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.parametrize(
+    "version, stop",
+    [
+        (OLDEST, signal.SIGTERM),
+        (NEWEST, signal.SIGINT),
+        pytest.param(OLDEST, signal.SIGINT, marks=pytest.mark.slow),
+        pytest.param(NEWEST, signal.SIGTERM, marks=pytest.mark.slow),
+    ],
+)
 def test_an_interrupted_play_returns_the_lock(controller, version, stop):
     process = controller.start(version, controller.change(command="sleep 20"))
     assert any("TASK [Change the cluster]" in line for line in process.stdout)

@@ -246,6 +246,7 @@ def monitoring(folder, inventory, *arguments):
     )
 
 
+@pytest.mark.slow
 def test_one_command_installs_the_monitoring_of_several_clusters(tmp_path):
     """Each monitoring host watches the cluster that its own aether_group names."""
     clusters = {
@@ -332,6 +333,7 @@ def incomplete(cluster, tmp_path_factory):
     return play.run(tasks, hosts="staging"), play.shown
 
 
+@pytest.mark.slow
 def test_the_command_that_fixes_something_names_the_inventory_and_the_cluster(incomplete):
     command = (
         "    ansible-playbook -i inventory.json -e aether_group=staging pragmatica.aether.add_node"

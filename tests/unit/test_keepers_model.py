@@ -47,6 +47,7 @@ def test_what_was_confirmed_is_there_after_every_power_cut():
         (keeping, "removals", lambda *_asked: wanted_state.Removals()),
     ],
 )
+@pytest.mark.slow
 def test_the_model_finds_former_faults(monkeypatch, place, name, former):
     monkeypatch.setattr(place, name, former)
     assert keepers_model.first_failure(SEQUENCES)

@@ -15,6 +15,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
     Intents,
 )
@@ -80,6 +81,7 @@ def run(cluster, folder, change, steps):
     return done.returncode, " ".join(done.stdout.split())
 
 
+@pytest.mark.slow
 def test_change_ends_well_and_says_what_is_left(tmp_path):
     with SimCluster(3) as cluster:
         cluster.start_all()
