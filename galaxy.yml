@@ -21,7 +21,7 @@ build_ignore:
   - .cache
   - .ci
   - .config
-  - .coverage
+  - .coverage*
   - .dev
   - .git
   - .github
