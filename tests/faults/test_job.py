@@ -21,7 +21,8 @@ from environments import Environment
 THREE = ["n1", "n2", "n3"]
 PAGE = (ROOT / "docs" / "site" / "jobs.md").read_text(encoding="utf-8")
 PLAYBOOK = re.search(r"```yaml\n(- name.*?)```", PAGE, re.S)[1]
-DRAIN = {"pragmatica.aether.aether_drain": {"name": "n2", "hold": False}}
+DRAIN = {"pragmatica.aether.aether_drain": {"name": "n2", "hold": False, "make_room": True}}
+ALLOWED = {"aether_state_allow": ["blueprint"]}  # the lab has applied one without a file
 
 
 def job(lab, folder, play, code=0, environment=None, **variables):
@@ -61,7 +62,8 @@ def test_the_next_job_ends_a_drain(lab, tmp_path):
 
 
 def test_the_next_job_restores_what_a_job_of_awx_has_saved(lab, tmp_path):
-    said = job(lab, tmp_path / "1", "save_state", environment={"AWX_PRIVATE_DATA_DIR": "/gone"})
+    of_awx = {"AWX_PRIVATE_DATA_DIR": "/gone"}
+    said = job(lab, tmp_path / "1", "save_state", environment=of_awx, **ALLOWED)
     assert "will be lost with it" in said
     shutil.rmtree(tmp_path / "1")
     lab.request("DELETE", "n1", "/api/thresholds/cpu.usage")
@@ -72,7 +74,9 @@ def test_the_next_job_restores_what_a_job_of_awx_has_saved(lab, tmp_path):
 
 def test_bundles_and_states_are_among_the_artifacts(lab, tmp_path):
     for play, pattern in (("support_bundle", "*.tar.gz"), ("save_state", "state.json")):
-        assert "will be lost" not in job(lab, tmp_path / play, play)
+        assert "will be lost" not in job(
+            lab, tmp_path / play, play, **ALLOWED if play == "save_state" else {}
+        )
         assert len(list((tmp_path / play / "artifacts" / "1").rglob(pattern))) == 1
 
 
