@@ -76,14 +76,15 @@ def test_no_play_of_readme_is_left_out():
     assert set(commands()) <= {*SHOWS, *played}
 
 
+@pytest.fixture(scope="class")
+def lab(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("life")
+    with with_files(lab_of("t-gate-life", FIVE, folder)) as made, behind_a_gate(made):
+        yield made
+
+
 class TestOneCluster:
     """In this order."""
-
-    @pytest.fixture(scope="class")
-    def lab(self, tmp_path_factory):
-        folder = tmp_path_factory.mktemp("life")
-        with with_files(lab_of("t-gate-life", FIVE, folder)) as made, behind_a_gate(made):
-            yield made
 
     def test_preflight(self, lab):
         assert "Ready" in play(lab, "preflight", THREE)
@@ -185,10 +186,14 @@ def test_adopt(tmp_path):
 
 def test_on_rc4(tmp_path):
     with with_files(Rc4Lab("t-gate-rc4", THREE, tmp_path), 3) as lab, behind_a_gate(lab):
+        lab.variables["aether_keeper"] = False
         for name in ("site", "deploy", "rolling_restart", "full_restart"):
             play(lab, name, THREE)
         assert lab.is_cluster(THREE) and lab.serves(THREE)
         assert "3 of 3 healthy" in play(lab, "status", THREE)
+        play(lab, "undeploy", THREE)
+        play(lab, "uninstall", THREE)
+        assert not any(map(lab.runs, THREE))
 
 
 @pytest.fixture(scope="module")
