@@ -14,6 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures import (
     APPLIED,
+    BEGUN,
     DELETED,
     FAILED,
     STARTED,
@@ -61,7 +62,7 @@ def test_the_recorded_failure_names_the_blueprint_and_its_reason():
     [
         ([(APPLIED, SHOP), (FAILED, CART), (DELETED, SHOP)], "somebody deleted it afterwards"),
         ([(APPLIED, SHOP), (FAILED, CART), (APPLIED, SHOP)], "it was applied again"),
-        ([(APPLIED, SHOP), (FAILED, CART), (STARTED, CART)], "the slice started later"),
+        ([(APPLIED, SHOP), (FAILED, CART), (BEGUN, CART), (STARTED, CART)], "it started later"),
         ([(APPLIED, SHOP), (STARTED, CART)], "nothing failed"),
     ],
 )
@@ -79,8 +80,14 @@ def test_a_start_on_another_node_does_not_make_up_for_the_failure():
 
 
 def test_slices_that_did_not_start():
-    events = happened((FAILED, CART), (FAILED, PAY), (STARTED, PAY))
+    events = happened((FAILED, CART), (FAILED, PAY), (BEGUN, PAY), (STARTED, PAY))
     assert {a: f.reason for a, f in not_started(events).items()} == {CART: "it broke"}
+
+
+def test_the_start_that_is_told_right_after_a_failure_is_none():
+    events = happened((APPLIED, SHOP), (BEGUN, CART), (FAILED, CART), (STARTED, CART))
+    assert list(not_started(events)) == [CART]
+    assert list(removed_by_product(events, present=[])) == [SHOP]
 
 
 def test_a_missing_section_is_named_without_its_wrapping():

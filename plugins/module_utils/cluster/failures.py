@@ -12,7 +12,7 @@ tell it from a deletion.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from typing import NamedTuple
 
 APPLIED, DELETED = "BLUEPRINT_DEPLOYED", "BLUEPRINT_DELETED"
@@ -60,6 +60,21 @@ class Event(NamedTuple):
         return any(cause in self.reason for cause in RACES)
 
 
+def _in_order(events: Iterable[Event]) -> Iterator[Event]:
+    """By their time, without the start that is told of an instance that has failed.
+
+    Its node writes ACTIVE while it cleans up (docs/product.md 6). Only a new begin can succeed.
+    """
+    failed = set()
+    for event in sorted(events):
+        if event.kind == FAILED:
+            failed.add(event.instance)
+        elif event.kind == BEGUN:
+            failed.discard(event.instance)
+        if event.kind != STARTED or event.instance not in failed:
+            yield event
+
+
 def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dict[str, Event]:
     """Blueprints that the product removed by itself -> the failure that was the cause.
 
@@ -69,7 +84,7 @@ def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dic
     """
     failures: dict[str, Event] = {}
     last = ""  # the blueprint that was applied last
-    for event in sorted(events):
+    for event in _in_order(events):
         if event.kind == APPLIED:
             last = event.blueprint
         if event.kind in (APPLIED, DELETED):
@@ -84,7 +99,7 @@ def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dic
 def not_started(events: Iterable[Event]) -> dict[str, Event]:
     """Artifact -> its last failure, for slices that have not started on that node since then."""
     found: dict[str, Event] = {}
-    for event in sorted(events):
+    for event in _in_order(events):
         if event.kind == FAILED:
             found[event.artifact] = event
         elif event.kind == STARTED and event.instance in [e.instance for e in found.values()]:

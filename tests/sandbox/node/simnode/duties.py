@@ -12,6 +12,7 @@ from __future__ import annotations
 import asyncio
 from typing import Any, Dict, List, Optional
 
+from .failing import NO_ENDPOINT
 from .settings import RUNBOOK
 from .slices import SliceEngine
 from .store import Inactive, wall_ms
@@ -180,6 +181,8 @@ class Duties:
             self.slices.failing.failed(artifact, instance["reason"])
             text = "Deployment of %s failed on %s after 193ms: %s" % (artifact, host, instance["reason"])
             self.node.event("DEPLOYMENT_FAILED", text, dict(details, durationMs="193", reason=instance["reason"]), "WARNING")
+            if instance["reason"] == NO_ENDPOINT:  # the node writes ACTIVE while it cleans up
+                self.node.event("DEPLOYMENT_COMPLETED", "Deployed %s on %s" % (artifact, host), details)
 
     def _meet(self, peer, entry):
         """Nodes on duty are dialled although they are not in the peer list."""
