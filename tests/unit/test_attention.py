@@ -208,6 +208,16 @@ def test_each_command_stands_once_below_what_it_fixes():
     assert attention_lines([], "ansible-playbook") == []
 
 
+def test_a_long_sentence_is_wrapped_and_its_command_is_not():
+    sentence = (
+        "org.example:" + "a-long-name-" * 5 + "x:1.0.0 does not start. " + "It says why. " * 9
+    )
+    _empty, _head, *lines, command = attention_lines([ToFix(sentence, "site")], "x" * 100)
+    assert len(lines) == 3 and max(map(len, lines)) <= 96
+    assert " ".join(lines).split() == ["-", *sentence.split()]
+    assert command.endswith("x pragmatica.aether.site")
+
+
 def test_every_finding_of_quorum_has_its_play():
     written = set(symptoms.SYMPTOMS)
     remarks = {"state_evidence_none", "would_not_survive", "lost_majority"}

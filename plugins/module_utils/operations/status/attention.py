@@ -7,12 +7,13 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from textwrap import TextWrapper
 from typing import Any, NamedTuple, Protocol
 
 from ...cluster.failures import Event
 from ...cluster.look import Look
 from ...cluster.placement import given_up, not_activated, unsettled
-from ...cluster.report import DAY
+from ...cluster.report import DAY, WIDTH
 from ...saving.keepers import Report
 
 START, RESTART = "site", "rolling_restart"
@@ -21,6 +22,8 @@ SCALE = "scale_slices -e aether_artifact=%s -e aether_instances=%d"
 STAYS = "The cluster does not fix this by itself."
 UNEXPLAINED = "If it stays so, the journals in a support bundle say why."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
+# Coordinates, paths and options stay whole, so that they can be copied.
+ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=False)
 
 
 class ToFix(NamedTuple):
@@ -166,6 +169,7 @@ def attention_lines(found: Sequence[ToFix], command: str) -> list[str]:
     """
     lines = ["", "Needs attention:"] if found else []
     for play in dict.fromkeys(entry.play for entry in found):
-        lines += ["- " + entry.sentence for entry in found if entry.play == play]
+        sentences = [entry.sentence for entry in found if entry.play == play]
+        lines += [line for sentence in sentences for line in ITEM.wrap(sentence)]
         lines += ["    %s pragmatica.aether.%s" % (command, play)] if play else []
     return lines
