@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
@@ -13,7 +15,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    check,
+    deploy,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
     hosts,
@@ -107,6 +112,15 @@ def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tm
     with SimCluster(3) as silent, pytest.raises(AetherError) as caught:
         run(operation, silent, on_host=pytest.fail, **given)
     assert caught.value.kind != "bad_input"
+
+
+def test_a_former_version_that_nobody_shows_is_not_unloaded():
+    planned = SimpleNamespace(plan=SimpleNamespace(gone=[]), params={"timeout": 0.1}, remarks=[])
+    with SimCluster(3) as silent:
+        options = parameters(info, endpoints=silent.endpoint_list())
+        with Session(options) as planned.session:
+            deploy.wait_until_unloaded(planned)
+    assert planned.remarks[0].startswith("No member tells whether")
 
 
 def test_slices_that_nobody_shows_are_not_active():

@@ -145,6 +145,8 @@ def wait_until_unloaded(release: Release) -> None:
 
     def poll() -> Polled:
         views = release.session.observe().answering
+        if not views:
+            return False, "No member tells whether the former version is still loaded."
         late = [view.id for view in views if gone.intersection(view.loaded or ())]
         return not late, "The former version is still loaded on %s." % ", ".join(late)
 
