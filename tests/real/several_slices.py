@@ -16,14 +16,15 @@ from collections.abc import Iterator
 import judge
 from applications import KEEPERS, on_each
 from built import Application, market
-from client import Requests, failure
-from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed
+from client import Repeated, Requests, failure
+from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, ids
 from release import outage
 
 FIRST_WITHIN = 45  # seconds for the whole play
 BACK_WITHIN = 15  # seconds without an answer, for a version that cannot start
 ANSWERS_WITHIN = 30  # seconds after the last host has booted
 SAVED_WITHIN = 15  # seconds until the keepers have a release
+CUTS = 3  # of one cluster, because it takes longer to set it up
 
 
 def chosen(cluster: Cluster) -> Application:
@@ -33,7 +34,7 @@ def chosen(cluster: Cluster) -> Application:
 def first_release(cluster: Cluster) -> None:
     """release an application with busy processors: on new nodes, and again after undeploy"""
     application = chosen(cluster)
-    cluster.form(3)
+    start_empty(cluster)
     with busy_processors():
         for what in ("on nodes that have just started", "after `undeploy`"):
             deploy(cluster, application, "first release, " + what, FIRST_WITHIN)
@@ -48,21 +49,23 @@ def new_versions(cluster: Cluster) -> None:
     second = first.version(2, cluster.lab.folder)
     deploy(cluster, second, "a new version")
     bad = first.version(3, cluster.lab.folder, broken=list(first.slices)[-1])
-    requests = deploy(cluster, bad, "one slice cannot start", stays=second)
-    if requests:
-        away = outage(requests)
-        ended = "well" if away <= BACK_WITHIN else "the former version was away for too long"
-        cluster.judged("`deploy`: %s, until the former version answers" % first.name, ended, away)
+    with Absence(cluster, second) as absence:
+        requests = deploy(cluster, bad, "one slice cannot start", stays=second)
+    away = max(absence.seconds, outage(requests) if requests else 0.0)
+    ended = "well" if away <= BACK_WITHIN else "the former version was away for too long"
+    cluster.judged("`deploy`: %s, until the former version answers" % first.name, ended, away)
     undeploy(cluster, first)
 
 
 def two_applications(cluster: Cluster) -> None:
-    """five hosts with two applications lose power; both answer 30 seconds after the last boot"""
+    """five hosts with two applications lose power three times; both answer after 30 seconds"""
     application = chosen(cluster)
     cluster.prepare(5)
     on_each(cluster)
     deploy(cluster, application, "beside another application")
-    cut_power(cluster, "two applications", application, cluster.slice.route)
+    start_keepers(cluster)
+    for _cut in range(CUTS):
+        cut_power(cluster, "two applications", application, cluster.slice.route)
     cluster.wipe()
 
 
@@ -76,6 +79,7 @@ def shared_library(cluster: Cluster) -> None:
     what = "`add_node`: 3 -> 5 with a shared library"
     cluster.measure(what, "add_node", cluster.with_new("n4", "n5"))
     wait_for_answers(cluster, what + ", until each member answers", second)
+    start_keepers(cluster)
     cut_power(cluster, "a shared library", second)
     what = "`full_restart`: 5 with a shared library"
     cluster.measure(what, "full_restart", cluster.members, *KEEPERS, "-e", "aether_yes=true")
@@ -127,12 +131,36 @@ def undeploy(cluster: Cluster, application: Application) -> None:
     cluster.play_first("undeploy", cluster.members, *options)
 
 
-def faults(cluster: Cluster, application: Application, *routes: str) -> list[str]:
-    """By the nodes' own word, most instances of each slice run. Each member answers each route."""
-    found, loaded = [], []
-    for node, host in cluster.members.items():
+def loaded_slices(cluster: Cluster) -> list[str]:
+    """An artifact for each instance, by the nodes' own word."""
+    loaded = []
+    for host in cluster.members.values():
         with contextlib.suppress(OSError, ValueError):
             loaded += cluster.lab.get(host, "/api/node/slices").get("slices", [])
+    return loaded
+
+
+class Absence(Repeated):
+    """``seconds``: for how long a slice of an application was on no node.
+
+    A route shows only its own slice, which another version may serve meanwhile.
+    """
+
+    def __init__(self, cluster: Cluster, application: Application):
+        super().__init__((), every=0.5)
+        self.cluster, self.slices = cluster, set(application.slices)
+        self.seconds, self._looked = 0.0, time.monotonic()
+
+    def once(self) -> None:
+        is_away = not self.slices <= set(loaded_slices(self.cluster))
+        before, self._looked = self._looked, time.monotonic()
+        self.seconds += self._looked - before if is_away else 0.0
+
+
+def faults(cluster: Cluster, application: Application, *routes: str) -> list[str]:
+    """By the nodes' own word, most instances of each slice run. Each member answers each route."""
+    found, loaded = [], loaded_slices(cluster)
+    for node in cluster.members:
         (address,) = cluster.addresses([node], APPLICATION_PORT)
         told = {r: failure(address, "GET", r) for r in (application.route, *routes) if r}
         found += ["%s answers %s with %s" % (node, r, why) for r, why in told.items() if why]
@@ -142,13 +170,31 @@ def faults(cluster: Cluster, application: Application, *routes: str) -> list[str
     return found
 
 
-def cut_power(cluster: Cluster, what: str, application: Application, *routes: str) -> None:
-    cluster.play_first("keeper", cluster.members, *KEEPERS)
-    time.sleep(SAVED_WITHIN)
+def start_empty(cluster: Cluster) -> None:
+    """Three nodes that have just started, without JARs. Booting is quicker than forming anew."""
+    if sorted(cluster.members) != ids(3) or cluster.has_state:
+        cluster.form(3)
+        return
+    for host in cluster.members.values():
+        cluster.lab.pool.exec(host, "find", "/var/lib/aether/repository", "-type", "f", "-delete")
+    boot_anew(cluster)
+    cluster.lab.wait(lambda: not cluster.faults(cluster.members), "the cluster to form", 150)
+
+
+def boot_anew(cluster: Cluster) -> None:
     cluster.lose_power(*cluster.members)
     cluster.boot(*cluster.members)
     for host in cluster.members.values():
         cluster.lab.pool.wait_until_booted(host)
+
+
+def start_keepers(cluster: Cluster) -> None:
+    cluster.play_first("keeper", cluster.members, *KEEPERS)
+
+
+def cut_power(cluster: Cluster, what: str, application: Application, *routes: str) -> None:
+    time.sleep(SAVED_WITHIN)
+    boot_anew(cluster)
     what = "no play: 5 hosts with %s lose power; from the last boot until each answers" % what
     wait_for_answers(cluster, what, application, *routes)
 

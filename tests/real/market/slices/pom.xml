@@ -72,11 +72,6 @@
         <version>${platform.version}</version>
         <executions>
           <execution>
-            <id>dependencies</id>
-            <phase>generate-sources</phase>
-            <goals><goal>collect-slice-deps</goal></goals>
-          </execution>
-          <execution>
             <id>slices</id>
             <phase>package</phase>
             <goals><goal>package-slices</goal><goal>generate-blueprint</goal></goals>
