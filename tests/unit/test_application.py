@@ -28,15 +28,16 @@ def asked(cluster, **options):
 
 
 def test_what_is_released_and_what_was_not(tmp_path):
+    untimed = {"check_path": None, "min_healthy_time": 0.0, "healthy_deadline": 60.0}
     with members(tmp_path, slice_fail="cart:1.1") as cluster:
         assert asked(cluster)["application_table"] == ["(no application is released)"]
-        release(cluster, tmp_path, "1.0.0")
+        release(cluster, tmp_path, "1.0.0", **untimed)
         [shop] = asked(cluster)["applications"]
         assert (shop["version"], shop["outcome"]) == ("org.example:shop:1.0.0", "released")
         assert shop["since"].endswith("UTC")
         kept = cluster.get("n1", "/api/config/overrides")[note_of(shop["blueprint"])]
         assert json.loads(kept) == SHOP % ("1.0.0", "1.0.0"), "a saved state lacks nothing"
-        failure(cluster, tmp_path, "1.1.0")
+        failure(cluster, tmp_path, "1.1.0", **untimed)
         [shop] = asked(cluster)["applications"]
         assert shop["version"] == "org.example:shop:1.0.0"
         assert shop["outcome"].startswith("org.example:shop:1.1.0 failed: An instance does not")

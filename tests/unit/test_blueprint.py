@@ -430,7 +430,7 @@ def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(thr
         three.set(node, slice_fail="shop")
     error = refused(three, content=toml(cart=(2, 1), shop=(1, 1)))
     assert error.kind == "failed" and error.data["rolled_back"] and count(three) == 3 and settled(three) and list(shown(three)) == [CART]
-    assert "%s on n" % SHOP in error.message and "IllegalStateException: Slice activation failed" in error.message
+    assert "%s on n" % SHOP.split(":")[1] in error.message and "IllegalStateException: Slice activation failed" in error.message
     assert "has removed %s with all its slices" % ID in error.message and "Restored" in error.message
 
 

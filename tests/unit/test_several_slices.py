@@ -21,13 +21,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     deploy,
     follow,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from disks import LocalDisks, run, start
 from simnode.testing import SimCluster
 from slice_jars import slice_jar
 
 NAMES = ("front", "prices", "taxes")
-QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
+QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 60.0}
 
 
 @pytest.fixture(autouse=True)
@@ -99,21 +100,49 @@ def test_a_caller_that_was_activated_too_early_gets_another_try(tmp_path):
         assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
 
 
-def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path):
-    with members(tmp_path, removal_lasts=30.0) as cluster:
+def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path, monkeypatch):
+    """The removal lasts until the release says that it waits."""
+
+    def end_it(self, look, timeout, *more, **named):
+        def poll():
+            met, sentence = look()
+            if not met and sentence.startswith("waiting for the removal"):
+                switch(cluster, removal_lasts=0.0)
+            return met, sentence
+
+        return wait(self, poll, timeout, *more, **named)
+
+    wait = session.Session.wait
+    monkeypatch.setattr(session.Session, "wait", end_it)
+    monkeypatch.setattr(follow, "UNLOADED_WITHIN", 60.0)
+    with members(tmp_path, removal_lasts=1e6) as cluster:
         release(cluster)
         cluster.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0")
+        cluster.wait(lambda: "ACTIVE" not in str(cluster.get("n1", "/api/slices")), "the removal")
         assert writes(release(cluster)) == ["POST"]
         assert loaded(cluster) == whole("1.0.0")
 
 
-def test_a_race_that_is_lost_each_time_ends(tmp_path, monkeypatch):
-    monkeypatch.setattr(follow, "MOST_TRIES", 2)
-    with members(tmp_path, early_slice="front:1.1", early_activations=1000) as cluster:
+@pytest.mark.parametrize("stays", [False, True])
+def test_a_race_that_is_lost_twice_brings_the_former_version_back(tmp_path, stays):
+    race = {"early_slice": "front:1.1", "early_activations": 1000, "slice_stays": stays}
+    with members(tmp_path, **race) as cluster:
         release(cluster)
         error = failure(cluster, "1.1.0")
         assert "The blueprint was applied 2 times" in error.message
         assert error.data["rolled_back"] and loaded(cluster) == whole("1.0.0")
+
+
+def test_a_restore_applies_again_what_has_lost_a_race(tmp_path):
+    saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
+    with members(tmp_path, early_slice="front") as cluster:
+        release(cluster)
+        run(state, cluster, cluster.disks, state="saved", **saved)
+        run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        switch(cluster, early_activations=3)
+        result = run(state, cluster, cluster.disks, **saved)
+        assert loaded(cluster) == whole("1.0.0") and len(writes(result)) > 1
+        assert len(set(result["restored"])) == len(result["restored"])
 
 
 def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):

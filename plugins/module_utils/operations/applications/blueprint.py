@@ -64,7 +64,7 @@ from .released import (
     read_documents,
 )
 from .runbook_program import scale_with_program
-from .words import refused
+from .words import continued, listed, refused
 
 SLICE_SPEC = {
     **required(artifact="str"),
@@ -240,7 +240,9 @@ class Change:
             steps = self.way_back()
             if plan.applies:
                 wait_until_removed(self.session, minimums(plan))
-            watch = Watch(self.session, plan, self.id if plan.applies else "", self.accepts_minimum)
+            identity = self.id if plan.applies else ""
+            can_go_back = any(plan.before.values()) and not self.params.get("is_undo")
+            watch = Watch(self.session, plan, identity, self.accepts_minimum, can_go_back)
             try:
                 self.send()
                 self.wait_until_active(watch)
@@ -410,7 +412,8 @@ class Change:
                 watch.may_start_anew = False
             except AetherError as error:
                 # The product may be late to remove the former try, and takes this one along.
-                is_taken_along = error.kind == "overruled" and not error.data["shown"]
+                is_removed = error.kind == "overruled" and not error.data["shown"]
+                is_taken_along = is_removed or error.kind == "rejected"
                 if not (is_taken_along and watch.tries > 1 and watch.may_try_again):
                     raise
             wait_until_removed(self.session, minimums(self.plan))
@@ -457,7 +460,7 @@ class Change:
                 text = "%s is out of sync now, and does not show this change. Restart it."
                 self.remarks.append(text % late)
             return
-        text = "Not done after %.0f s: %s." % (self.waited.seconds, "; ".join(lacks))
+        text = listed("Not done after %.0f s" % self.waited.seconds, lacks)
         if not any(plan.wanted.values()):
             text += (
                 " The autoscaler may have changed the slice, and then it stays. Apply the blueprint"
@@ -488,7 +491,7 @@ class Change:
             text, self.rolled_back = "It could not be undone: %s" % second.message, False
         self.session.observe()
         data = {**error.data, "rolled_back": self.rolled_back}
-        return AetherError(kind, "%s %s" % (error.message, text), **data)
+        return AetherError(kind, continued(error.message, text), **data)
 
     def way_back(self) -> list[Data]:
         """Options of the changes that restore what is there now."""

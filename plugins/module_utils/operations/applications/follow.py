@@ -11,7 +11,7 @@ product loses a race with itself (docs/product.md 6).
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
@@ -23,6 +23,7 @@ from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
 from ..session import Session
 from .new_events import NewEvents
+from .words import continued, listed
 
 # Seconds after which a change that no member shows counts as rejected. Accepted ones showed in 1.4.
 NOT_TAKEN_AFTER = 10.0
@@ -34,6 +35,9 @@ GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
 REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
 UNLOADED_WITHIN = 10.0  # seconds until the instances of a removed blueprint have gone
 MOST_TRIES = 5  # how often a blueprint is applied
+# The same, while the version that it has replaced is gone. The second try takes as long as the way
+# back would, and only more would make the outage longer.
+TRIES_IN_AN_OUTAGE = 2
 
 
 class Missing(Exception):
@@ -47,7 +51,8 @@ class TryAgain(Exception):
 @dataclass
 class Watch:
     """``identity``: of the blueprint; empty if a slice is scaled. ``accepts_minimum``: whether the
-    minimum of each slice is enough, if the other instances do not come.
+    minimum of each slice is enough, if the other instances do not come. ``can_go_back``: whether a
+    failure brings back what has run before.
 
     ``taken``: slices that had the wanted number once. ``untaken``: those that no member shows.
     ``may_start_anew``: whether an instance that is only shown ends the wait.
@@ -57,6 +62,7 @@ class Watch:
     plan: SlicePlan
     identity: str
     accepts_minimum: bool = False
+    can_go_back: bool = False
 
     def __post_init__(self) -> None:
         # When every slice starts anyway, it costs little to start them once more.
@@ -77,7 +83,9 @@ class Watch:
 
     @property
     def may_try_again(self) -> bool:
-        return bool(self.identity) and self.session.dialect.LOSES_RACES and self.tries < MOST_TRIES
+        is_outage = self.can_go_back and not self.is_enough(self.session.last)
+        most = TRIES_IN_AN_OUTAGE if is_outage else MOST_TRIES
+        return bool(self.identity) and self.session.dialect.LOSES_RACES and self.tries < most
 
     def is_enough(self, look: Look) -> bool:
         return self.accepts_minimum and has_minimum(look, self.plan)
@@ -150,6 +158,23 @@ class Watch:
             raise AetherError("overruled", text % tuple(about.values()), **about)
 
 
+class Races:
+    """Which slices lose a race from now on? For a wait that has no Watch."""
+
+    def __init__(self, session: Session):
+        self._events, self._lasting = NewEvents(session), Lasting()
+
+    def lost(self, artifacts: Collection[str]) -> set[str]:
+        """Those of ``artifacts``, once the product has drawn its conclusions.
+
+        None if one of them has a fault of its own, which makes others lose races.
+        """
+        events = [event for event in self._events.read() if event.artifact in artifacts]
+        faults = lasting_failures(event for event in events if not event.is_race)
+        lost = set() if faults else {event.artifact for event in lasting_failures(events)}
+        return lost if self._lasting.has_lasted(lost, REMOVED_WITHIN) else set()
+
+
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
     """Let the removal of these slices end, if the cluster does not want them.
 
@@ -177,14 +202,15 @@ def _failed(failed: list[Event], removed: str, tries: int) -> AetherError:
     data = [{"artifact": e.artifact, "node": e.node, "reason": e.reason} for e in failed]
     places = defaultdict(list)
     for event in failed:
-        places[event.reason].append("%s on %s" % event.instance)
+        places[event.reason].append("%s on %s" % (short(event.artifact), event.node))
     causes = ["%s (%s)" % (", ".join(where), reason) for reason, where in places.items()]
-    text = "An instance does not start: %s." % "; ".join(causes)
+    text = listed("An instance does not start", causes)
     if removed:
-        text += " So the cluster has removed %s with all its slices." % removed
+        text = continued(text, "So the cluster has removed %s with all its slices." % removed)
     if tries > 1 and all(event.is_race for event in failed):
-        text += (
-            " The blueprint was applied %d times. Busy processors cause this, or a call of a method"
+        advice = (
+            "The blueprint was applied %d times. Busy processors cause this, or a call of a method"
             " that the other slice lacks. Check both, and run this again."
-        ) % tries
+        )
+        text = continued(text, advice % tries)
     return AetherError("failed", text, instances=data, removed=removed or None)

@@ -33,6 +33,18 @@ def refused(refusals: Sequence[Finding]) -> AetherError:
     return AetherError(error.kind, "\n".join([through.REFUSED, *group_once(lines)]), **error.data)
 
 
+def listed(head: str, reasons: Sequence[str]) -> str:
+    """One sentence for one reason, else a line for each."""
+    if len(reasons) == 1:
+        return "%s: %s." % (head, reasons[0])
+    return "\n".join([head + ":", *group_once(["- %s." % reason for reason in reasons])])
+
+
+def continued(text: str, more: str) -> str:
+    """``more`` after a sentence, or below a list."""
+    return "%s%s%s" % (text, "\n" if "\n" in text else " ", more)
+
+
 def _merged(refusals: Sequence[Finding]) -> list[Finding]:
     """Sentences that differ only in the slice with which they begin become one."""
     subjects: dict[Finding, list[str]] = {}

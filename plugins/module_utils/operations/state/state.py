@@ -32,6 +32,7 @@ from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import State, summary
+from ..applications.follow import MOST_TRIES, Races, wait_until_removed
 from ..applications.jars import Jars
 from ..session import Session
 from ..through import able, failing_with, key_refusals, refused, write_through
@@ -176,12 +177,10 @@ class Restore:
         """Returns what was done, as sentences."""
         self.wait_for_backup()
         steps, path = self.plan(), self.saved.path
-        for step in steps:
-            self.send(step)
+        self.put_back(steps)
         done = "; ".join(self.done)
         if self.session.check_mode:
             return "Would be restored: %s." % done if steps else "Nothing differs from %s." % path
-        self.wait_until_active()
         left = self.compare(self.session.last)
         if left.steps(self.replaces):
             text = "Everything was sent, but the cluster still differs from %s: %s."
@@ -207,6 +206,24 @@ class Restore:
             own = " Not restored, because it is for one node: %s. Put it into its aether_config."
             text += own % ", ".join(self.of_nodes)
         return text
+
+    def put_back(self, steps: Sequence[Step]) -> None:
+        """Send the steps and wait. A blueprint whose slice loses a race is applied again."""
+        session, blueprints = self.session, [step for step in steps if step.kind == "blueprint"]
+        may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
+        left = steps
+        for tries in range(1, MOST_TRIES + 1):
+            races = Races(session) if may_lose and tries < MOST_TRIES else None
+            for step in left:
+                self.send(step)
+            lost = set() if session.check_mode else self.wait_until_active(races)
+            if not lost:
+                return
+            again = [step for step in blueprints if lost.intersection(step.value.artifacts)]
+            slices = {artifact for step in again for artifact in step.value.artifacts}
+            left = [*again, *(s for s in steps if s.kind == "count" and s.name in slices)]
+            session.say("apply again after a lost race: %s" % ", ".join(s.name for s in again))
+            wait_until_removed(session, slices)
 
     def wait_for_backup(self) -> None:
         """With ``[backup]`` the product restores first, and takes no writes until then.
@@ -306,7 +323,8 @@ class Restore:
                 return  # a slice that the cluster adds has its number already
         why = "as it was saved; %s" % step.why
         write_through(self.session, self._request(step), why, took_effect)
-        self.done.append(step.why)
+        if step.why not in self.done:
+            self.done.append(step.why)
         if step.kind == "blueprint":
             self.applied |= step.value.own
 
@@ -327,19 +345,23 @@ class Restore:
         }
         return make[step.kind]()
 
-    def wait_until_active(self) -> None:
+    def wait_until_active(self, races: Races | None) -> set[str]:
         """Wait until every saved slice has its active instances in every view.
 
-        There is room for one instance on each node on duty.
+        There is room for one instance on each node on duty. Ends early, and returns them, if
+        slices that were applied lose a race.
         """
-        plan, applied = SlicePlan(), dict.fromkeys(self.applied, 1)
+        plan, applied, lost = SlicePlan(), dict.fromkeys(self.applied, 1), set[str]()
 
         def poll() -> Polled:
             look = self.session.observe()
             targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
             names = set(self.saved.state.names()).intersection(targets)
             plan.wanted = {name: min(targets[name], room) for name in names}
-            return not lacking(look, plan), progress(look, plan) or "nothing to wait for"
+            is_done = not lacking(look, plan)
+            if races and not is_done:
+                lost.update(races.lost(applied))
+            return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
@@ -353,3 +375,4 @@ class Restore:
             raise AetherError("not_settled", text, left=left)
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
+        return lost

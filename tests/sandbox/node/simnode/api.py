@@ -306,7 +306,8 @@ class Api:
         return omit({"slices": found})
 
     def node_slices(self, request):
-        return omit({"slices": [a for a, _ in self.node.store.items("target/") if self.node.duties.slices.has_loaded(a)]})
+        placed = sorted({key.rpartition("/")[0] for key, _ in self.node.store.items("instance/")})
+        return omit({"slices": [a for a in placed if self.node.duties.slices.has_loaded(a)]})
 
     def parse(self, body: bytes):
         """(id, slices) of a blueprint in TOML; raises Failure with the product's sentence."""
