@@ -277,12 +277,12 @@ class Api:
     # --- slices and blueprints ---------------------------------------------------------------------------------------
 
     def listed(self):
-        """The wanted slices, and others that have an old entry."""
+        """The wanted slices, and others that have an old entry or still unload."""
         found = dict(self.node.store.items("target/"))
         wanted = {artifact.rsplit(":", 1)[0]: artifact for artifact in found}
         for key, instance in self.node.store.items("instance/"):
             artifact = key.rsplit("/", 1)[0]
-            if "phantom" in instance:
+            if "phantom" in instance or "removed" in instance:
                 found.setdefault(artifact, {"beside": wanted.get(artifact.rsplit(":", 1)[0])})
         return found
 
