@@ -170,6 +170,7 @@ def test_slices_that_should_run_and_do_not_are_named_with_the_reason():
         cluster.wait(lambda: any("pay:1.0.0 failed" in e["summary"] for e in cluster.get("n1", "/api/events")), "a failure")
         while "pay:1.0.0 has 0 of 1 instances active" not in (lines := "\n".join((result := run(info, cluster))["table"])):
             pass  # one that is just being tried has an instance
+    lines = " ".join(lines.split())  # sentences are wrapped
     assert [(b["id"], b["artifact"]) for b in result["removed_blueprints"]] == [("org.example:shop:1.0.0", CART)]
     assert "has removed org.example:shop:1.0.0 with all its slices: %s does not start on n" % CART in lines
     assert "IllegalStateException: Slice activation failed" in lines and "pragmatica.aether.scale_slices -e aether_blueprint=FILE" in lines

@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     check,
     deploy,
     follow,
+    races,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
@@ -39,6 +40,7 @@ def quick(monkeypatch):
     monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)
     for name in ("REMOVED_WITHIN", "MISSING_AFTER", "GIVEN_UP_AFTER"):
         monkeypatch.setattr(follow, name, 0.3)
+    monkeypatch.setattr(races, "CALM_AFTER", 0.3)
     monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
 
 
@@ -86,18 +88,32 @@ def whole(version):
 
 
 def writes(result):
-    return [a["method"] for a in result["actions"] if a["path"].startswith("/api/blueprint")]
+    """Of blueprints, without the second one of each try."""
+    sent = [a for a in result["actions"] if a["path"].startswith("/api/blueprint")]
+    return [action["method"] for action in sent if not action["why"].startswith("once more")]
 
 
-def test_a_caller_that_was_activated_too_early_gets_another_try(tmp_path):
-    """Also as a new version, and only when the removal is over."""
-    with members(tmp_path, early_slice="front", removal_lasts=8.0) as cluster:
+def test_a_caller_that_was_activated_too_early_costs_no_other_slice(tmp_path):
+    """The instances take a while, so the second write of the blueprint is there in time."""
+    with members(tmp_path, early_slice="front", slice_delay=50.0) as cluster:
         for version in ("1.0.0", "1.1.0"):
-            switch(cluster, early_activations=3)
-            result = release(cluster, version)
+            switch(cluster, early_activations=4)
+            assert set(writes(release(cluster, version))) == {"POST"}
             assert loaded(cluster) == whole(version)
-            assert set(writes(result)) == {"POST"} and len(writes(result)) > 1
+        begun = [e for e in cluster.get("n1", "/api/events") if e["type"] == "DEPLOYMENT_STARTED"]
+        assert sum(":prices:" in event["details"]["artifact"] for event in begun) == 2 * 3
+
+
+def test_after_a_removal_only_a_first_release_gets_another_try(tmp_path, monkeypatch):
+    """It waits for the end of the removal. For a new version the way back is quicker."""
+    monkeypatch.setattr(blueprint, "keep_from_removal", lambda _session, _text: None)
+    with members(tmp_path, early_slice="front", early_activations=3, removal_lasts=8.0) as cluster:
+        assert len(writes(release(cluster))) > 1
         assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
+        switch(cluster, early_slice="front:1.1", early_activations=3)
+        error = failure(cluster, "1.1.0")
+        assert "run this again" in error.message and "tries" not in error.message
+        assert error.data["rolled_back"] and loaded(cluster) == whole("1.0.0")
 
 
 def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path, monkeypatch):
@@ -123,13 +139,12 @@ def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path, monkeypatch
         assert loaded(cluster) == whole("1.0.0")
 
 
-@pytest.mark.parametrize("stays", [False, True])
-def test_a_race_that_is_lost_twice_brings_the_former_version_back(tmp_path, stays):
-    race = {"early_slice": "front:1.1", "early_activations": 1000, "slice_stays": stays}
+def test_a_race_that_is_lost_each_time_brings_the_former_version_back(tmp_path):
+    race = {"early_slice": "front:1.1", "early_activations": 1000, "slice_stays": True}
     with members(tmp_path, **race) as cluster:
         release(cluster)
         error = failure(cluster, "1.1.0")
-        assert "The blueprint was applied 2 times" in error.message
+        assert "The blueprint had 3 tries" in error.message
         assert error.data["rolled_back"] and loaded(cluster) == whole("1.0.0")
 
 
@@ -139,7 +154,7 @@ def test_a_restore_applies_again_what_has_lost_a_race(tmp_path):
         release(cluster)
         run(state, cluster, cluster.disks, state="saved", **saved)
         run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
-        switch(cluster, early_activations=3)
+        switch(cluster, early_activations=6)
         result = run(state, cluster, cluster.disks, **saved)
         assert loaded(cluster) == whole("1.0.0") and len(writes(result)) > 1
         assert len(set(result["restored"])) == len(result["restored"])

@@ -56,6 +56,7 @@ from ..through import (
 )
 from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed
 from .jars import Jars
+from .races import keep_from_removal
 from .released import (
     Record,
     former_blueprint,
@@ -177,7 +178,7 @@ class Change:
 
     ``documents``: the blueprints in the cluster. ``baseline``: members in sync at the begin.
     ``said``: output of the runbook's program. ``rolled_back``: whether the change was undone; None
-    if that was not tried.
+    if that was not tried. ``has_calls``: whether slices that it starts call others.
 
     Three parameters are no options: ``keep_file`` stores the file also of a blueprint that has
     nothing but slices, so that a saved state knows that nothing is missing. With ``is_undo``, the
@@ -196,6 +197,7 @@ class Change:
         self.documents: list[Document] = []
         self.plan, self.waited, self.said = SlicePlan(), Waited(), ""
         self.rolled_back: bool | None = None
+        self.has_calls = False
         self.before: Data = {}
         self.missing: dict[str, int] = {}
         self.accepts_minimum = bool(self.params.get("accepts_minimum"))
@@ -328,6 +330,7 @@ class Change:
         new = artifacts.difference(self.seen.targets)
         jars = Jars(self.session, self.look)
         nowhere = jars.complete(jars.needed(new))
+        self.has_calls = jars.call_others(new)
         if jars.missing(nowhere):
             raise refused(jars.missing(nowhere))
         if nowhere and self.session.check_mode:
@@ -389,6 +392,8 @@ class Change:
                     " aether_repositories: [builtin, local], and run rolling_restart."
                 )
             raise
+        if self.has_calls:
+            keep_from_removal(self.session, blueprint.text)
 
     def delete(self, why: str) -> None:
         session, dialect = self.session, self.session.dialect

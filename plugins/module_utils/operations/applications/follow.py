@@ -11,7 +11,7 @@ product loses a race with itself (docs/product.md 6).
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
@@ -23,6 +23,7 @@ from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
 from ..session import Session
 from .new_events import NewEvents
+from .races import MOST_TRIES, TRIES_IN_AN_OUTAGE, Races, faults_in
 from .words import continued, listed
 
 # Seconds after which a change that no member shows counts as rejected. Accepted ones showed in 1.4.
@@ -34,10 +35,6 @@ MISSING_AFTER = 3.0  # seconds for which a member does not run what is shown
 GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
 REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
 UNLOADED_WITHIN = 10.0  # seconds until the instances of a removed blueprint have gone
-MOST_TRIES = 5  # how often a blueprint is applied
-# The same, while the version that it has replaced is gone. The second try takes as long as the way
-# back would, and only more would make the outage longer.
-TRIES_IN_AN_OUTAGE = 2
 
 
 class Missing(Exception):
@@ -79,13 +76,19 @@ class Watch:
         if self.tries > 1:
             self.plan = replace(self.plan, before=dict(self.session.last.layout.targets))
         self._states: dict[str, Lasting] = defaultdict(Lasting)
-        self._events = NewEvents(self.session)
+        self._events, self._races = NewEvents(self.session), Races()
 
     @property
     def may_try_again(self) -> bool:
-        is_outage = self.can_go_back and not self.is_enough(self.session.last)
-        most = TRIES_IN_AN_OUTAGE if is_outage else MOST_TRIES
+        """In an outage only while the blueprint is there: the end of a removal takes too long."""
+        look, most = self.session.last, MOST_TRIES
+        if self.can_go_back and not self.is_enough(look):
+            most = 0 if self._is_removed(look) else TRIES_IN_AN_OUTAGE
         return bool(self.identity) and self.session.dialect.LOSES_RACES and self.tries < most
+
+    def _is_removed(self, look: Look) -> bool:
+        shown = [identity for view in look.reliable for identity in view.blueprints]
+        return self.identity not in ["", *shown]
 
     def is_enough(self, look: Look) -> bool:
         return self.accepts_minimum and has_minimum(look, self.plan)
@@ -117,16 +120,18 @@ class Watch:
 
     def _has_failures(self, look: Look, events: list[Event]) -> bool:
         """Raises when the product has drawn its conclusions from them."""
-        # A slice that cannot start makes others lose races, so its own reason goes first.
-        faults = lasting_failures(event for event in events if not event.is_race)
+        faults, lost, is_removed = (
+            faults_in(events),
+            self._races.lost(events),
+            self._is_removed(look),
+        )
         failed = faults or lasting_failures(events)
-        shown = [identity for view in look.reliable for identity in view.blueprints]
-        is_removed = self.identity not in ["", *shown]
-        if self._states["failure"].has_lasted(failed, REMOVED_WITHIN) or failed and is_removed:
-            if not faults and self.may_try_again:
-                raise TryAgain("%s lost a race in the cluster" % _names(e.artifact for e in failed))
-            if faults or not self.is_enough(look):
-                raise _failed(failed, self.identity if is_removed else "", self.tries)
+        if lost and self.may_try_again:
+            raise TryAgain("%s lost a race in the cluster" % _names(e.artifact for e in lost))
+        is_final = is_removed and (faults or not self.may_try_again)
+        is_over = self._states["failure"].has_lasted(faults, REMOVED_WITHIN) or lost or is_final
+        if failed and is_over and (faults or not self.is_enough(look)):
+            raise _failed(failed, self.identity if is_removed else "", self.tries)
         return bool(failed)
 
     def _check_instances(self, look: Look, wanted: set[str]) -> None:
@@ -156,23 +161,6 @@ class Watch:
             )
             about = {"artifact": artifact, "wanted": wanted, "shown": min(shown)}
             raise AetherError("overruled", text % tuple(about.values()), **about)
-
-
-class Races:
-    """Which slices lose a race from now on? For a wait that has no Watch."""
-
-    def __init__(self, session: Session):
-        self._events, self._lasting = NewEvents(session), Lasting()
-
-    def lost(self, artifacts: Collection[str]) -> set[str]:
-        """Those of ``artifacts``, once the product has drawn its conclusions.
-
-        None if one of them has a fault of its own, which makes others lose races.
-        """
-        events = [event for event in self._events.read() if event.artifact in artifacts]
-        faults = lasting_failures(event for event in events if not event.is_race)
-        lost = set() if faults else {event.artifact for event in lasting_failures(events)}
-        return lost if self._lasting.has_lasted(lost, REMOVED_WITHIN) else set()
 
 
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
@@ -207,10 +195,12 @@ def _failed(failed: list[Event], removed: str, tries: int) -> AetherError:
     text = listed("An instance does not start", causes)
     if removed:
         text = continued(text, "So the cluster has removed %s with all its slices." % removed)
-    if tries > 1 and all(event.is_race for event in failed):
+    if tries > 1:
+        text = continued(text, "The blueprint had %d tries." % tries)
+    if all(event.is_race for event in failed):
         advice = (
-            "The blueprint was applied %d times. Busy processors cause this, or a call of a method"
-            " that the other slice lacks. Check both, and run this again."
+            "Busy processors cause this, or a call of a method that the other slice lacks. Check"
+            " both, and run this again."
         )
-        text = continued(text, advice % tries)
+        text = continued(text, advice)
     return AetherError("failed", text, instances=data, removed=removed or None)

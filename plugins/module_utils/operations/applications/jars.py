@@ -81,6 +81,10 @@ class Jars:
         """Those that these slices use, and the slices that they call."""
         return {one for name in self._with_called(slices) for one in self._uses[name][1]}
 
+    def call_others(self, slices: Iterable[str]) -> bool:
+        """Whether one of these slices calls another slice."""
+        return any(self._uses[name][0] for name in self._with_called(slices))
+
     def _with_called(self, slices: Iterable[str]) -> set[str]:
         found, new = set[str](), set(slices)
         while new:

@@ -73,6 +73,7 @@ class Release(Change):
             self.refusals = self.prepare()
             self.plan.changes += ["%s: removed, an earlier version" % i for i in self.leftovers]
             self._plan_copies()
+            self.has_calls = any(manifest.calls for manifest in self.manifests)
             self._plan_libraries()
             self._look_at_needs()
         except UnfitJar as error:

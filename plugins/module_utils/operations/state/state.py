@@ -27,13 +27,16 @@ from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.look import Look
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, lacking, progress
+from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import State, summary
-from ..applications.follow import MOST_TRIES, Races, wait_until_removed
+from ..applications.follow import wait_until_removed
 from ..applications.jars import Jars
+from ..applications.new_events import NewEvents
+from ..applications.races import MOST_TRIES, Races, keep_from_removal
 from ..session import Session
 from ..through import able, failing_with, key_refusals, refused, write_through
 from . import full_restart
@@ -213,10 +216,10 @@ class Restore:
         may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
         left = steps
         for tries in range(1, MOST_TRIES + 1):
-            races = Races(session) if may_lose and tries < MOST_TRIES else None
+            events = NewEvents(session) if may_lose and tries < MOST_TRIES else None
             for step in left:
                 self.send(step)
-            lost = set() if session.check_mode else self.wait_until_active(races)
+            lost = set() if session.check_mode else self.wait_until_active(events)
             if not lost:
                 return
             again = [step for step in blueprints if lost.intersection(step.value.artifacts)]
@@ -327,6 +330,14 @@ class Restore:
             self.done.append(step.why)
         if step.kind == "blueprint":
             self.applied |= step.value.own
+            if any(map(self._calls_others, step.value.own)):
+                keep_from_removal(self.session, self.saved.text(step.name))
+
+    def _calls_others(self, artifact: str) -> bool:
+        try:
+            return artifact in self.saved.jars and bool(read_slice(self.saved.jars[artifact]).calls)
+        except UnfitJar:
+            return False
 
     def _request(self, step: Step) -> Write:
         dialect, name, value = self.session.dialect, step.name, step.value
@@ -345,13 +356,14 @@ class Restore:
         }
         return make[step.kind]()
 
-    def wait_until_active(self, races: Races | None) -> set[str]:
+    def wait_until_active(self, events: NewEvents | None) -> set[str]:
         """Wait until every saved slice has its active instances in every view.
 
         There is room for one instance on each node on duty. Ends early, and returns them, if
-        slices that were applied lose a race.
+        ``events`` tell that slices which were applied have lost a race.
         """
         plan, applied, lost = SlicePlan(), dict.fromkeys(self.applied, 1), set[str]()
+        races = Races()
 
         def poll() -> Polled:
             look = self.session.observe()
@@ -359,8 +371,9 @@ class Restore:
             names = set(self.saved.state.names()).intersection(targets)
             plan.wanted = {name: min(targets[name], room) for name in names}
             is_done = not lacking(look, plan)
-            if races and not is_done:
-                lost.update(races.lost(applied))
+            if events and not is_done:
+                own = [event for event in events.read() if event.artifact in applied]
+                lost.update(event.artifact for event in races.lost(own))
             return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]

@@ -34,6 +34,7 @@ class Failing:
         self.never: set[str] = set()
         # Blueprint -> its slices, and whether each has run.
         self._starting: dict[str, dict[str, bool]] = {}
+        self._twice: set[str] = set()  # blueprints that were applied again while they started
         self._retries: dict[str, int] = {}
         self._not_before: dict[str, float] = {}
 
@@ -60,6 +61,9 @@ class Failing:
         return artifact not in self.never and self.node.now() >= self._not_before.get(artifact, 0)
 
     def applied(self, blueprint: str, artifacts: list[str]) -> None:
+        self._twice.discard(blueprint)
+        if set(self._starting.get(blueprint, ())) == set(artifacts):
+            self._twice.add(blueprint)
         self._starting[blueprint] = dict.fromkeys(artifacts, False)
         self.never -= set(artifacts)
 
@@ -86,7 +90,9 @@ class Failing:
         for blueprint, slices in list(self._starting.items()):
             if self.never & set(slices):
                 del self._starting[blueprint]
-                if self.node.switches.slice_stays:
+                if blueprint in self._twice:  # it goes back to the same one
+                    self.never -= set(slices)
+                if self.node.switches.slice_stays or blueprint in self._twice:
                     continue
                 changes["blueprint/" + blueprint] = None
                 changes.update({"target/" + artifact: None for artifact in slices})
