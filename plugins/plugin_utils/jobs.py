@@ -57,6 +57,7 @@ class Job(NamedTuple):
         return [text for name, path in paths.items() if path for text in self.warnings(path, name)]
 
 
+# pylint: disable-next=dangerous-default-value
 def job_of(variables: Mapping[str, Any], environment: Mapping[str, str] = os.environ) -> Job:
     def has(*names: str) -> bool:
         return any(environment.get(name, "").lower() not in ("", "0", "false") for name in names)

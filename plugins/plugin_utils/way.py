@@ -48,7 +48,8 @@ class Hosts(Protocol):
     def others(self, address: str) -> Sequence[str]:
         """The hosts for which the address means the same."""
 
-    def start(self, host: str) -> Relay: ...
+    def start(self, host: str) -> Relay:
+        """Start a relay on this host."""
 
     def is_behind_another(self, host: str) -> bool:
         """Whether ssh reaches it through a jump host."""

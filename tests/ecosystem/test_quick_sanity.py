@@ -11,13 +11,18 @@ from __future__ import annotations
 
 from environments import CORES, core
 
-SLOW = ("ansible-doc", "changelog", "pylint")
+SLOW = ("ansible-doc", "changelog", "import", "pylint")
+CHECKS = {
+    "validate-modules": ["--skip-test=" + name for name in SLOW],
+    # It takes a process for each file, and the modules import all that hosts get.
+    "import": ["--test=import", "plugins/modules/"],
+}
 
 
 def test_the_quick_checks_of_sanity(shipped):
     version = min(CORES)
     words = ["ansible-test", "sanity", "--requirements", "--python", CORES[version][1]]
-    words += [word for name in SLOW for word in ("--skip-test", name)]
-    code, text = core(version).run(*words, "--color", "no", cwd=shipped)
-    assert code == 0, text[-6000:]
-    assert 'Running sanity test "validate-modules"' in text
+    for name, options in CHECKS.items():
+        code, text = core(version).run(*words, "--color", "no", *options, cwd=shipped)
+        assert code == 0, text[-6000:]
+        assert 'Running sanity test "%s"' % name in text

@@ -19,7 +19,8 @@ IMPORT = re.compile(r"^ *(from (?:ansible_collections|fakes|builders|simnode)\S*
 
 def test_the_benchmarks_find_what_they_import():
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "tests" / "bench").glob("*.py")]
-    lines = ["import run", *(line for text in texts for line in IMPORT.findall(text))]
+    lines = ["import run", "[module.measure for module in run.BENCHMARKS.values()]"]
+    lines += [line for text in texts for line in IMPORT.findall(text)]
     paths = [str(ROOT / "tests" / "bench"), str(ROOT / ".dev" / "collections")]
     done = subprocess.run(
         [sys.executable, "-c", "\n".join(lines)],

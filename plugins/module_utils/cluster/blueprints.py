@@ -122,7 +122,7 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
 def _with_instances(text: str, count: int) -> str:
     tables = re.split(r"(?m)^(?=[ \t]*\[)", text)
     for number, table in enumerate(tables):
-        head, _, rest = table.partition("\n")
+        head, _newline, rest = table.partition("\n")
         if head.lstrip().startswith("[[slices]]") and not INSTANCES.search(rest):
             tables[number] = "%s\ninstances = %d\n%s" % (head, count, rest)
     return "".join(tables)

@@ -111,7 +111,7 @@ class Configuration(NamedTuple):
     remarks: list[str]
 
 
-def configure(
+def configure(  # pylint: disable=dangerous-default-value
     own: Tree, wanted: Tree, access: str = "api_key", keys: bool = False, instead: Tree = OWN
 ) -> Configuration:
     """The configuration of one node.
@@ -211,6 +211,7 @@ def _database(section: str, url: str, given: Tree, environment: Tree) -> Databas
 # --- what is wrong
 
 
+# pylint: disable-next=dangerous-default-value
 def _error(name: str, value: Any, refused: Tree = OWN) -> str:
     """What is wrong with a value of ``aether_config``. Empty if nothing is."""
     parts = value if isinstance(value, list) else [value]

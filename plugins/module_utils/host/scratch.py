@@ -58,11 +58,14 @@ CONFINED = (
 class Runner(Protocol):
     """What starts and stops scratch nodes. Scratch describes the methods."""
 
-    def start(self, node: Node) -> None: ...
+    def start(self, node: Node) -> None:
+        """Start the node."""
 
-    def stop(self, node: Node, patience: float) -> None: ...
+    def stop(self, node: Node, patience: float) -> None:
+        """End the node."""
 
-    def outcome(self, node: Node, deadline: float, settle: float) -> Data: ...
+    def outcome(self, node: Node, deadline: float, settle: float) -> Data:
+        """What has become of its start."""
 
 
 class Scratch:

@@ -71,7 +71,9 @@ def _with_minimums(file: Blueprint, blueprint: Kept) -> str:
         for number, table in enumerate(tables):
             is_its = table.lstrip().startswith("[[slices]]") and part.artifact in table
             if is_its and part.own_minimum:
-                head, _, rest = re.sub(r"(?m)^[ \t]*minAvailable\b.*\n?", "", table).partition("\n")
+                head, _newline, rest = re.sub(
+                    r"(?m)^[ \t]*minAvailable\b.*\n?", "", table
+                ).partition("\n")
                 tables[number] = "%s\nminAvailable = %d\n%s" % (head, part.own_minimum, rest)
     return "".join(tables)
 

@@ -28,7 +28,7 @@ def drain_and_undo(cluster: ScratchCluster) -> str:
         intent = "%s/intent" % cluster.session.folder
         cluster.task(drain, name=name, state=state, intent_path=intent)
         states.append(cluster.session.observe().members[name].state)
-    text = "%s was %s, and then %s." % (name, *states)
+    text = "%s was %s, and then %s." % (name, states[0], states[1])
     expect(states[0] != ON_DUTY == states[1], text)
     return text
 

@@ -67,7 +67,7 @@ def _application_table(applications: list[Data]) -> list[str]:
     """The slices have a table of their own. The reason of a failure stands below."""
     entries, reasons = [], []
     for known in applications:
-        name, _, version = known["version"].rpartition(":")
+        name, _colon, version = known["version"].rpartition(":")
         outcome = known["outcome"]
         if outcome and " " in outcome:
             reasons += wrap(outcome, WIDTH, break_on_hyphens=False)

@@ -19,7 +19,7 @@ RENEWAL = 600.0
 
 
 def log(text: str) -> None:
-    print(text, file=sys.stderr, flush=True)
+    print(text, file=sys.stderr, flush=True)  # pylint: disable=ansible-bad-function
 
 
 class Upkeep(Protocol):
@@ -44,20 +44,29 @@ class KeeperHost(Protocol):
     ignored: str
     restarts: bool
 
-    def say(self, text: str) -> None: ...
+    def say(self, text: str) -> None:
+        """Write to the journal."""
 
-    def connect(self) -> Session: ...
+    def connect(self) -> Session:
+        """A session with the members."""
 
-    def ignore(self, member: str) -> None: ...
+    def ignore(self, member: str) -> None:
+        """Leave this member out."""
 
-    def run_of_node(self) -> str: ...
+    def run_of_node(self) -> str:
+        """What names the present start of the host's node."""
 
-    def other_keepers(self) -> dict[str, Report]: ...
+    def other_keepers(self) -> dict[str, Report]:
+        """What the other keepers report."""
 
-    def all_keepers(self, look: Look) -> Keepers: ...
+    def all_keepers(self, look: Look) -> Keepers:
+        """All keepers, with this one."""
 
-    def why_wait(self, look: Look) -> str: ...
+    def why_wait(self, look: Look) -> str:
+        """Why the keeper has to wait, else empty."""
 
-    def may_change(self, look: Look) -> bool: ...
+    def may_change(self, look: Look) -> bool:
+        """Whether the keeper may change the cluster now."""
 
-    def restore(self, path: str) -> None: ...
+    def restore(self, path: str) -> None:
+        """Put this saved state back."""

@@ -29,7 +29,7 @@ class OtherSite:
 
     def __init__(self, host: Host):
         self.host = host
-        self.copying = threading.Thread()
+        self.copying = threading.Thread(target=self.send)  # never runs: the first copy replaces it
         self._note = os.path.join(host.shelf.folder, "copied")
         self._said = ""
 
