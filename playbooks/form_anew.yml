@@ -114,9 +114,9 @@
   vars_files: vars/anew.yml
   tasks:
     # Each task adds to the downtime.
-    - name: End this play after a failure, or if it has nothing to do
+    - name: End this play after a failure, or if no work is left
       ansible.builtin.meta: end_play
-      when: not (aether__has_hook or aether__lost) or aether__failed | length > 0 or aether__plan.plan.steps | length == 0
+      when: not (aether__has_work and aether__plan.plan.steps) or aether__failed | length > 0
 
     - name: Do what needs all nodes stopped
       block:

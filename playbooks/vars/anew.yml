@@ -20,6 +20,8 @@ aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).
 # Otherwise no node runs, and the state comes from the keepers. Then there is no way back.
 aether__has_state: "{{ aether__plan.plan.save or aether__seen.phase | default('') | length > 0 }}"
 aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"
+# For the play that runs while all nodes are stopped.
+aether__has_work: "{{ aether__has_hook or aether__lost | length > 0 }}"
 aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
 # From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
 aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"

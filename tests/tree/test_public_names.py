@@ -44,8 +44,10 @@ def documentation(module):
     about = yaml.safe_load(found.DOCUMENTATION)
     options = dict(about.get("options", {}))
     for fragment in about.get("extends_documentation_fragment", ()):
-        shared = importlib.import_module(PLUGINS + "doc_fragments." + fragment.rpartition(".")[2])
-        options.update(yaml.safe_load(shared.ModuleDocFragment.DOCUMENTATION).get("options", {}))
+        name, _dot, part = fragment.removeprefix("pragmatica.aether.").partition(".")
+        shared = importlib.import_module(PLUGINS + "doc_fragments." + name).ModuleDocFragment
+        text = getattr(shared, part.upper() or "DOCUMENTATION")
+        options.update(yaml.safe_load(text).get("options", {}))
     return options, set(yaml.safe_load(found.RETURN) or {})
 
 

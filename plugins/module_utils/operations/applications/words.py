@@ -49,7 +49,7 @@ def _merged(refusals: Sequence[Finding]) -> list[Finding]:
     """Sentences that differ only in the slice with which they begin become one."""
     subjects: dict[Finding, list[str]] = {}
     for finding in refusals:
-        subject, _, rest = finding.sentence.partition(" ")
+        subject, _blank, rest = finding.sentence.partition(" ")
         if is_artifact(subject):
             subjects.setdefault(replace(finding, sentence=rest), []).append(subject)
         else:
