@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import shutil
+
 from cluster import Cluster, ScenarioFailed
 from gate import SAID, behind_a_gate
 from release import release_well
@@ -22,6 +24,7 @@ def behind_a_jump_host(cluster: Cluster) -> None:
     try:
         with behind_a_gate(lab):
             cluster.measure("`site`: form 3" + WHERE, "site", cluster.with_new("n1", "n2", "n3"))
+            shutil.copy(cluster.slice.jar, lab.folder)  # beside the blueprint
             release_well(cluster, cluster.slice, "a good version" + WHERE)
             cluster.measure("`add_node`: 3 -> 5" + WHERE, "add_node", cluster.with_new("n4", "n5"))
             lab.jar = lab.folder / "build.jar"
