@@ -707,9 +707,9 @@ def test_what_the_runbooks_api_rejects_without_a_word_is_named_at_the_deadline(r
 def test_a_module_that_is_sent_to_a_host_does_the_same(three, tmp_path):
     """Ansible packs it with all that it imports."""
     options = {"content": toml(cart=(2, 1)), "endpoints": three.endpoint_list(), "stable_for": 0.1, "timeout": 10}
-    play = [{"hosts": "localhost", "gather_facts": False, "tasks": [{"pragmatica.aether.aether_blueprint": options}]}]
+    play = [{"hosts": "localhost", "gather_facts": False, "tasks": [{"pragmatica.aether.aether_blueprint": options, "async": 60, "poll": 1}]}]
     (tmp_path / "play.json").write_text(json.dumps(play), encoding="utf-8")
-    variables = {"ansible_python_interpreter": sys.executable, "aether_via": "localhost"}
+    variables = {"ansible_python_interpreter": sys.executable}
     command = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "localhost,", "-c", "local", "-e", json.dumps(variables), "play.json"]
     done = subprocess.run(command, cwd=tmp_path, stdin=subprocess.DEVNULL, capture_output=True, text=True)
     assert "changed: [localhost]" in done.stdout, done.stdout + done.stderr

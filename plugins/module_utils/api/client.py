@@ -43,7 +43,11 @@ try:
     # Otherwise httpx imports it with its first client, again in every worker that Ansible forks.
     import httpcore
     import httpx
-    from httpcore._backends.sync import SyncStream
+
+    try:
+        from httpcore._backends.sync import SyncStream
+    except ImportError:  # an older httpcore, as on Debian 12
+        from httpcore.backends.sync import SyncStream  # type: ignore[no-redef,import-not-found]
 except ImportError as error:
     httpx = None  # type: ignore[assignment]
     HTTPX_ERROR = error
