@@ -47,7 +47,7 @@ try:
     try:
         from httpcore._backends.sync import SyncStream
     except ImportError:  # an older httpcore, as on Debian 12
-        from httpcore.backends.sync import SyncStream  # type: ignore[no-redef,import-not-found]
+        from httpcore.backends.sync import SyncStream  # type: ignore[no-redef]
 except ImportError as error:
     httpx = None  # type: ignore[assignment]
     HTTPX_ERROR = error
