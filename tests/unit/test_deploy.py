@@ -341,7 +341,7 @@ def test_a_version_that_answers_with_errors(tmp_path, monkeypatch):
     [
         ({"src": "/nowhere/shop.toml"}, "shop.toml cannot be read"),
         ({"check_path": "http://shop/count"}, "Give only the path, such as /notes/count"),
-        ({"jars": ["/nowhere"]}, "jars: /nowhere is no directory"),
+        ({"jars": ["/nowhere"]}, "/nowhere, which is no directory"),
     ],
 )
 def test_bad_input(tmp_path, options, problem):

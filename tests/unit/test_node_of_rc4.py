@@ -143,7 +143,7 @@ def test_the_release_that_starts_decides_what_is_wrong(tmp_path):
 
 
 def test_the_preflight_knows_members_by_their_names():
-    look = {"clock": {}, "node_id": "n1-4", "peers": ENTRIES}
+    look = {"clock": {}, "node_id": "n1-4", "peers": ENTRIES, "active": True}
     look["jar_releases"] = {"current": {"generation": "rc4"}}
     (entry,) = for_preflight(inventory({"n1": {"aether__look": look}}))
     assert (entry["facts"]["node_id"], entry["facts"]["peers"][1]) == ("n1", "n2:n2:8090")
