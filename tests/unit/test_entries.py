@@ -64,6 +64,12 @@ def test_an_unwanted_slice_is_gone_when_its_node_has_unloaded_it(states):
     assert states("LOADING", loaded=False, after=1.0, gone=[CART])[1] == ["LOADING"]
 
 
+@pytest.mark.parametrize("state", ["DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"])
+def test_an_unwanted_slice_that_is_stuck_in_its_removal_counts_as_gone(states, state):
+    assert states(state, loaded=True, gone=[CART])[:2] == ([state], [])
+    assert states("ACTIVE", loaded=True, gone=[CART])[1] == ["ACTIVE"]
+
+
 @pytest.mark.parametrize(
     ("state", "loaded"),
     [("ACTIVE", True), ("UNLOADING", True), ("FAILED", True), ("FAILED", False), ("LOAD", False)],

@@ -116,6 +116,15 @@ def test_after_a_removal_only_a_first_release_gets_another_try(tmp_path, monkeyp
         assert error.data["rolled_back"] and loaded(cluster) == whole("1.0.0")
 
 
+def test_a_removal_ends_well_and_names_the_nodes_that_do_not_end_it(tmp_path, monkeypatch):
+    with members(tmp_path, removal_lasts=1e6) as cluster:
+        release(cluster)
+        monkeypatch.setattr(entries, "OLD_AFTER", 0.5)
+        result = run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        assert result["blueprint"]["state"] == "absent"
+        assert "n2 is still unloading org.example:taxes:1.0.0" in result["msg"]
+
+
 def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path, monkeypatch):
     """The removal lasts until the release says that it waits."""
 

@@ -34,13 +34,15 @@ class Entries:
     ``contradicted``: whether a node contradicts an entry that may be true.
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
-    their nodes have unloaded them.
+    their nodes have unloaded them. ``lingering``: (artifact, node) of such instances that are
+    stuck in the middle of that. They count as gone.
     """
 
     def __init__(self) -> None:
         self.notes: list[str] = []
         self.started: Collection[tuple[str, str]] = ()
         self.unwanted: Collection[str] = ()
+        self.lingering: set[tuple[str, str]] = set()
         self.unproven: set[str] = set()
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
@@ -55,12 +57,16 @@ class Entries:
         told = Counter(entry for view in views for entry in {*view.instances})
         self._since = {entry: self._since.get(entry, now) for entry in told}
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
+        self.lingering = set()
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
+            if runs and state in LEAVING and entry.artifact in self.unwanted and age >= OLD_AFTER:
+                true[entry] = []
+                self.lingering.add(place)
             known = WHILE_LOADED if runs else WHILE_NOT_LOADED
             # A node lists loaded and active slices alike, so only another member shows more.
             is_outdated = state == LOADED and place in in_other_state

@@ -86,6 +86,7 @@ LAGGING = 5.0  # seconds that a member may need to show a change, before it coun
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 RESTORE_TRIES = 3
 LEFT_SO = ("overruled", "no_cli")  # kinds of errors after which nothing is undone
+LINGERS = "%s is still unloading %s, and may answer for it. If that stays, run rolling_restart."
 DONE = {
     "scale": "scaled",
     "apply": "applied",
@@ -226,6 +227,8 @@ class Change:
         if plan.applies and self.blueprint:
             self.copy_jars({s.artifact for s in self.blueprint.slices})
         self.carry_out()
+        for artifact, node in sorted(self.session.entries.lingering):
+            self.remarks.append(LINGERS % (node, artifact))
         text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
         if plan.changes:
             verb = "would be" if self.session.check_mode else "is"
