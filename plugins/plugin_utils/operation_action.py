@@ -49,7 +49,7 @@ from .runs import belong_to_run
 from .state_copies import from_hosts, kept_for_later
 from .task_results import module_of
 from .variables import as_list
-from .via import can_only_ask_there, lacks_files, via_of
+from .via import can_only_ask_there, has_notes_there, lacks_files, via_of
 
 SHORTEST_SECRET = 6  # as the value of a header
 
@@ -81,7 +81,7 @@ class OperationAction(ActionBase):
             is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
             is_via = via and not is_member
             outcome = there() if is_via else self._run_on_host(name, arguments, task_vars)
-        elif via and can_only_ask_there(inventory, via, arguments):
+        elif via and self._belongs_there(via, name, arguments, inventory):
             outcome = there()
         elif via and lacks_files(name, arguments, self._is_here):
             outcome = there()
@@ -246,6 +246,11 @@ class OperationAction(ActionBase):
         if via and kind_of_failure(outcome) == OUT_OF_REACH:  # as for any task on that host
             outcome["unreachable"] = outcome.pop("failed")
         return outcome
+
+    def _belongs_there(self, via: str, name: str, arguments: Data, inventory: Inventory) -> bool:
+        if can_only_ask_there(inventory, via, arguments):
+            return True
+        return name == "drain" and has_notes_there(self, inventory, via, arguments)
 
     def _run_via(
         self, via: str, name: str, arguments: Data, inventory: Inventory, task_vars: Any

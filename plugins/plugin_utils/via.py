@@ -9,19 +9,22 @@ Usually only the connections go through it (way.py).
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Callable
+from typing import Any
 
-from ansible.errors import AnsibleActionFail
+from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.basics.errors import Data, with_code
 from .inventory import Inventory
-from .other_hosts import LOCAL, SSH, kind_of, variables_to_connect
+from .other_hosts import LOCAL, SSH, connect, kind_of, run_script, variables_to_connect
 from .variables import as_list
 
 # Options that name what a task reads.
 FILES, LISTS = ("src", "ca_path", "client_cert", "client_key"), ("jars", "blueprint_files")
+NOTES = '"${XDG_STATE_HOME:-$HOME/.local/state}"/pragmatica.aether'  # as in intents.py
 
 
 def via_of(inventory: Inventory) -> str:
@@ -40,6 +43,24 @@ def can_only_ask_there(inventory: Inventory, host: str, arguments: Data) -> bool
     kind = kind_of(variables_to_connect(None, inventory, host))
     uses_proxy = boolean(arguments.get("use_proxy", False), strict=False)
     return kind not in (*SSH, *LOCAL) or uses_proxy or bool(missing_httpx())
+
+
+def has_notes_there(action: Any, inventory: Inventory, host: str, arguments: Data) -> bool:
+    """Whether a drain has left its note on the host. The module has to run there to end it."""
+    variables = variables_to_connect(action, inventory, host)
+    try:
+        connection = connect(action, host, variables)
+        code, _output, _errors = run_script(connection, find_notes(arguments.get("intent_path")))
+    except AnsibleError:  # the task says that itself
+        return False
+    return kind_of(variables) in SSH and code == 0
+
+
+def find_notes(folder: str | None) -> str:
+    """A script that ends well if there are notes of drains. ``folder``: if not the usual one."""
+    home = "~/" if folder and folder.startswith("~/") else ""
+    place = home + shlex.quote(folder.removeprefix(home)) if folder else NOTES
+    return "ls %s/drain-*.json" % place
 
 
 def lacks_files(name: str, arguments: Data, is_here: Callable[[str], bool]) -> bool:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
+from builders import cluster, gone, member, stateless
 from keeper_hosts import keeper_program
 from node_jars import node_jar
 
@@ -104,6 +105,22 @@ def first_restart(me, uptimes, tmp_path, monkeypatch):
 )
 def test_nodes_that_are_out_of_sync_restart_in_turn(uptimes, seconds, tmp_path, monkeypatch):
     assert {me: first_restart(me, uptimes, tmp_path, monkeypatch) for me in seconds} == seconds
+
+
+@pytest.mark.parametrize(
+    ("uptime", "second", "restarts"), [(10, member, True), (5, member, False), (10, gone, False)]
+)
+def test_the_last_node_of_a_new_cluster_does_not_wait_for_itself(
+    tmp_path, uptime, second, restarts
+):
+    from aether.generations.alpha.own_node import OwnNode
+
+    ids = list("abcde")
+    views = [member(i, ids, uptime=20) for i in "acd"] + [stateless("e", ids, uptime=uptime)]
+    look = cluster(*views, gone("b") if second is gone else member("b", ids, uptime=20), ids=ids)
+    config = SimpleNamespace(folder=str(tmp_path), restore=True, lock=str(tmp_path / "lock"))
+    host = SimpleNamespace(me="e", config=config, may_change=lambda _look: False, say=str)
+    assert OwnNode(host).restart_if_out_of_sync(look) is restarts
 
 
 @pytest.mark.parametrize("shown_by", ["jar", "node"])

@@ -6,8 +6,10 @@
 
 from __future__ import annotations
 
+import subprocess
+
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.via import lacks_files
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.via import find_notes, lacks_files
 
 HERE = {"my shop.toml", "jars", "state"}
 
@@ -26,3 +28,20 @@ HERE = {"my shop.toml", "jars", "state"}
 )
 def test_which_files_a_task_reads(name, arguments, lacks):
     assert lacks_files(name, arguments, HERE.__contains__) == lacks
+
+
+@pytest.mark.parametrize(
+    ("option", "folder"),
+    [(None, ".local/state/pragmatica.aether"), ("~/my notes", "my notes"), ("notes", "notes")],
+)
+def test_notes_of_drains_are_found_on_the_host(tmp_path, option, folder):
+    def finds():
+        home = {"HOME": str(tmp_path), "PATH": "/usr/bin:/bin"}
+        done = subprocess.run(find_notes(option), shell=True, cwd=tmp_path, env=home, check=False)
+        return done.returncode == 0
+
+    (tmp_path / folder).mkdir(parents=True)
+    (tmp_path / folder / "drain-n3-0a1b2c3d.json.lock").touch()
+    assert not finds()
+    (tmp_path / folder / "drain-n3-0a1b2c3d.json").touch()
+    assert finds()

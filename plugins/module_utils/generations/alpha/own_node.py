@@ -30,6 +30,7 @@ NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 ALONE, STUCK, FORMED = 20.0, 150.0, 30.0
 # Seconds after its start. The slowest node on a busy machine needed less than half of that.
 NEVER_READY = 90.0
+STAYS_SO = 8.0  # seconds after its start; a ready node that is out of sync then stays so
 TURN = 60.0  # seconds in which another keeper notices that its node is out of sync, and restarts it
 
 
@@ -77,7 +78,7 @@ class OwnNode:
         me = self.host.me
         own, uptime = look.members[me], look.uptimes.get(me, 0)
         is_fine = own.has_state if own.ready else uptime <= NEVER_READY
-        if is_fine or not self.host.may_change(look):
+        if is_fine or not (self.host.may_change(look) or self._holds_up_the_others(look)):
             self.behind_since = None
             return False
         now = time.monotonic()
@@ -149,6 +150,16 @@ class OwnNode:
             log("%s has not noticed that the majority is lost. The keeper makes it notice." % me)
             session.ask(me, v1.make_it_send)
             self.due = None
+
+    def _holds_up_the_others(self, look: Look) -> bool:
+        """Whether a new cluster waits for the own node alone, and in vain.
+
+        A node that is ready, and has missed the election of the leader, stays out of sync.
+        """
+        me, config = self.host.me, self.host.config
+        is_last = look.leader and {*look.healthy, me} == set(look.ids)
+        stays_so = look.members[me].ready and look.uptimes.get(me, 0) > STAYS_SO
+        return bool(is_last and stays_so and config.restore) and not is_locked(config.lock)
 
     def _is_spare(self, look: Look) -> bool:
         """Whether the cluster can lose the node now, and nobody changes anything."""
