@@ -17,7 +17,7 @@ from typing import Any
 from ...basics.errors import AetherError, Data, Options, explain, with_code
 from ...basics.findings import Finding
 from ...basics.times import utc
-from ...basics.waiting import SOON, Lasting, Polled, Waited
+from ...basics.waiting import FIRST_PAUSE, Lasting, Polled, Waited
 from ...cluster.model import Replacement
 from ...cluster.placement import only_on
 from ...cluster.refusals import found
@@ -164,7 +164,7 @@ class NodeChange:
             self.verify()
         if step.node != step.peers[-1]:
             return "%s runs as %s, and waits for the others." % (self.name, step.node_id)
-        self.waited = session.wait(self.has_formed, self.seat_timeout, longest_pause=SOON)
+        self.waited = session.wait(self.has_formed, self.seat_timeout, longest_pause=FIRST_PAUSE)
         if not self.waited.met:
             text = "After %.0f s: %s Is the network between them open? Then run the play again."
             text %= (self.waited.seconds, self.waited.last)

@@ -46,6 +46,7 @@ class Jars:
         self.running = {view.id for view in look.answering}
         self._look = look
         self._read: dict[str, bytes] = {}
+        self._stored: set[str] = set()  # the hosts are not asked for these again
         self._uses: dict[str, tuple[tuple[str, ...], tuple[Library, ...]]] = {}
 
     @cached_property
@@ -94,8 +95,9 @@ class Jars:
         return found
 
     def _read_uses(self, slices: list[str]) -> None:
-        """The hosts tell it. A JAR that none of them tells of is read here."""
-        scripts = {node: f.dependencies(slices) for node, f in self.folders.items() if slices}
+        """The hosts tell it. A JAR that is at hand, or that none of them tells of, is read here."""
+        asked = [name for name in slices if name not in self._stored]
+        scripts = {node: f.dependencies(asked) for node, f in self.folders.items() if asked}
         outputs = self._run(scripts).values()
         texts = [entry for output in outputs for entry in dependencies_in(output).items()]
         told = dict(sorted(texts))  # a damaged JAR has an empty text, which any other replaces
@@ -183,10 +185,12 @@ class Jars:
             if set(known.values()) != {sha1_of(data)}:
                 self.store(artifact, data)
             self._read[artifact] = data
+            self._stored.add(artifact)
 
     def complete(self, artifacts: Iterable[str]) -> list[str]:
         """Copy JARs to where they are missing. Returns those that are nowhere."""
-        late = [a for a, known in self.checksums(artifacts).items() if not all(known.values())]
+        asked = self.checksums(set(artifacts) - self._stored)
+        late = [artifact for artifact, known in asked.items() if not all(known.values())]
         found = {artifact: self.read(artifact) for artifact in late}
         for artifact, data in found.items():
             if data:
