@@ -23,6 +23,7 @@ from release import outage
 FIRST_WITHIN = 45  # seconds for the whole play
 BACK_WITHIN = 15  # seconds without an answer, for a version that cannot start
 ANSWERS_WITHIN = 30  # seconds after the last host has booted
+BOOTS_WITHIN = 300  # seconds; a boot ends when it is the turn of the host's node
 SAVED_WITHIN = 15  # seconds until the keepers have a release
 CUTS = 3  # of one cluster, because it takes longer to set it up
 
@@ -185,7 +186,7 @@ def boot_anew(cluster: Cluster) -> None:
     cluster.lose_power(*cluster.members)
     cluster.boot(*cluster.members)
     for host in cluster.members.values():
-        cluster.lab.pool.wait_until_booted(host)
+        cluster.lab.pool.wait_until_booted(host, BOOTS_WITHIN)
 
 
 def start_keepers(cluster: Cluster) -> None:

@@ -252,9 +252,9 @@ class Pool:
         while not self.powered(host) and supervisor.poll() is None:
             time.sleep(0.002)
 
-    def wait_until_booted(self, host: str) -> None:
+    def wait_until_booted(self, host: str, seconds: float = BOOT_TIMEOUT) -> None:
         """Until systemd says that it has started everything, sshd included. Asked without the network: a fault may be in force."""
-        end = time.monotonic() + BOOT_TIMEOUT
+        end = time.monotonic() + seconds
         while time.monotonic() < end and self.powered(host):
             if self.init_pid(host):
                 with contextlib.suppress(SandboxError, subprocess.TimeoutExpired):
@@ -267,7 +267,7 @@ class Pool:
                         return
             time.sleep(0.05)
         tail = "\n".join(self.console(host).splitlines()[-15:])
-        raise SandboxError("Host %s of pool %s did not come up within %d s; its console ends with:\n%s" % (host, self.name, BOOT_TIMEOUT, tail))
+        raise SandboxError("Host %s of pool %s did not come up within %d s; its console ends with:\n%s" % (host, self.name, seconds, tail))
 
     def powered(self, host: str) -> bool:
         """Whether anything runs in the host (or it is just booting)."""

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import contextlib
 from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
@@ -190,6 +192,20 @@ def test_an_application_with_its_minimum_stays(tmp_path, fault):
         assert list(result["release"]["missing"].values()) == [1]
         assert "runs 2 of 3 instances" in result["msg"]
         assert "DELETE" not in writes(result) and len(loaded(cluster)) >= 8
+
+
+def test_the_wait_for_the_rest_counts_for_the_time_that_a_version_is_watched(monkeypatch):
+    clock = SimpleNamespace(now=100.0)
+    monkeypatch.setattr(waiting, "time", SimpleNamespace(monotonic=lambda: clock.now))
+    monkeypatch.setattr(follow, "REST_WITHIN", 12.0)
+    monkeypatch.setattr(follow, "NewEvents", bool)
+    monkeypatch.setattr(follow, "has_minimum", lambda _look, _plan: True)
+    watch = follow.Watch(None, follow.SlicePlan(), "org.example:shop:1.0.0", accepts_minimum=True)
+    assert watch.left_to_watch(10.0) == 10.0 and not watch.gives_up_the_rest(None, 10.0)
+    clock.now += 8  # another try begins
+    assert watch.left_to_watch(10.0) == 2.0 and not watch.gives_up_the_rest(None, 2.0)
+    clock.now += 2
+    assert watch.gives_up_the_rest(None, 2.0)
 
 
 def test_an_application_below_its_minimum_is_not_released(tmp_path):

@@ -34,6 +34,11 @@ class Lasting:
         self._since = (self._since or now) if is_so else 0.0
         return bool(is_so) and now - self._since >= seconds
 
+    @property
+    def seconds(self) -> float:
+        """For how long it is so. 0 if it was not at the last look."""
+        return self._since and time.monotonic() - self._since
+
 
 @dataclass
 class Waited:

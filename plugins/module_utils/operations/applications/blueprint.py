@@ -439,6 +439,8 @@ class Change:
         # An old entry takes the place of an instance. That is no harm to a slice that must go.
         needed = set(plan.wanted).difference(self.plan.gone)
         self.session.entries.unwanted = self.plan.gone
+        timeout, stable_for = self.params["timeout"], self.params["stable_for"]
+        stable_for = watch.left_to_watch(stable_for) if watch else stable_for
 
         def poll() -> Polled:
             nonlocal late
@@ -452,10 +454,9 @@ class Change:
             late = ", ".join(sorted(self.baseline & ready - set(look.reliable_ids)))
             if not lagging.has_lasted(late, LAGGING) and late:
                 lacks.append("%s has not caught up" % late)
-            is_enough = bool(watch and watch.gives_up_the_rest(look))
+            is_enough = bool(watch and watch.gives_up_the_rest(look, stable_for))
             return is_enough or not lacks, progress(look, plan) or "".join(lacks[:1])
 
-        timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = first = self.session.wait(poll, timeout, stable_for, longest_pause=SOON)
         if not first.met and watch and watch.untaken and plan.applies:
             # A rejected blueprint must be removed, because the next leader would start it. The

@@ -93,9 +93,16 @@ class Watch:
     def is_enough(self, look: Look) -> bool:
         return self.accepts_minimum and has_minimum(look, self.plan)
 
-    def gives_up_the_rest(self, look: Look) -> bool:
-        """Whether enough runs, and the other instances have had their time."""
-        return self._minimum.has_lasted(self.is_enough(look), REST_WITHIN)
+    def gives_up_the_rest(self, look: Look, watched: float) -> bool:
+        """Whether enough runs, and the other instances have had their time.
+
+        ``watched``: seconds for which the wait goes on after that. They count for that time.
+        """
+        return self._minimum.has_lasted(self.is_enough(look), REST_WITHIN - watched)
+
+    def left_to_watch(self, seconds: float) -> float:
+        """Of the seconds that the slices have to stay active. Former tries count, too."""
+        return max(0.0, seconds - self._minimum.seconds)
 
     def check(self, look: Look) -> None:
         """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; Missing; or TryAgain."""
