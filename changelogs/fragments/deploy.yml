@@ -10,3 +10,4 @@ bugfixes:
   - deploy - removes no library from the hosts, and no version that the autoscaler may start again.
   - Versions such as ``1.2.3.Final`` and ``2026.01.05`` are written as the nodes write them.
   - An old entry of an instance that runs needs no attention in ``status``, and plays do not wait for it.
+  - undeploy - ends well if a node is stuck in unloading a slice, and names that node.

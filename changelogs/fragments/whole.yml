@@ -18,3 +18,4 @@ bugfixes:
   - After a power cut, keepers restore the state when all members are connected, and form a cluster
     without a leader anew after 30 seconds. They do not take a state for damaged while they read it.
   - The version of a migration may be above 1000, such as a date.
+  - If one member is out of sync when a cluster has formed anew, its keeper restarts it at once. The restore waited 30 seconds for it.
