@@ -74,7 +74,7 @@
 
     - name: Show the outcome and the slices
       ansible.builtin.debug:
-        msg: "{{ [aether__scaled.msg] + aether__slices.slice_table }}"
+        msg: "{{ aether__scaled.msg.splitlines() + aether__slices.slice_table }}"
       run_once: true
 
     - name: Return the cluster's lock

@@ -38,7 +38,7 @@
 
     - name: Show the outcome
       ansible.builtin.debug:
-        msg: "{{ aether__removed.msg }}"
+        msg: "{{ aether__removed.msg.splitlines() }}"
       run_once: true
 
     - name: Return the cluster's lock

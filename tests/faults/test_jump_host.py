@@ -185,7 +185,8 @@ def test_adopt(tmp_path):
 
 
 def test_on_rc4(tmp_path):
-    with with_files(Rc4Lab("t-gate-rc4", THREE, tmp_path), 3) as lab, behind_a_gate(lab):
+    lab = Rc4Lab("t-gate-rc4", THREE, tmp_path, founder_retires=True)
+    with with_files(lab, 3), behind_a_gate(lab):
         lab.variables["aether_keeper"] = False
         for name in ("site", "deploy", "rolling_restart", "full_restart"):
             play(lab, name, THREE)

@@ -260,7 +260,8 @@ def progress(look: Look, plan: SlicePlan) -> str:
     if not look.reliable:
         return NO_VIEW
     wanted, late = sum(plan.wanted.values()), too_few(look, plan)
-    leaving = sum(len(look.layout.hosts.get(artifact, ())) for artifact in plan.gone)
+    shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
+    leaving = sum(artifact in plan.gone for artifact, _node in shown)
     words = ["%d of %d instances run" % (wanted - sum(late.values()), wanted)] if wanted else []
     words += ["waiting for %s" % some([short(artifact) for artifact in late])] if late else []
     words += ["%d still to remove" % leaving] if leaving else []

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import reduce
 from typing import Any
 
 from ...api.client import Write
@@ -65,7 +66,7 @@ from .released import (
     read_documents,
 )
 from .runbook_program import scale_with_program
-from .words import continued, listed, refused
+from .words import continued, listed, outcome, refused, still_unloading
 
 SLICE_SPEC = {
     **required(artifact="str"),
@@ -86,7 +87,6 @@ LAGGING = 5.0  # seconds that a member may need to show a change, before it coun
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 RESTORE_TRIES = 3
 LEFT_SO = ("overruled", "no_cli")  # kinds of errors after which nothing is undone
-LINGERS = "%s is still unloading %s, and may answer for it. If that stays, run rolling_restart."
 DONE = {
     "scale": "scaled",
     "apply": "applied",
@@ -227,13 +227,12 @@ class Change:
         if plan.applies and self.blueprint:
             self.copy_jars({s.artifact for s in self.blueprint.slices})
         self.carry_out()
-        for artifact, node in sorted(self.session.entries.lingering):
-            self.remarks.append(LINGERS % (node, artifact))
+        self.remarks += still_unloading(self.session.entries.lingering)
         text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
         if plan.changes:
             verb = "would be" if self.session.check_mode else "is"
             name = self.params["artifact"] or self.id
-            text = "%s %s %s: %s." % (name, verb, DONE[plan.step], "; ".join(plan.changes))
+            text = outcome(" ".join([name, verb, DONE[plan.step]]), plan, name.partition(":")[0])
         return self.result(text, predicted=self.session.check_mode)
 
     def carry_out(self) -> None:
@@ -514,7 +513,7 @@ class Change:
 
     def result(self, text: str, predicted: bool = False) -> Data:
         """``predicted``: in check mode."""
-        text = " ".join([text, *self.remarks]).strip()
+        text = reduce(continued, self.remarks, text).strip()
         common = common_result(self.session, self.look, self.waited, msg=text, remarks=self.remarks)
         if not self.look.reliable:
             return common

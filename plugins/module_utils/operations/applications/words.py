@@ -11,13 +11,13 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from ...basics.errors import AetherError, explain
 from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base, is_artifact
-from ...cluster.report import columns, short
+from ...cluster.report import columns, short, some
 from ...cluster.slice_plan import SlicePlan
 from .. import through
 
@@ -71,9 +71,27 @@ def group_once(lines: Sequence[str]) -> list[str]:
     return [*(prefix.sub("", line) for line in lines), "The group is %s." % group]
 
 
+def outcome(head: str, plan: SlicePlan, group: str) -> str:
+    """One sentence for a few slices, else a table. ``head``: says the ``group``."""
+    if len(plan.slices) < OFTEN:
+        return "%s: %s." % (head, "; ".join(plan.changes))
+    return "\n".join([head + ".", *change_lines(plan, group)])
+
+
+def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
+    """The remark about instances that are stuck in their removal. ``places``: (artifact, node)."""
+    slices = some(sorted({short(artifact) for artifact, _node in places}))
+    nodes = ", ".join(sorted({node for _artifact, node in places}))
+    text = (
+        "%s may still answer on %s, where the unloading hangs. If that stays, run rolling_restart."
+    )
+    return [text % (slices, nodes)] if places else []
+
+
 def change_lines(plan: SlicePlan, group: str) -> list[str]:
     """A table of the slices that change, and the other changes. ``group``: was said already."""
-    subjects = {change: change.partition(" ")[0].rstrip(":") for change in plan.changes}
+    changes = plan.gone if plan.step == "delete" else plan.changes
+    subjects = {change: change.partition(" ")[0].rstrip(":") for change in changes}
     changed = sorted({base(subject) for subject in subjects.values() if subject in plan.wanted})
     former = {base(a): (_version(a), count) for a, count in plan.before.items() if count}
     new = {base(a): (_version(a), s.instances) for a, s in plan.slices.items() if s.instances}
