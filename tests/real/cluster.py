@@ -115,6 +115,7 @@ class Cluster:
     def play_first(self, name: str, members: Mapping[str, str], *arguments: str) -> None:
         result = self.play(name, members, *arguments)
         if result.code:
+            self.keep(name + time.strftime(" failed %H%M%S"), result.output)
             message = "%s, which had to come first, failed: %s"
             raise ScenarioFailed(message % (name, judge.reason(result.output)))
 

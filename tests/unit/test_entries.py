@@ -31,10 +31,11 @@ def states(monkeypatch):
             assert seen[0].instances == seen[1].instances
             return [instance.state for instance in seen[0].instances]
 
+        known.unwanted = gone
         first = look(100.0, state)
         if between:
             look(100.0, between)
-        known.started, known.unwanted = started, gone
+        known.started = started
         return first, look(100.0 + after, state), known.notes
 
     return look_twice
@@ -68,6 +69,11 @@ def test_an_unwanted_slice_is_gone_when_its_node_has_unloaded_it(states):
 def test_an_unwanted_slice_that_is_stuck_in_its_removal_counts_as_gone(states, state):
     assert states(state, loaded=True, gone=[CART])[:2] == ([state], [])
     assert states("ACTIVE", loaded=True, gone=[CART])[1] == ["ACTIVE"]
+
+
+@pytest.mark.parametrize("loaded", [True, False])
+def test_also_if_its_entry_changes_all_the_time(states, loaded):
+    assert states("UNLOAD", loaded, between="UNLOADING", gone=[CART])[1] == []
 
 
 @pytest.mark.parametrize(

@@ -47,6 +47,7 @@ class Entries:
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self._since: dict[Instance, float] = {}
+        self._unwanted_since: dict[str, float] = {}
 
     def corrected(self, views: Sequence[View]) -> list[View]:
         """The views with old entries as their nodes tell.
@@ -57,6 +58,7 @@ class Entries:
         told = Counter(entry for view in views for entry in {*view.instances})
         self._since = {entry: self._since.get(entry, now) for entry in told}
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
+        self._unwanted_since = {a: self._unwanted_since.get(a, now) for a in self.unwanted}
         self.lingering = set()
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
@@ -64,9 +66,12 @@ class Entries:
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
-            if runs and state in LEAVING and entry.artifact in self.unwanted and age >= OLD_AFTER:
+            # Such an entry may come and go, or change its state, so its own age says nothing.
+            is_overdue = now - self._unwanted_since.get(entry.artifact, now) >= OLD_AFTER
+            if is_overdue and entry.node in loaded and (state in LEAVING or not runs):
                 true[entry] = []
-                self.lingering.add(place)
+                self.lingering.update([place] if runs else [])
+                continue
             known = WHILE_LOADED if runs else WHILE_NOT_LOADED
             # A node lists loaded and active slices alike, so only another member shows more.
             is_outdated = state == LOADED and place in in_other_state
