@@ -3,9 +3,7 @@ minor_changes:
     library or called slice is missing, or that needs a newer library than the nodes have loaded.
   - deploy - shows a table of the slices that change, and one line for each reason of a refusal. The tables of ``status`` and ``slices`` are narrower.
 bugfixes:
-  - A blueprint is applied again when the product has removed it because a caller started too early, and never while its removal goes on.
-  - A restore, also by the keepers, applies such a blueprint again, too. A new version gets fewer tries, so that the former one is back soon.
-  - An instance that has failed no longer counts as started when its node writes ``ACTIVE`` while it cleans up. ``deploy`` waited a minute for it.
+  - deploy, restores and keepers apply a blueprint again when the product has removed it because a caller started too early.
   - deploy - an application with the minimum of each slice stays, with a warning. ``release.missing`` has the instances that it lacks.
   - deploy - removes no library from the hosts, and no version that the autoscaler may start again.
   - Versions such as ``1.2.3.Final`` and ``2026.01.05`` are written as the nodes write them.

@@ -7,8 +7,7 @@ bugfixes:
   - If the members also use a remote repository, a restore goes on when no host has a JAR.
   - A slice keeps its number of instances when members restart or leave, and when the leader changes.
     Each restart could cost an instance until none was left.
-  - Old entries of slices make neither deploy nor a change of members wait or fail. deploy warns if a
-    node keeps the former version loaded.
+  - deploy warns if a node keeps the former version loaded.
   - Keepers, changes of members and deploy put the released version back when the product's autoscaler
     has started an older one, and status names that.
   - A slice that the autoscaler has scaled is saved with its whole blueprint, and comes back after a
