@@ -364,3 +364,264 @@ releases:
         name: alert_rules
         namespace: null
     release_date: '2026-12-22'
+  0.5.0:
+    changes:
+      bugfixes:
+      - A cluster that cannot be reached is not reported as one without a majority.
+      - A file that a play cannot write, on the controller or on a host, is found
+        before the first change.
+      - A keeper whose node becomes the leader copies the state to ``aether_state_copy``.
+        A slow copy does not keep it from saving.
+      - A node that loses a connection right after its start is started again. The
+        play took the network for blocked.
+      - A play can read the defaults of a role after it again, and ``aether_preflight``
+        takes all its former parameters.
+      - A release and the trial of an upgrade fail without a good answer to ``aether_check_path``.
+        Values of ``aether_check_headers`` may be numbers.
+      - A restart that ``aether_window`` has ended goes on for a week at most. Later
+        restarts leave no member out.
+      - A slice keeps its number of instances when members restart or leave, and when
+        the leader changes. Each restart could cost an instance until none was left.
+      - A slice that the autoscaler has scaled is saved with its whole blueprint,
+        and comes back after a power cut.
+      - A task ends with its run, also after SIGKILL and on the host of ``aether_via``.
+        It first starts a member that it has stopped. SIGHUP and SIGQUIT return the
+        lock.
+      - After a power cut, keepers restore the state when all members are connected,
+        and form a cluster without a leader anew after 30 seconds. They do not take
+        a state for damaged while they read it.
+      - An empty ``aether_monitoring_prometheus_service``, ``aether_monitoring_promtool``
+        or ``aether_tls_cryptography_package`` means none again.
+      - An old entry of an instance that runs needs no attention in ``status``, and
+        plays do not wait for it.
+      - An upgrade that was interrupted in its trial repeats it before the next member
+        stops.
+      - Facts that the inventory uses are gathered also if a cache has them.
+      - If one member is out of sync when a cluster has formed anew, its keeper restarts
+        it at once. The restore waited 30 seconds for it.
+      - If the members also use a remote repository, a restore goes on when no host
+        has a JAR.
+      - In a play of your own, each task of a module that asks the cluster loaded
+        the whole collection again, which took 0.4 s.
+      - Keepers restart nodes that are out of sync one after the other.
+      - Keepers, changes of members and deploy put the released version back when
+        the product's autoscaler has started an older one, and status names that.
+      - Line ends and a byte-order mark are taken off values of one line, also in
+        ``aether_config``. A node with such a value gets the corrected one at its
+        next restart. ``aether_jar_sha256`` may be a line of ``sha256sum``.
+      - Messages of plays name variables, and messages of your own tasks name options.
+      - No member is restarted if the JAR of a slice that runs is nowhere, or if a
+        drop-in would replace its command line.
+      - No play overwrites a unit or aether.toml that the collection has not written.
+        The refusal names the play adopt.
+      - Plays and keepers wait less for a member whose host is down.
+      - The check of a database uses ``host``, ``port`` and ``database`` if they stand
+        beside ``async_url``, as the nodes do. It knows reserved connections, and
+        the limits of a user and a database. An IPv6 address in the URL needs ``host``.
+      - The filter ``node_service`` takes the step of ``results_of`` again. Five filters
+        that are gone name the new way.
+      - The note of a drain does not keep ``site`` from starting a cluster, and a
+        good restart leaves none.
+      - The version of a migration may be above 1000, such as a date.
+      - Under AWX and ansible-runner, a play that needs a confirmation is refused
+        without ``aether_yes``. It waited for good.
+      - Versions of applications are ordered as Maven orders them, so 1.0.0-rc1 comes
+        before 1.0.0.
+      - Versions such as ``1.2.3.Final`` and ``2026.01.05`` are written as the nodes
+        write them.
+      - What ``deploy`` has released is saved without its file, also after a repair
+        or after the autoscaler. The file is accepted with its own id.
+      - With ``api=auto`` most endpoints choose the dialect. Before, a single one
+        could.
+      - aether_artifact - with ``aether_via``, or with ``endpoints`` of the inventory,
+        the JAR gets to the hosts' disks. If it cannot, the task warns.
+      - aether_info - ``settled`` is false if no member shows the slices.
+      - aether_keeper - a keeper finds the node's JAR also if ``aether_install_dir``
+        is set.
+      - deploy - an application with the minimum of each slice stays, with a warning.
+        ``release.missing`` has the instances that it lacks.
+      - deploy - needs no ssh if the cluster asks its own repository first, and takes
+        a blueprint that is on the host of ``aether_via``.
+      - deploy - removes no library from the hosts, and no version that the autoscaler
+        may start again.
+      - deploy warns if a node keeps the former version loaded.
+      - deploy, restores and keepers apply a blueprint again when the product has
+        removed it because a caller started too early.
+      - keepers - after a power cut, they do not wait two minutes for a keeper of
+        the first kind on the leader's host.
+      - status does not count on a member that a peer list has at a former address.
+      - undeploy - ends well if a node is stuck in unloading a slice, and names that
+        node.
+      - upgrade restarts a member that runs another release than its link names.
+      minor_changes:
+      - A Java 25 in ``/usr/lib/jvm`` or ``/opt`` is used if ``java`` is too old,
+        and the Python of Ansible if ``/usr/bin/python3`` is. ``preflight`` says when
+        a system has no package of Java 25.
+      - A saved state has the JARs from the hosts' disks, so it rebuilds a cluster
+        on fresh hosts. That holds for ``save_state``, ``full_restart`` and the keepers.
+        A restore puts the JARs where the nodes look, also one on a host or by the
+        keepers.
+      - Aether 1.0.0-rc1, rc2 and rc3 are refused by their name, with the code ``release``.
+        Keepers and the boot helper leave their nodes alone.
+      - Alerts have the annotation ``runbook_url`` only if ``aether_monitoring_runbook_url``
+        is set. Its default named a page that does not exist.
+      - Applications, migrations, saved states and keepers support Aether 1.0.0-rc4.
+        Fewer than 3 instances are refused before anything is sent, and a state of
+        the April builds can be restored there. Keepers of rc4 restart nothing.
+      - Every play works behind a jump host, without a variable. If the controller
+        reaches the hosts by ssh only, the requests go through them.
+      - In ``ansible-doc -l``, what is only a part of a role or a play says so first.
+      - In a job of AWX, ansible-runner or a pipeline, ``save_state`` leaves a copy
+        on the hosts. Bundles and saved states go to the job's artifacts or to ``aether_artifacts_dir``,
+        and a play warns of each file that will be lost.
+      - Notes of drains lie on the hosts, so any controller finishes an interrupted
+        drain.
+      - On Aether 1.0.0-rc4, ``site`` forms a cluster, and forms it anew after a halt
+        or a power cut. ``add_node``, ``remove_node``, ``upgrade``, ``full_restart``
+        and ``recover`` form it anew with a downtime, and ask first. The inventory
+        needs ``aether_cluster_secret``.
+      - The build that earlier pages called 1.0.0-rc1 is called the April candidate.
+        The published 1.0.0-rc1 is another release.
+      - The plan measures the processors of the hosts only if it could refuse because
+        of them, so not for ``add_node``, ``full_restart``, or with ``aether_allow_overload``.
+        Its result ``capacity`` then has the load that the nodes tell.
+      - The play ``adopt`` takes over a cluster that was installed by hand, one member
+        at a time, with its release, its configuration and the JARs of its slices.
+        With ``--check`` it prints the variables for the inventory.
+      - The play ``uninstall`` removes a cluster from its hosts. Saved states stay
+        unless ``aether_remove_states`` is set.
+      - The plays ``status`` and ``preflight`` name the release of Aether. ``preflight``
+        downloads the JAR of ``aether_jar_url`` to the controller for that.
+      - The plays refuse parts of a command that would have no effect, or another
+        one than they say, such as ``-c local``, ``--step``, ``deploy --limit`` or
+        ``-e check_path=...``.
+      - The plays that change members are faster. They leave out visits to hosts that
+        have nothing to install and no keeper to stop, and with pipelining the cluster's
+        lock needs no module.
+      - The variables of deploy, undeploy, scale_slices and migrations begin with
+        ``aether_``, such as ``aether_blueprint`` and ``aether_migration_retry``.
+        Their former names work as before.
+      - With ``aether_purge``, drop-ins and files of others stay on the host.
+      - With ``aether_via``, only the requests go through that host, which needs no
+        httpx any more. Saved states are written on the controller.
+      - With only ``cluster_secret``, a node of 1.0.0-rc4 that demands an API key
+        gets the admin key that follows from the secret. So a keeper without ``aether_keeper_api_key``
+        now gets the secret, also without TLS.
+      - '``aether_host_info`` returns ``last_id``, ``aether_service`` has the option
+        ``identity``, and ``aether_state_info`` has ``refuse_unfit``.'
+      - '``aether_plan_info``, ``aether_node``, ``aether_quorum_check`` and ``aether_drain``
+        know Aether 1.0.0-rc4. A member is replaced under a fresh id, and a drain
+        cannot be undone there. This is built from its sources, not yet run on a real
+        node.'
+      - '``upgrade`` leads from 1.0.0-alpha or the April candidate to 1.0.0-rc4 with
+        the applications, and back if the new cluster does not form.'
+      - aether_monitoring - the alerts AetherClusterHalted and AetherMemberEnded,
+        for 1.0.0-rc4.
+      - aether_node - the option ``check_headers``, and with it ``aether_check_headers``,
+        count for the trial of an upgrade.
+      - aether_service - the option ``snapshot`` keeps files on the disk, and puts
+        them back later.
+      - deploy - copies the libraries of ``[shared]`` and ``[infra]``, and so do changes
+        of members and restores. It refuses a new slice whose library or called slice
+        is missing, or that needs a newer library than the nodes have loaded.
+      - deploy - shows a table of the slices that change, and one line for each reason
+        of a refusal. The tables of ``status`` and ``slices`` are narrower.
+      - full_restart, recover - before a node stops, a scratch node starts on each
+        host with the new JAR and configuration, in a network of its own. If it fails,
+        the play refuses with the node's reason. ``aether_scratch_node=false`` does
+        without it.
+      - full_restart, recover - if the cluster does not form or get its state, the
+        former release and configuration come back with the state. The play fails,
+        and says how long the cluster was down. ``aether_go_back=false`` leaves the
+        nodes as they are.
+      - rehearse - the new play starts three nodes of the inventory's JAR on one host,
+        apart from the cluster, and shows in a table whether they do what the plays
+        rely on. The module ``aether_rehearsal`` does the work.
+      - site copies the JARs of slices to hosts that lack them, with the new module
+        aether_slice_jars.
+      - status shows the node ids of 1.0.0-rc4, and names a halted cluster, one that
+        waits to form, a rebooted host and an open replacement.
+      - status, site and every change of members compare what runs on the hosts with
+        the inventory - command line, drop-ins, addresses in peer lists, release,
+        configuration and JARs. Without ssh or root, status says that it has not compared
+        them.
+      release_summary: The plays operate Aether 1.0.0-rc4, which is built from its
+        sources, not yet run on a real node. They release applications of several
+        slices, take over a cluster that was installed by hand, and work behind a
+        jump host. New plays are adopt, rehearse and uninstall.
+    fragments:
+    - adopt.yml
+    - anew.yml
+    - applications-on-rc4.yml
+    - compat.yml
+    - deploy.yml
+    - drift.yml
+    - evidence.yml
+    - jump.yml
+    - kinds.yml
+    - manual.yml
+    - rehearse.yml
+    - replace.yml
+    - restart.yml
+    - speed.yml
+    - summary.yml
+    - which.yml
+    - whole.yml
+    modules:
+    - description: Part of play adopt \- prepare a host whose node was installed by
+        hand
+      name: aether_adopt
+      namespace: ''
+    - description: Part of play adopt \- compare nodes that were installed by hand
+        with the inventory
+      name: aether_adopt_check
+      namespace: ''
+    - description: Part of play adopt \- read a node that was installed by hand
+      name: aether_adopt_info
+      namespace: ''
+    - description: Part of play rehearse \- try what the plays rely on, with three
+        nodes on one host
+      name: aether_rehearsal
+      namespace: ''
+    - description: Part of several plays \- start nodes that reach nothing, to see
+        whether they start
+      name: aether_scratch
+      namespace: ''
+    - description: Part of role aether\_plan \- copy JARs of slices to the hosts that
+        lack them
+      name: aether_slice_jars
+      namespace: ''
+    - description: Part of play uninstall \- remove the node, the keeper and the exporter
+        from a host
+      name: aether_uninstall
+      namespace: ''
+    plugins:
+      filter:
+      - description: Part of role aether\_install \- why the collection cannot operate
+          the release of a JAR
+        name: jar_refusal
+        namespace: null
+      - description: Part of role aether\_install \- whether a host lacks a folder,
+          or has it with another owner or mode
+        name: lacks_folders
+        namespace: null
+      - description: Part of play full\_restart \- what a host keeps, so that a full
+          restart can be undone
+        name: note_for_way_back
+        namespace: null
+      - description: Part of role aether\_keeper \- whether the state of a cluster
+          with this API can be saved
+        name: shows_state
+        namespace: null
+      - description: Part of several plays \- how many nodes start at the same time
+          when the newest plan forms a cluster
+        name: starts_at_once
+        namespace: null
+      - description: Part of play uninstall \- what is removed from which host
+        name: uninstall_plan
+        namespace: null
+      - description: Part of play full\_restart \- plan how the former cluster comes
+          back after a full restart has failed
+        name: way_back
+        namespace: null
+    release_date: '2026-12-27'

@@ -5,24 +5,28 @@
 # Every name that a release has offered to its users. test_public_names.py fails if one is gone.
 # Nothing is ever removed here. Before a release, add its new names.
 variable:
-  [aether_address, aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small, aether_api,
-   aether_api_key, aether_api_keys, aether_app_access, aether_app_http_port, aether_auto_revert,
-   aether_baseline, aether_blueprint_files, aether_break_lock, aether_bundle, aether_bundle_dir,
-   aether_bundle_lines, aether_ca_path, aether_capacity_file, aether_change, aether_check_headers,
-   aether_check_path, aether_cli, aether_client_cert, aether_client_key, aether_cluster_name,
-   aether_cluster_port, aether_cluster_protocol, aether_cluster_secret, aether_config,
-   aether_config_dir, aether_confirm_dead, aether_connect_timeout, aether_data_dir, aether_disk_mb,
-   aether_doing, aether_download_dir, aether_drain, aether_drain_allow, aether_drain_timeout,
-   aether_environment, aether_extra_env, aether_fail_on, aether_finish, aether_gc,
-   aether_gone_timeout, aether_group, aether_heal_attempts, aether_heal_pause,
-   aether_healthy_deadline, aether_heap, aether_host_config, aether_in_process, aether_install_dir,
-   aether_jar, aether_jar_sha256, aether_jar_url, aether_jars, aether_java, aether_java_install,
+  [aether_address, aether_adopt_accept, aether_allow_closed_routes, aether_allow_downtime,
+   aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
+   aether_allow_starting, aether_allow_swap, aether_allow_unplaceable, aether_api, aether_api_key,
+   aether_api_keys, aether_app_access, aether_app_http_port, aether_artifact, aether_artifacts_dir,
+   aether_auto_revert, aether_baseline, aether_blueprint, aether_blueprint_files, aether_break_lock,
+   aether_bundle, aether_bundle_dir, aether_bundle_lines, aether_ca_path, aether_capacity_file,
+   aether_change, aether_check_headers, aether_check_path, aether_cli, aether_client_cert,
+   aether_client_key, aether_cluster_name, aether_cluster_port, aether_cluster_protocol,
+   aether_cluster_secret, aether_compare_hosts, aether_config, aether_config_dir,
+   aether_confirm_dead, aether_connect_timeout, aether_data_dir, aether_disk_mb, aether_doing,
+   aether_download_dir, aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment,
+   aether_extra_env, aether_fail_on, aether_finish, aether_gc, aether_go_back, aether_gone_timeout,
+   aether_group, aether_heal_attempts, aether_heal_pause, aether_healthy_deadline, aether_heap,
+   aether_host_config, aether_in_process, aether_install_dir, aether_instances, aether_jar,
+   aether_jar_sha256, aether_jar_url, aether_jars, aether_java, aether_java_install,
    aether_java_options, aether_java_package, aether_java_version, aether_join_heal_attempts,
    aether_keep_lists, aether_keep_releases, aether_keeper, aether_keeper_api_key, aether_keeper_dir,
    aether_keeper_listen, aether_keeper_packages, aether_keeper_port, aether_keeper_python,
    aether_keeper_service_name, aether_keeper_versions, aether_leader_timeout, aether_leader_too,
    aether_leaving, aether_lock, aether_lock_path, aether_lock_planning_seconds, aether_lock_seconds,
-   aether_make_room, aether_management_port, aether_migration_timeout, aether_min_healthy_time,
+   aether_make_room, aether_management_port, aether_migration_baseline, aether_migration_retry,
+   aether_migration_timeout, aether_migration_version, aether_min_healthy_time,
    aether_monitoring_alertmanagers, aether_monitoring_api, aether_monitoring_api_key,
    aether_monitoring_ca_path, aether_monitoring_certificate_days, aether_monitoring_client_cert,
    aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
@@ -39,21 +43,22 @@ variable:
    aether_monitoring_venv, aether_monitoring_window, aether_must_have_state, aether_new_nodes,
    aether_node_id, aether_not_yet, aether_old_host, aether_operation, aether_overrides,
    aether_pause, aether_preflight_accept, aether_preflight_key_role, aether_preflight_listen,
-   aether_preflight_stop, aether_preflight_wait, aether_profile, aether_purge, aether_read_timeout,
-   aether_ready_timeout, aether_recover, aether_release, aether_release_file, aether_remove,
-   aether_remove_dead, aether_replace, aether_report_dir, aether_repositories, aether_restart_hook,
-   aether_restart_sec, aether_restart_token, aether_restore, aether_restore_timeout,
-   aether_revert_after, aether_roll_lists, aether_scale_timeout, aether_serial, aether_service_name,
-   aether_since, aether_stand_in, aether_state_allow, aether_state_copy, aether_state_dir,
-   aether_state_host, aether_state_overwrite, aether_state_path, aether_state_source,
-   aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_thresholds,
-   aether_tls, aether_tls_before, aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name,
-   aether_tls_ca_passphrase, aether_tls_cert, aether_tls_cryptography_package, aether_tls_days,
-   aether_tls_key, aether_tls_own_ca, aether_tls_renew_days, aether_trial_seconds, aether_use_proxy,
-   aether_user, aether_user_group, aether_validate_certs, aether_via, aether_window,
-   aether_window_seconds, aether_yes, allow_closed_routes, allow_downtime, allow_starting,
-   allow_swap, allow_unplaceable, artifact, baseline, blueprint, instances, prune, retry,
-   rollback_on_failure, version]
+   aether_preflight_stop, aether_preflight_wait, aether_profile, aether_prune, aether_purge,
+   aether_read_timeout, aether_ready_timeout, aether_recover, aether_rehearsal_java_options,
+   aether_release, aether_release_file, aether_remove, aether_remove_dead, aether_remove_states,
+   aether_replace, aether_report_dir, aether_repositories, aether_restart_hook, aether_restart_sec,
+   aether_restart_token, aether_restore, aether_restore_timeout, aether_revert_after,
+   aether_roll_lists, aether_rollback_on_failure, aether_scale_timeout, aether_scratch_node,
+   aether_serial, aether_service_name, aether_since, aether_stand_in, aether_state_allow,
+   aether_state_copy, aether_state_dir, aether_state_host, aether_state_overwrite,
+   aether_state_path, aether_state_source, aether_stop_timeout, aether_sync_attempts,
+   aether_sync_interval_ms, aether_thresholds, aether_tls, aether_tls_before, aether_tls_ca,
+   aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase, aether_tls_cert,
+   aether_tls_cryptography_package, aether_tls_days, aether_tls_key, aether_tls_own_ca,
+   aether_tls_renew_days, aether_trial_seconds, aether_use_proxy, aether_user, aether_user_group,
+   aether_validate_certs, aether_via, aether_window, aether_window_seconds, aether_yes,
+   allow_closed_routes, allow_downtime, allow_starting, allow_swap, allow_unplaceable, artifact,
+   baseline, blueprint, instances, prune, retry, rollback_on_failure, version]
 environment:  # with the option that it stands for
   {AETHER_API: api, AETHER_API_KEY: api_key, AETHER_CA_PATH: ca_path,
    AETHER_CLIENT_CERT: client_cert, AETHER_CLIENT_KEY: client_key,
@@ -62,10 +67,11 @@ environment:  # with the option that it stands for
    AETHER_RETIRED: retired, AETHER_USE_PROXY: use_proxy, AETHER_VALIDATE_CERTS: validate_certs,
    AETHER_VOTERS: members}
 play:
-  [add_node, authority, capacity, change_members, change_one_by_one, check_inventory, deploy,
-   full_restart, keeper, migrations, monitoring, preflight, recover, remove_node, remove_one, remove_plan,
-   replace_node, require_cluster, restore_state, rolling_restart, save_state, scale_slices, site,
-   slices, status, support_bundle, thresholds, undeploy, upgrade, verify]
+  [add_node, adopt, authority, capacity, change_members, change_one_by_one, check_inventory, deploy,
+   form_anew, full_restart, keeper, migrations, monitoring, preflight, recover, rehearse,
+   remove_node, remove_one, remove_plan, replace_node, require_cluster, restore_state,
+   rolling_restart, save_state, scale_slices, site, slices, status, support_bundle, thresholds,
+   undeploy, uninstall, upgrade, verify]
 tasks_from:  # of roles, as their pages name them
   {aether_install: [main, verify], aether_lock: [main, begin, free, keep, take],
    aether_tls: [main, authority, from_authority]}
@@ -178,17 +184,19 @@ parameters_of_role:
      aether_tls_cert, aether_tls_cryptography_package, aether_tls_days, aether_tls_key,
      aether_tls_own_ca, aether_tls_renew_days, aether_user, aether_user_group]
 module:
-  [aether_application, aether_artifact, aether_blueprint, aether_capacity_info,
-   aether_config_check, aether_database_info, aether_deploy, aether_drain, aether_host_info, aether_info,
-   aether_inventory_check, aether_lock, aether_node, aether_plan_info, aether_preflight,
-   aether_preflight_info, aether_quorum_check, aether_reach_info, aether_service, aether_settings,
-   aether_start_check, aether_start_info, aether_state, aether_state_info, aether_support_bundle,
-   aether_support_info, aether_threshold]
+  [aether_adopt, aether_adopt_check, aether_adopt_info, aether_application, aether_artifact,
+   aether_blueprint, aether_capacity_info, aether_config_check, aether_database_info, aether_deploy,
+   aether_drain, aether_host_info, aether_info, aether_inventory_check, aether_lock, aether_node,
+   aether_plan_info, aether_preflight, aether_preflight_info, aether_quorum_check,
+   aether_reach_info, aether_rehearsal, aether_scratch, aether_service, aether_settings,
+   aether_slice_jars, aether_start_check, aether_start_info, aether_state, aether_state_info,
+   aether_support_bundle, aether_support_info, aether_threshold, aether_uninstall]
 filter:
   [alert_rules, command_line, environment_lines, exporter_files, installed_collection, jar_checksum,
-   keeper_files, lock_verdict, machines, members, newest_state, node_secrets, node_service,
-   pauses, plain_value, planned, preflight_hosts, results_of, retired, steps_left, unchecked,
-   uses_facts, watching, without_credentials, wrong_old_host]
+   jar_refusal, keeper_files, lacks_folders, lock_verdict, machines, members, newest_state,
+   node_secrets, node_service, note_for_way_back, pauses, plain_value, planned, preflight_hosts,
+   results_of, retired, shows_state, starts_at_once, steps_left, unchecked, uninstall_plan,
+   uses_facts, watching, way_back, without_credentials, wrong_old_host]
 refused_filter:
   [disk_lists, elsewhere, former, halted, looked_at, marked, node_configuration, preflight_targets,
    preflight_unanswered, program_files, restarted, service_name, stale, state_folder_lines, typed,
@@ -221,7 +229,7 @@ alert:  # with its severity
    AetherMembersDisagree: critical, AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical,
    AetherNoMargin: warning, AetherNobodyAnswers: critical, AetherQuorumLost: critical,
    AetherScaleIn: info, AetherScaleOut: warning, AetherSlicesMissing: warning,
-   AetherStateNotSaved: warning}
+   AetherStateNotSaved: warning, AetherClusterHalted: critical, AetherMemberEnded: critical}
 default:  # of variables
   {aether_allow_even: false, aether_allow_overload: false, aether_allow_small: false,
    aether_api: auto, aether_app_access: api_key, aether_app_http_port: 8070,
@@ -532,7 +540,8 @@ results:
   aether_application:
     [actions, api, application_table, applications, cluster, database_table, databases, endpoints,
      failure, msg, quorum, slice_table, waited]
-  aether_artifact: [actions, api, artifact, cluster, endpoints, failure, msg, quorum, waited]
+  aether_artifact:
+    [actions, api, artifact, cluster, endpoints, failure, msg, not_on_disks, quorum, waited]
   aether_blueprint:
     [actions, api, blueprint, cluster, endpoints, failure, instances, msg, quorum, remarks,
      rolled_back, true_after, waited]
@@ -545,14 +554,15 @@ results:
   aether_drain:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
-    [active, default_group, enabled, fenced, full_restart, group_exists, has_secrets, has_states,
-     java_version, machine, makes_group, marker, node_id, obstacles, paths, peers, release,
-     releases, reload_needed, removable, restart_since, restarted_for, user_exists,
-     repositories]
+    [active, changed_since_start, command, default_group, digests, drop_ins, enabled, fenced,
+     foreign, full_restart, group_exists, has_secrets, has_states, jar_releases, java, java_version,
+     last_id, machine, makes_group, marker, node_id, obstacles, paths, peers, python, release,
+     releases, reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
+     user_exists]
   aether_info:
     [actions, answer, api, attention, cluster, complete, document, endpoints, failure, imbalance,
-     keepers, lists, majority, msg, not_activated, quorum, removed_blueprints, settled, slice_table,
-     slices, table, troubles, unsettled, waited]
+     keepers, lists, majority, msg, node_ids, not_activated, quorum, release, removed_blueprints,
+     settled, slice_table, slices, table, troubles, unsettled, waited]
   aether_inventory_check: [msg, report, translated]
   aether_lock: [boot, expiring, held, holder, msg]
   aether_node:
@@ -563,13 +573,13 @@ results:
     [actions, api, capacity, cluster, endpoints, failure, msg, plan, quorum, slices, waited]
   aether_preflight: [failure, findings, lines, msg, ready]
   aether_preflight_info:
-    [active, apt, clock, cores, disks, java_version, listen_errors, memory_mb, node_id, nonce,
-     obstacles, peers, ports, releases, spare_port, unprivileged_port_start,
-     package_manager]
+    [active, apt, clock, cores, disks, jar_releases, java, java_version, keeper_without_httpx,
+     lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles, package_manager,
+     peers, ports, releases, spare_port, unprivileged_port_start]
   aether_quorum_check:
     [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, waited]
   aether_reach_info: [arrived, probes]
-  aether_service: [changed_files, start]
+  aether_service: [changed_files, note, start]
   aether_settings: [actions, api, cluster, endpoints, failure, msg, quorum, settings, waited]
   aether_start_check: [actions, answered, api, endpoints, failure, findings, msg, node, waited]
   aether_start_info: [start]
@@ -583,3 +593,10 @@ results:
   aether_support_bundle: [findings, msg, path]
   aether_support_info: [clock, disks, files, findings, lock, service, silent]
   aether_threshold: [actions, api, cluster, endpoints, failure, msg, quorum, threshold, waited]
+  aether_adopt: [changed_files]
+  aether_adopt_check: [inventory, members, msg]
+  aether_adopt_info: [adopted, node, problems]
+  aether_rehearsal: [not_good, path, release, rows, table]
+  aether_scratch: [nodes]
+  aether_slice_jars: [actions, msg]
+  aether_uninstall: [parts]
