@@ -55,3 +55,10 @@ def test_a_generation_knows_no_other_one():
         if isinstance(node, ast.ImportFrom) and names & set((node.module or "").split("."))
     ]
     assert folders and found == []
+
+
+def test_only_a_generation_knows_its_paths():
+    """One file tells the releases apart by their paths."""
+    files = [path for path in ROOT.rglob("*.py") if "generations" not in path.parts]
+    found = [path.name for path in files if '"/api/' in path.read_text(encoding="utf-8")]
+    assert found == ["node_release.py"]

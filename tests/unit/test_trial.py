@@ -18,6 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
 from simnode.testing import SimCluster
+from simrc4.testing import Cluster
 
 
 def answers(member, seconds, problem="", count=10):
@@ -65,6 +66,24 @@ def on_trial(monkeypatch):
 
 def test_a_member_as_good_as_the_others_passes(on_trial):
     on_trial()
+
+
+def passes(cluster, **options):
+    params = {name: option.get("default") for name, option in CONNECTION_SPEC.items()}
+    with Session(dict(params, endpoints=cluster.endpoint_list(), **options)) as session:
+        return trial.try_out(session, "n2", 1.0) is None
+
+
+def test_also_with_the_api_of_the_runbook():
+    with SimCluster(3, api="runbook") as cluster:
+        cluster.start_all()
+        assert passes(cluster)
+
+
+def test_also_on_rc4():
+    with Cluster(time_factor=0.02) as cluster:
+        cluster.form(3)
+        assert passes(cluster, api_key=cluster.key)
 
 
 def test_a_path_that_cannot_be_asked_fails_the_trial(on_trial, monkeypatch):

@@ -51,6 +51,7 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
     COMMANDS = False
     TELLS: dict[str, tuple[str, Read]]
     STATUS: str  # needs a key, if the node has any
+    HEALTH: str  # every member answers it by itself, and at once
     METRICS: str
     CERTIFICATE: str
 

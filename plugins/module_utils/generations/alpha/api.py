@@ -27,6 +27,7 @@ LONGEST_NAME = 3000  # characters; a request line may have 4096
 class V1(Api):
     NAME = "v1"
     STATUS = "/api/status"
+    HEALTH = "/api/health"
     METRICS = "/api/metrics"
     CERTIFICATE = "/api/certificate"
     SLICES = "/api/slices"

@@ -30,6 +30,7 @@ class Runbook(Api):
     HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = False
     CAN_ACTIVATE = CAN_APPLY = CAN_STORE = False
     COMMANDS = True
+    HEALTH = "/health"
 
     def __init__(self) -> None:
         self.TELLS = {
@@ -53,7 +54,7 @@ class Runbook(Api):
             endpoint=endpoint.url,
             name=endpoint.name,
             node_id=endpoint.name,
-            ready=read(client, endpoint, "/health", accept=(200, 503)).need("quorum", FLAG),
+            ready=read(client, endpoint, self.HEALTH, accept=(200, 503)).need("quorum", FLAG),
             peers=self.connected_peers(client, endpoint) | {endpoint.name or ""},
             instances=instances,
             has_lifecycle=self.HAS_LIFECYCLE,
@@ -96,7 +97,7 @@ class Runbook(Api):
 
     def certificate(self, client: Client, endpoint: Endpoint) -> Data:
         """The times of the member's certificate, from its TLS connection (docs/product.md 10)."""
-        return by_hand(client.read(endpoint, "/health", accept=(200, 503)).certificate)
+        return by_hand(client.read(endpoint, self.HEALTH, accept=(200, 503)).certificate)
 
 
 runbook = Runbook()

@@ -43,6 +43,7 @@ class Rc4(Applications):
     NAME = "rc4"
     CAN_ACTIVATE = False
     STATUS = "/api/v1/nodes/status"
+    HEALTH = "/health/ready"
     METRICS = "/api/v1/metrics"
     CERTIFICATE = "/api/v1/certificates"
     SLICES = "/api/v1/slices"

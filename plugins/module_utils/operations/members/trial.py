@@ -31,7 +31,6 @@ WINDOW = 8.0  # seconds of answers that are compared; more than one request may 
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.
 PATIENCE = 10.0
 SLICES_START_WITHIN = 60.0  # seconds, after the trial has ended otherwise
-PATH = "/api/health"  # of the management port, which every member answers at once
 FULLER = 0.2  # part of the heap by which a member may exceed the others
 
 
@@ -55,7 +54,8 @@ def try_out(
     session.observe()
     events, began = NewEvents(session), time.monotonic()
     members = [session.endpoint_of(member) for member in able(session)]
-    asked = {PATH: Requests(session.client, members, PATH, {})}
+    health = session.dialect.HEALTH
+    asked = {health: Requests(session.client, members, health, {})}
     if path:
         asked[path] = Requests(session.client, _applications(session), path, headers or {})
     troubled = Lasting()
