@@ -123,11 +123,15 @@ def test_a_lost_majority_comes_back_with_its_state(lab):
 
 
 @pytest.mark.fault("known beforehand", "the nodes run, and the controller does not reach their management ports", play=0, then=None)
+@pytest.mark.fault("known beforehand", "the nodes run, and answer nobody", play=1, then=None)
 def test_nodes_that_run_and_do_not_answer_are_not_restarted(lab):
     """It looks as if no node ran, and site.yml would form a cluster."""
     before = {h: lab.started(h) for h in THREE}
     for host in THREE:
         lab.close(host)
+    assert "The requests go through the hosts" in lab.play("site", THREE).text
+    for host in THREE:
+        lab.pool.exec(host, "systemctl", "kill", "--signal=STOP", "aether")
     result = lab.play("site", THREE, ok=False)
     assert "n1, n2, n3: the service runs, but does not answer this controller." in result.text and {h: lab.started(h) for h in THREE} == before, result.tail()
 
