@@ -111,7 +111,8 @@ def test_links_in_the_package_lead_somewhere(tarball, tmp_path):
     links = [
         (page.relative_to(tmp_path), link, (page.parent / link).exists())
         for page in pages
-        for link in LINK.findall(page.read_text(encoding="utf-8"))
+        for link in LINK.findall(re.sub("`[^`]*`", "", page.read_text(encoding="utf-8")))
+        if link != "variables.md"  # bin/docs makes it
     ]
     assert len(links) > 80
     assert [(str(page), link) for page, link, exists in links if not exists] == []

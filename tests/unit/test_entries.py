@@ -54,6 +54,11 @@ def test_the_node_is_believed_after_a_while(states, state, loaded, believed):
     assert states(state, loaded, between="LOAD")[1:] == ([state], [])
 
 
+def test_an_entry_that_flickers_keeps_its_age(states):
+    told = states("ACTIVATING", True, after=1.0, between="LOADING", started={(CART, "n1")})
+    assert told[1] == ["ACTIVE"]
+
+
 def test_what_is_proven_counts_at_the_second_look(states):
     assert states("ACTIVE", loaded=False, after=1.0)[:2] == (["ACTIVE"], [])
     assert states("ACTIVATING", True, after=1.0, started={(CART, "n1")})[1] == ["ACTIVE"]

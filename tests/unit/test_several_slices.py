@@ -204,11 +204,26 @@ def test_the_wait_for_the_rest_counts_for_the_time_that_a_version_is_watched(mon
     monkeypatch.setattr(follow, "NewEvents", bool)
     monkeypatch.setattr(follow, "has_minimum", lambda _look, _plan: True)
     watch = follow.Watch(None, follow.SlicePlan(), "org.example:shop:1.0.0", accepts_minimum=True)
-    assert watch.left_to_watch(10.0) == 10.0 and not watch.gives_up_the_rest(None, 10.0)
+    assert watch.enough_for == 0 and not watch.gives_up_the_rest(None, 10.0)
     clock.now += 8  # another try begins
-    assert watch.left_to_watch(10.0) == 2.0 and not watch.gives_up_the_rest(None, 2.0)
+    assert watch.enough_for == 8 and not watch.gives_up_the_rest(None, 2.0)
     clock.now += 2
     assert watch.gives_up_the_rest(None, 2.0)
+
+
+def test_good_answers_of_a_first_release_count_from_its_last_bad_one(monkeypatch):
+    def at(second, problem=""):
+        return check.Answered(second, "n1", 0.01, problem)
+
+    monkeypatch.setattr(check, "time", SimpleNamespace(monotonic=lambda: 100.0))
+    options = {"check_path": "", "check_headers": {}, "min_healthy_time": 10.0}
+    asked = check.Check(SimpleNamespace(client=None), (), options)
+    told = [at(80.0, "404"), at(91.0), at(93.0, "503"), at(94.0)]
+    asked.between = lambda start, *_end: [answer for answer in told if answer.at >= start]
+    asked.judge_new_version(12.0)
+    assert asked.during("after") == [at(94.0)]
+    asked.judge_new_version(5.0)
+    assert asked.during("after") == []
 
 
 def test_an_application_below_its_minimum_is_not_released(tmp_path):

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import itertools
 from unittest import mock
 
 import pytest
@@ -73,6 +74,12 @@ def test_a_first_look_that_is_slow_does_not_count_against_what_is_stable():
 
     result = wait(clock, poll, 0, stable_for=3)
     assert result.met and 3 <= clock.now < 3.5
+
+
+def test_progress_does_not_follow_each_flicker():
+    said, words = [], itertools.cycle(["9 run", "11 run"])
+    wait(Clock(), lambda: (False, next(words)), 21, progress=said.append)
+    assert 6 <= len(said) <= 10
 
 
 def test_progress_says_every_change_and_something_every_five_seconds():

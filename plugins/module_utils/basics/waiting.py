@@ -65,10 +65,11 @@ def wait_until(
     ``poll`` returns (met, sentence about now). It is called at least once. The time for
     ``stable_for`` comes on top of ``timeout``: a condition met just in time may still prove itself.
     ``progress`` gets what is not met yet: one line per change and at least one in five seconds.
+    No line comes again earlier: what is asked may go back and forth.
     """
     start, pause, waited = time.monotonic(), min(FIRST_PAUSE, longest_pause), Waited()
     since: float | None = None
-    said_at, said = start, ""
+    said_at: dict[str, float] = {}
     while True:
         met, waited.last = poll()
         now = time.monotonic()
@@ -82,9 +83,10 @@ def wait_until(
         if left <= 0:
             waited.met = met
             return waited
-        if progress and not met and (waited.last != said or now - said_at >= SAY_EVERY):
+        is_new = waited.last not in said_at or now - said_at[waited.last] >= SAY_EVERY
+        if progress and not met and waited.last and is_new:
             progress("%3.0f s  %s" % (waited.seconds, waited.last))
-            said_at, said = now, waited.last
+            said_at[waited.last] = now
         # What must hold for a while is looked at again when that while is over, not a pause later.
         time.sleep(min(pause, max(0.01, left), stable_for or pause))
         pause = min(longest_pause, pause * GROWTH)

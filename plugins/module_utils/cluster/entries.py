@@ -21,6 +21,7 @@ from .placement import FAILED, LEAVING, LOADED
 
 OLD_AFTER = 20.0  # seconds; a slice that starts passes each state within some
 PROVEN_AFTER = 0.9  # seconds; two looks, one second apart, show it
+FLICKER = 3.0  # seconds; an entry that is back within them keeps its age
 # States that an entry may have while its node has loaded the slice, and while it has not.
 WHILE_LOADED = {ACTIVE, LOADED, FAILED, *LEAVING}
 WHILE_NOT_LOADED = {"LOAD", "LOADING", FAILED}
@@ -47,6 +48,7 @@ class Entries:
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self._since: dict[Instance, float] = {}
+        self._gone_at: dict[Instance, float] = {}
         self._unwanted_since: dict[str, float] = {}
 
     def corrected(self, views: Sequence[View]) -> list[View]:
@@ -56,9 +58,8 @@ class Entries:
         """
         now, answering = time.monotonic(), sum(view.answers for view in views)
         told = Counter(entry for view in views for entry in {*view.instances})
-        self._since = {entry: self._since.get(entry, now) for entry in told}
+        self._note(told, now)
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
-        self._unwanted_since = {a: self._unwanted_since.get(a, now) for a in self.unwanted}
         self.lingering = set()
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
@@ -91,6 +92,14 @@ class Entries:
                     self.unproven.add(entry.node)
         found = [[e for entry in v.instances for e in true.get(entry, [entry])] for v in views]
         return [replace(v, instances=tuple(entries)) for v, entries in zip(views, found)]
+
+    def _note(self, told: Collection[Instance], now: float) -> None:
+        """The product may write two states of an instance in turn, for minutes."""
+        gone_at = {entry: self._gone_at.get(entry, now) for entry in self._since}
+        recent = [e for e in self._since if now - gone_at[e] <= FLICKER]
+        self._since = {**dict.fromkeys(told, now), **{e: self._since[e] for e in recent}}
+        self._gone_at = {entry: gone_at[entry] for entry in recent if entry not in told}
+        self._unwanted_since = {a: self._unwanted_since.get(a, now) for a in self.unwanted}
 
     def not_running(self, seconds: float) -> frozenset[tuple[str, str]]:
         """The instances that have been missing for so long."""

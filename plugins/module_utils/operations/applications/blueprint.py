@@ -201,6 +201,7 @@ class Change:
         self.has_calls = False
         self.before: Data = {}
         self.missing: dict[str, int] = {}
+        self.enough_for = 0.0  # seconds for which each slice had its minimum, at the end
         self.accepts_minimum = bool(self.params.get("accepts_minimum"))
 
     @property
@@ -250,6 +251,7 @@ class Change:
             try:
                 self.send()
                 self.wait_until_active(watch)
+                self.enough_for = watch.enough_for
             except AetherError as error:
                 if not plan.changes or error.kind in LEFT_SO:
                     raise
@@ -439,7 +441,7 @@ class Change:
         needed = set(plan.wanted).difference(self.plan.gone)
         self.session.entries.unwanted = self.plan.gone
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
-        stable_for = watch.left_to_watch(stable_for) if watch else stable_for
+        stable_for = max(0.0, stable_for - watch.enough_for) if watch else stable_for
 
         def poll() -> Polled:
             nonlocal late

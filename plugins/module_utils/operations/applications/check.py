@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from math import nextafter
 
 from ...api.application import Requests
 from ...api.client import Endpoint
@@ -57,9 +58,15 @@ class Check(Requests):
             time.sleep(max(0.0, self.began["before"] + SHORTEST_BEFORE - time.monotonic()))
         self.began["meanwhile"] = time.monotonic()
 
-    def judge_new_version(self) -> None:
-        """Wait until it has answered well for a while. Raises AetherError (``bad_version``)."""
-        began = self.began["after"] = time.monotonic()
+    def judge_new_version(self, alone_for: float = 0.0) -> None:
+        """Wait until it has answered well for a while. Raises AetherError (``bad_version``).
+
+        ``alone_for``: seconds for which it runs already, and no other version. Its answers since
+        the last bad one of that time count, too.
+        """
+        began = time.monotonic() - alone_for
+        bad = [answer.at for answer in self.between(began) if answer.problem]
+        began = self.began["after"] = nextafter(max([began, *bad]), INFINITE)
         before, healthy_time = self.before(), self.params["min_healthy_time"]
         worked = {a.member for a in self.during("before") if not a.problem}
 

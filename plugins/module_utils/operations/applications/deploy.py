@@ -81,7 +81,7 @@ def released(release: Release, check: Check) -> str:
         apply(release)
         stand_in.stop(session, former)
         wait_until_unloaded(release)
-        check.judge_new_version()
+        check.judge_new_version(0.0 if former.blueprint else release.enough_for)
     except AetherError as error:
         before, failed, is_made = check.before(), error, error.kind != "refused"
         has_worked = before.failed < max(before.requests, 1)

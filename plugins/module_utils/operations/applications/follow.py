@@ -100,9 +100,10 @@ class Watch:
         """
         return self._minimum.has_lasted(self.is_enough(look), REST_WITHIN - watched)
 
-    def left_to_watch(self, seconds: float) -> float:
-        """Of the seconds that the slices have to stay active. Former tries count, too."""
-        return max(0.0, seconds - self._minimum.seconds)
+    @property
+    def enough_for(self) -> float:
+        """Seconds since each slice has its minimum, also in former tries."""
+        return self._minimum.seconds
 
     def check(self, look: Look) -> None:
         """Raises AetherError: ``failed``, ``overruled`` or ``rejected``; Missing; or TryAgain."""
