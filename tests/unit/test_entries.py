@@ -102,3 +102,21 @@ def test_a_loaded_instance_is_active_if_the_members_disagree(monkeypatch, at_the
         shown.append([view.instances[0].state for view in known.corrected(views)])
     believed = "LOADED" if at_the_leader == "LOADED" else "ACTIVE"
     assert shown == [[at_the_leader, "LOADED", "LOADED"], [believed] * 3]
+
+
+@pytest.mark.parametrize(
+    ("shown_by", "unwanted", "stays"),
+    [(["n3"], [], False), (["n2", "n3"], [CART], False), (["n2", "n3"], [], True)],
+)
+def test_an_entry_for_a_node_that_shows_none_of_its_own(monkeypatch, shown_by, unwanted, stays):
+    """Such a node is not asked what it has loaded. It may be out of sync, so a majority counts."""
+    known, entry = entries.Entries(), Instance(CART, "n1", "ACTIVE")
+    known.unwanted = unwanted
+    views = [
+        View(node, node, node, ready=True, instances=(entry,) * (node in shown_by))
+        for node in ("n1", "n2", "n3")
+    ]
+    for second in (100.0, 101.0):
+        monkeypatch.setattr(entries, "time", SimpleNamespace(monotonic=lambda now=second: now))
+        seen = known.corrected(views)
+    assert bool(seen[2].instances) == stays

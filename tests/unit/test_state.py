@@ -403,6 +403,34 @@ def test_members_that_disagree(full, tmp_path):
     assert failing(save, full, tmp_path / "u", source="n9").kind == "bad_input"
 
 
+@pytest.mark.parametrize(("numbers", "kept"), [({"n1": 3, "n2": 2, "n3": 1}, ["n1", "n2", "n3"]), ({"n1": 3, "n2": 3, "n3": 1}, ["n1", "n2"])])
+def test_where_no_majority_agrees_on_a_number_that_of_the_leader_is_saved(full, tmp_path, monkeypatch, numbers, kept):
+    read = type(v1)._wanted_slices
+
+    def differing(dialect, asking, endpoint, *more):
+        return tuple({**found, CART: numbers[endpoint.name]} for found in read(dialect, asking, endpoint, *more))
+
+    monkeypatch.setattr(type(v1), "_wanted_slices", differing)
+    done = save(full, tmp_path / "s")
+    assert (done["cluster"]["leader"], done["members"], done["quorum"]["have"]) == ("n1", kept, len(kept))
+    assert saved.read(str(tmp_path / "s")).state.counts[CART] == 3
+
+
+def test_a_number_that_a_late_blueprint_has_undone_is_set_again(full, tmp_path, monkeypatch):
+    save(full, tmp_path / "s")
+    restart(full)
+    put_back, late = operation.Restore.put_back, [TOML % (SHOP, CART, 2, 1)]
+
+    def with_late_write(restoring, steps):
+        put_back(restoring, steps)
+        if late:
+            full.request("POST", "n1", "/api/blueprint", late.pop())
+            full.wait(lambda: all(view.targets.get(CART) == 2 for view in restoring.session.observe().views), "the number of the blueprint")
+
+    monkeypatch.setattr(operation.Restore, "put_back", with_late_write)
+    assert restore(full, tmp_path / "s")["state"]["counts"][CART] == 3
+
+
 def test_a_jar_that_cannot_be_read_or_is_another_comes_from_another_member_or_is_refused_by_name(full, tmp_path):
     full.set("n1", unreadable_jar="greeter")
     full.set("n2", broken_jar="greeter")

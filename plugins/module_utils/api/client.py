@@ -19,6 +19,7 @@ import contextlib
 import contextvars
 import functools
 import json
+import logging
 import socket
 import ssl
 import sys
@@ -51,6 +52,9 @@ try:
 except ImportError as error:
     httpx = None  # type: ignore[assignment]
     HTTPX_ERROR = error
+
+# Else each request would be a line in Ansible's log file.
+logging.getLogger("httpx").setLevel(logging.WARNING)
 
 MAX_ANSWER = 2 * 2**20  # bytes; the largest measured answer has 40 KB
 MAX_REFUSAL = 64 * 2**10  # bytes that are read of an error

@@ -62,21 +62,25 @@ class Entries:
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
         self.lingering = set()
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
+        # Only a member that shows an instance of its own is asked what it has loaded.
+        idle = {v.id for v in views if _shows_none_of_its_own(v)}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
+            is_stray = 2 * count <= answering or entry.artifact in self.unwanted
+            is_told = entry.node in loaded or entry.node in idle and is_stray
             # Such an entry may come and go, or change its state, so its own age says nothing.
             is_overdue = now - self._unwanted_since.get(entry.artifact, now) >= OLD_AFTER
-            if is_overdue and entry.node in loaded and (state in LEAVING or not runs):
+            if is_overdue and is_told and (state in LEAVING or not runs):
                 true[entry] = []
                 self.lingering.update([place] if runs else [])
                 continue
             known = WHILE_LOADED if runs else WHILE_NOT_LOADED
             # A node lists loaded and active slices alike, so only another member shows more.
             is_outdated = state == LOADED and place in in_other_state
-            if entry.node not in loaded or state in known and not is_outdated:
+            if not is_told or state in known and not is_outdated:
                 continue
             if state == ACTIVE and 2 * count > answering:
                 self.missing[place] = age
@@ -104,3 +108,8 @@ class Entries:
     def not_running(self, seconds: float) -> frozenset[tuple[str, str]]:
         """The instances that have been missing for so long."""
         return frozenset(place for place, age in self.missing.items() if age >= seconds)
+
+
+def _shows_none_of_its_own(view: View) -> bool:
+    has_own = any(entry.node == view.id for entry in view.instances)
+    return view.ready and view.has_lifecycle and not has_own

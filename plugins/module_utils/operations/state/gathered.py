@@ -71,7 +71,8 @@ class Gathered:
         self._jars: Jars | None = None
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
-        self.agreed = agreement(self.told, self.defaults, source, look.healthy, look.needed)
+        told = self.told if source else self._with_leaders_numbers()
+        self.agreed = agreement(told, self.defaults, source, look.healthy, look.needed)
         self.agreed = replace(self.agreed, state=self._as_released(self.agreed.state))
         former = before.state.artifacts if before else ()
         names = sorted({*self.agreed.state.names(), *former}) if self.told else ()
@@ -84,6 +85,18 @@ class Gathered:
             left_out = {*before.left_out, *self._not_uploaded(before.state)}
             now = self.since(before.state)
             self.difference = difference(before.state, now, self.defaults, left_out)
+
+    def _with_leaders_numbers(self) -> Mapping[str, State]:
+        """What each member shows. Where no majority agrees on the numbers, the leader's count."""
+        leader = self.told.get(self.look.leader or "")
+        if not (leader and self.look.numbers_are_split):
+            return self.told
+        return {
+            member: replace(state, counts=leader.counts, blueprints=leader.blueprints)
+            if member in self.look.with_state
+            else state
+            for member, state in self.told.items()
+        }
 
     def _as_released(self, state: State) -> State:
         """With the released version of a slice, where the autoscaler has started a former one."""

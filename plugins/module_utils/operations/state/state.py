@@ -185,6 +185,10 @@ class Restore:
         if self.session.check_mode:
             return "Would be restored: %s." % done if steps else "Nothing differs from %s." % path
         left = self.compare(self.session.last)
+        # The product may carry out a blueprint once more, after the numbers (docs/product.md 6).
+        if {step.kind for step in left.steps(self.replaces)} == {"count"} and self.applied:
+            self.put_back(left.steps(self.replaces))
+            left = self.compare(self.session.last)
         if left.steps(self.replaces):
             text = "Everything was sent, but the cluster still differs from %s: %s."
             text = text % (path, "; ".join(left.sentences()))
