@@ -27,7 +27,7 @@ author: Contributors to the pragmatica.aether project (@pragmaticalabs)
 import sys
 import time
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TextIO
 
 import yaml
 from ansible import constants as C
@@ -39,10 +39,24 @@ from ..plugin_utils.reasons import reason
 from ..plugin_utils.task_results import module_of, name_of, parts_of
 
 try:
+    from rich.console import Console
     from rich.live import Live
     from rich.text import Text
 except ImportError:
     Live = None  # type: ignore[assignment,misc]
+
+
+# Modules that print lines while they run.
+TELLING = ("aether_node", "aether_deploy", "aether_blueprint", "aether_drain", "aether_state")
+
+
+def _own_stdout() -> TextIO:
+    """Ansible guards ``sys.stdout`` with the lock of its display.
+
+    The thread that renews the last line would wait for that lock, while Ansible holds it and waits
+    for that thread.
+    """
+    return open(sys.stdout.fileno(), "w", encoding="utf-8", errors="replace", closefd=False)
 
 
 class LogOnly:
@@ -82,7 +96,12 @@ class CallbackModule(Default):
         self._end = "Done"
         self._live = None
         if Live is not None and sys.stdout.isatty() and is_brief:
-            self._live = Live(get_renderable=self._last_line, refresh_per_second=4, transient=True)
+            self._live = Live(
+                console=Console(file=_own_stdout()),
+                get_renderable=self._last_line,
+                refresh_per_second=4,
+                transient=True,
+            )
 
     def _last_line(self) -> Text:
         """The play, and its task once that takes a while: most end at once, or are skipped."""
@@ -109,7 +128,7 @@ class CallbackModule(Default):
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         super().v2_playbook_on_task_start(task, is_conditional)
         self._task, self._task_began = name_of(task), time.monotonic()
-        if module_of(task) == "aether_node":
+        if module_of(task) in TELLING:
             self._show([])  # what it waits for belongs below the name of its play
         if self._live:
             # A question of the task pause stands in the last line.

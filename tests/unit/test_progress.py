@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import pty
 import subprocess
 import sys
 from pathlib import Path
@@ -70,3 +71,31 @@ def test_a_play_that_ends_because_its_only_host_is_unreachable_says_so(tmp_path)
     plays = [{"name": "Plan", "max_fail_percentage": 0, "tasks": [task, {"name": "Go on", "ansible.builtin.ping": {}}]}]
     shown, _log = play(tmp_path, "-e", "ansible_connection=ssh ansible_port=1", plays=plays)
     assert "localhost is unreachable at 'Look':" in shown and "Connection refused" in shown and "Stopped after" in shown
+
+
+def test_many_lines_in_a_terminal_do_not_stop_the_play(tmp_path):
+    """A thread renews the last line meanwhile. It must not need a lock that the writer holds."""
+    tasks = [{"ansible.builtin.debug": {"msg": "{{ range(1500) | list }}"}}]
+    plays = [{"hosts": "localhost", "gather_facts": False, "tasks": tasks}]
+    (tmp_path / "play.yml").write_text(json.dumps(plays), encoding="utf-8")
+    command = [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "localhost,"]
+    settings = {"ANSIBLE_STDOUT_CALLBACK": "pragmatica.aether.progress", "TERM": "xterm"}
+    screen, terminal = pty.openpty()
+    with open(tmp_path / "screen", "wb") as shown:
+        reader = subprocess.Popen(["cat"], stdin=screen, stdout=shown, stderr=subprocess.DEVNULL)
+        try:
+            subprocess.run(
+                [*command, str(tmp_path / "play.yml")],
+                env={**os.environ, **settings},
+                stdin=subprocess.DEVNULL,
+                stdout=terminal,
+                stderr=terminal,
+                timeout=90,
+                check=True,
+            )
+        finally:
+            os.close(terminal)
+            reader.wait()
+            os.close(screen)
+    text = (tmp_path / "screen").read_text(encoding="utf-8")
+    assert "  1499" in text and "Done after" in text and "\x1b[2K" in text

@@ -16,7 +16,7 @@ from ...basics.options import options, required
 from ...basics.waiting import SOON, Polled
 from ...cluster.failures import BEGUN
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.report import short
+from ...cluster.report import short, some
 from ..session import Session
 from ..through import failing_with, refused
 from . import stand_in
@@ -62,8 +62,9 @@ def released(release: Release, check: Check) -> str:
     record = Record(session, name)
     current = former_blueprint(session, release.running)
     former = record.to_go_back_to(name, current)
+    if release.copies:
+        session.say("copy %s to the hosts" % some([short(name) for name in release.copies]))
     for artifact, path in release.copies.items():
-        session.say("copy %s to the hosts" % short(artifact))
         jars.store(artifact, path.read_bytes())
     jars.complete(jars.needed(s.artifact for s in release.blueprint.slices) - set(release.copies))
     migrate_databases(release, current)
