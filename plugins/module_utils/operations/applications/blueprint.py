@@ -232,7 +232,7 @@ class Change:
         text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
         if plan.changes:
             verb = "would be" if self.session.check_mode else "is"
-            name = self.params["artifact"] or self.id
+            name = self.params["artifact"] or self.params["id"] or self.id
             text = outcome(" ".join([name, verb, DONE[plan.step]]), plan, name.partition(":")[0])
         return self.result(text, predicted=self.session.check_mode)
 

@@ -26,7 +26,7 @@ from .jars import Jars
 from .migrate import migrate
 from .release import Release
 from .released import Former, Record, former_blueprint, renamed
-from .words import change_lines
+from .words import change_lines, once_each
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task
@@ -194,7 +194,7 @@ def report(release: Release, requests: Data | None) -> list[str]:
         lines.append(text % (short(artifact), wanted - count, wanted))
     if release.missing:
         lines.append("Each slice has its minimum. The keepers go on; status shows what is left.")
-    return [*lines, *release.remarks]
+    return [*lines, *once_each(release.remarks)]
 
 
 def result(release: Release, text: str, check: Check | None = None) -> Data:

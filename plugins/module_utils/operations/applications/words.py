@@ -45,6 +45,11 @@ def continued(text: str, more: str) -> str:
     return "%s%s%s" % (text, "\n" if "\n" in text else " ", more)
 
 
+def once_each(remarks: Sequence[str]) -> list[str]:
+    """The remarks, each once for all slices that it concerns."""
+    return [finding.sentence for finding in _merged([Finding("remark", r) for r in remarks])]
+
+
 def _merged(refusals: Sequence[Finding]) -> list[Finding]:
     """Sentences that differ only in the slice with which they begin become one."""
     subjects: dict[Finding, list[str]] = {}
