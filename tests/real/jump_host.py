@@ -10,7 +10,7 @@ import shutil
 
 from cluster import Cluster, ScenarioFailed
 from gate import SAID, behind_a_gate
-from release import release_well
+from release import next_version, release_well
 from upgrade import build
 
 WHERE = " behind a jump host"
@@ -18,20 +18,22 @@ WHERE = " behind a jump host"
 
 def behind_a_jump_host(cluster: Cluster) -> None:
     """form, release, grow and upgrade from a controller that reaches only the ssh of a jump host"""
-    lab, first = cluster.lab, cluster.lab.jar
+    lab, first, former = cluster.lab, cluster.lab.jar, cluster.slice
     cluster.wipe()
     earlier = len(lab.results)
     try:
         with behind_a_gate(lab):
             cluster.measure("`site`: form 3" + WHERE, "site", cluster.with_new("n1", "n2", "n3"))
-            shutil.copy(cluster.slice.jar, lab.folder)  # beside the blueprint
-            release_well(cluster, cluster.slice, "a good version" + WHERE)
+            shutil.copy(former.jar, lab.folder)  # beside the blueprint
+            cluster.play_first("deploy", cluster.members, "-e", "blueprint=%s" % cluster.blueprint)
+            good = next_version(former, lab.folder / "good.jar")
+            release_well(cluster, good, "a new version" + WHERE)
             cluster.measure("`add_node`: 3 -> 5" + WHERE, "add_node", cluster.with_new("n4", "n5"))
             lab.jar = lab.folder / "build.jar"
             build(first, lab.jar)
             cluster.measure("`upgrade`: 5" + WHERE, "upgrade", cluster.members)
     finally:
-        lab.jar = first
+        lab.jar, cluster.slice = first, former
     direct = [result.name for result in lab.results[earlier:] if SAID not in result.text]
     if direct:
         raise ScenarioFailed("%s did not go through the hosts" % ", ".join(direct))
