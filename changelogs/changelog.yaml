@@ -368,6 +368,10 @@ releases:
     changes:
       bugfixes:
       - A cluster that cannot be reached is not reported as one without a majority.
+      - Members that want different numbers of the same slices, none with a majority,
+        no longer count as a lost majority. The leader's numbers are saved.
+      - Requests to the members no longer fill Ansible's log file.
+      - progress - a play in a terminal could hang for good when it printed lines.
       - A file that a play cannot write, on the controller or on a host, is found
         before the first change.
       - A keeper whose node becomes the leader copies the state to ``aether_state_copy``.
