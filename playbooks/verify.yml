@@ -56,5 +56,9 @@
       ansible.builtin.assert:
         that: aether__status.settled or ansible_check_mode
         success_msg: "{{ aether__status.table + aether__earlier.plan.notes }}"
-        fail_msg: Not every slice is active. {{ aether__status.unsettled | join(' ') }} The play status shows which play helps. [not_settled]
+        fail_msg: |-
+          Not every slice is active. The play status shows which play helps. [not_settled]
+          {% for sentence in aether__status.unsettled %}
+          - {{ sentence }}
+          {% endfor %}
       run_once: true

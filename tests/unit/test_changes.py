@@ -483,6 +483,15 @@ def test_members_that_elect_no_leader_get_one_after_a_restart_of_the_oldest():
     assert check_step(cluster(*unshown), Step("n1", "restart", THREE)) != []
 
 
+@pytest.mark.parametrize(("evidence", "plan"), [((), "n1"), ((("threshold x", "1/2"),), "only_copy")])
+def test_a_new_cluster_whose_first_write_reached_one_member_gets_a_restart_too(evidence, plan):
+    """Nothing is lost, unless that member shows more than that it is on duty."""
+    new = dict(leader=None, lifecycle={}, evidence=())
+    written = dict(new, lifecycle={"n2": "ON_DUTY"}, evidence=evidence)
+    views = [member(i, THREE, uptime=age, **(written if i == "n2" else new)) for i, age in zip(THREE, (90, 80, 70))]
+    assert outcome(cluster(*views), Want("start")) == plan
+
+
 def test_a_new_cluster_without_its_first_member_gets_a_leader_when_that_starts():
     """All hosts lost power, and the first one did not return."""
     two = dict(peers=frozenset(["n2", "n3"]), leader=None, lifecycle={"n2": "ON_DUTY", "n3": "ON_DUTY"}, evidence=())

@@ -15,6 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placement import (
     autoscaled,
     given_up,
+    unsettled_line,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     missing_instances,
@@ -101,6 +102,24 @@ def test_a_slice_that_cannot_start_is_left_alone(shop):
     details["reason"] = "Consensus operation timed out after 2 retries"
     shop._call(lambda: leader.event("DEPLOYMENT_FAILED", "failed", details))
     assert len(started(shop)) == 1
+
+
+@pytest.mark.parametrize(("hangs", "restart"), [("before", ["n1"]), ("", [])])
+def test_the_oldest_member_is_to_restart_if_the_repair_hangs(shop, hangs, restart):
+    give_up(shop, "n3")
+    for node in shop.ids:
+        shop.set(node, hang_writes=hangs)
+    assert run(quorum_check, shop, require="complete", settle_timeout=0.5)["restart"] == restart
+
+
+def test_a_wait_names_several_slices_in_one_line():
+    def line(*names):
+        targets = {"org.example:%s:1.0.0" % name: 1 for name in names}
+        return unsettled_line(cluster_of(member("n1", ["n1"], targets=targets)))
+
+    assert line() == ""
+    assert line("cart") == CART + " has 0 of 1 instances active in the view of n1."
+    assert line("cart", "tax") == "Not as many instances are active as wanted: cart, tax."
 
 
 def test_the_next_restart_waits_until_they_run_again(shop):

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from .look import NO_VIEW, Look
 from .model import ACTIVE
+from .report import short, some
 
 FAILED, LOADED = "FAILED", "LOADED"
 LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
@@ -38,6 +39,15 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
                 text += " (%s)" % ", ".join(others) if others else ""
                 seen_by.setdefault(text, []).append(view.id)
     return ["%s in the view of %s." % (text, ", ".join(ids)) for text, ids in seen_by.items()]
+
+
+def unsettled_line(look: Look) -> str:
+    """The same in one line, for the progress of a wait. Empty if all slices are active."""
+    artifacts = sorted({artifact for view in look.reliable for artifact in view.targets})
+    names = [short(artifact) for artifact in artifacts if unsettled(look, [artifact])]
+    if len(names) > 1:
+        return "Not as many instances are active as wanted: %s." % some(names)
+    return " ".join(unsettled(look))
 
 
 def given_up(look: Look) -> dict[str, int]:

@@ -60,7 +60,7 @@ def oldest_without_leader(look: Look) -> str | None:
     None if a restart could cost state: when only some of them, or only the oldest one, have it.
     """
     able = [m for m in look.members.values() if m.ready and m.has_quorum]
-    is_split = len({m.has_state for m in able}) > 1
+    is_split = len({m.has_state for m in able}) > 1 and not _has_never_formed(look)
     if is_split or len(able) <= look.needed or not _leaderless_for_long(look):
         return None
     ages = look.uptimes
@@ -77,6 +77,12 @@ def started_together(look: Look) -> list[str]:
     ages = {v.id: v.uptime for v in views if v.uptime is not None}
     recent = [i for i in ages if ages[i] - min(ages.values()) < SAME_START]
     return sorted(recent, key=ages.__getitem__, reverse=True)
+
+
+def _has_never_formed(look: Look) -> bool:
+    """Whether no member shows more than that some of the nodes are on duty."""
+    on_duty = {node for view in look.answering for node in view.lifecycle}
+    return not any(view.evidence for view in look.answering) and not on_duty >= {*look.uptimes}
 
 
 def _leaderless_for_long(look: Look) -> bool:

@@ -10,13 +10,13 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
-from ...api.client import EndpointTrouble
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
 from ...cluster.model import Trouble, View
 from ...host.booting import is_locked
 from ...operations.session import Session
 from ...operations.state.upkeep import RENEWAL, KeeperHost, log
+from ...operations.through import accepts_writes
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1
@@ -166,23 +166,12 @@ class OwnNode:
         return look.survives_without.get(self.host.me, False) and self.host.may_change(look)
 
     def _can_write(self, session: Session) -> bool | None:
-        """Whether the cluster accepts a write within about ten seconds. It changes nothing.
-
-        None if that is unknown, because the API key may only read.
-        """
-        method, path, body = v1.change_nothing()
-        with self.host.connect() as writing, writing.client.within(requests=1.5):
-            own = writing.endpoint_of(self.host.me)
-            try:
-                writing.client.write(own, method, path, body, lambda: False)
-            except EndpointTrouble as error:
-                if error.trouble.kind == "hanging":
-                    return False
-                if error.trouble.kind == "unauthorized":
-                    return None
-                raise
-        self._wrote = time.monotonic()
-        return True
+        """Notes when the cluster has accepted a write."""
+        with self.host.connect() as writing:
+            accepts = accepts_writes(writing, self.host.me)
+        if accepts:
+            self._wrote = time.monotonic()
+        return accepts
 
 
 def turns_before(look: Look, me: str) -> int:

@@ -7,15 +7,18 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
+from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError, Data, Options, explain, with_code
 from ...basics.options import options
 from ...basics.waiting import Lasting, Polled
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look, reasons_as_data
-from ...cluster.placement import given_up, not_activated, unsettled
+from ...cluster.placement import given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ..session import Session, common_result
+from ..through import accepts_writes
 
 ARGUMENT_SPEC = options(
     require=("majority", "complete"),
@@ -35,8 +38,9 @@ def run(params: Options, session: Session) -> Data:
 
     Raises AetherError (``quorum``) with every reason as data and as sentences. With
     ``settle_timeout``, ``restart`` names members that only a restart helps: one that misses a vote
-    knows no leader any more (docs/product.md 2), the leader activates a loaded instance only once,
-    and it starts none in place of one that it wrongly shows (docs/product.md 5).
+    knows no leader any more, or holds up all writes (docs/product.md 2). The leader activates a
+    loaded instance only once, and starts none in place of one that it wrongly shows
+    (docs/product.md 5).
     """
     requirement, without, baseline = params["require"], params["without"], params["baseline"]
     refuse_strangers(session, *without, *baseline)
@@ -57,7 +61,9 @@ def run(params: Options, session: Session) -> Data:
     if waited.met and params["settle_timeout"]:
         text += " " + make_whole(session, params["settle_timeout"])
         idle = {node for _artifact, node in session.entries.not_running(OLD_AFTER)}
-        restart = sorted(idle.union(not_activated(session.last))) if restarts_help else []
+        if restarts_help:
+            restart = oldest_if_writes_hang(session)
+            restart = restart or sorted(idle.union(not_activated(session.last)))
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
         return result
@@ -94,11 +100,25 @@ def make_whole(session: Session, timeout: float) -> str:
         look = session.observe()
         if short.has_lasted(given_up(look), GIVEN_UP_AFTER) and not said:
             said.extend(session.generation.members.start_missing(session, look))
-        moving = unsettled(look)
-        return not moving, " ".join(moving) or "All slices are active."
+        moving = unsettled_line(look)
+        return not moving, moving or "All slices are active."
 
     last = session.wait(poll, 0.0 if session.check_mode else timeout, stable_for=0.4).last
     return " ".join([*said, last])
+
+
+def oldest_if_writes_hang(session: Session) -> list[str]:
+    """The member to restart if instances are missing because no write is decided any more."""
+    look = session.last
+    can_ask = look.leader and session.dialect.CAN_APPLY and not session.check_mode
+    if not (can_ask and unsettled(look)):
+        return []
+    oldest = max(look.uptimes, key=look.uptimes.__getitem__)
+    with suppress(EndpointTrouble):  # any other trouble is no reason for a restart
+        if look.survives_without[oldest] and accepts_writes(session, oldest) is False:
+            session.say("All writes hang. A restart of the oldest member helps: %s." % oldest)
+            return [oldest]
+    return []
 
 
 def refuse_strangers(session: Session, *nodes: str) -> None:

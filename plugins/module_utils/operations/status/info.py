@@ -23,7 +23,7 @@ from ...basics.waiting import Polled, Waited
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.look import Look
 from ...cluster.migrations import holding
-from ...cluster.placement import not_activated, unsettled
+from ...cluster.placement import not_activated, unsettled, unsettled_line
 from ...cluster.report import certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import ask_keepers, sentence
@@ -61,8 +61,8 @@ def run(params: Options, session: Session) -> Data:
     session.watches = True
 
     def settled() -> Polled:
-        moving = unsettled(session.observe())
-        return not moving, " ".join(moving)
+        moving = unsettled_line(session.observe())
+        return not moving, moving
 
     def poll() -> Polled:
         # A wait looks again anyway, and its end leaves no time for a second look.
