@@ -57,6 +57,7 @@ def test_tls_ports_release_and_members_come_back(five):
     lab = scaled(five)
     before = {host: said(lab, host, FILES) for host in FIVE}
     new = {"aether_remove": "n4,n5", "aether_cluster_port": 8390}
+    new["aether_scratch_node"] = False  # it would find the fault before the first stop
     options = given(lab, **TLS, **new, aether_jar=str(sandbox.jar("other")))
     lab.play_until("full_restart", FIVE, "Start the node with its former", kill, given=options)
     result = lab.play("full_restart", FIVE, ok=False, given=options)

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Plan
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
@@ -19,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     slice_jars,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    compared_plan,
     comparison,
     node,
     plan_info,
@@ -258,6 +260,18 @@ def test_the_release_that_runs_counts(shop, link):
     upgrade = shop.plan("upgrade")
     assert [step["node"] for step in upgrade["steps"]] == ["n3"]
     assert "other_release" not in str(upgrade["notes"])
+
+
+def test_the_release_of_a_host_that_has_left_is_of_no_concern(shop):
+    shop.seen("n3").update(release=OLDER, running_jar="")
+    hosts = list(shop.hosts.values())
+    with Session(parameters(info, endpoints=shop.cluster.endpoint_list())) as asking:
+        for removed, has_note in ((), True), (["n3"], False):
+            plan, _more = compared_plan.with_comparison(
+                asking, asking.look(), hosts, Plan("remove"), removed
+            )
+            assert ("[other_release]" in str(plan.notes)) == has_note
+    assert not list(comparison.differences({**hosts[2], "retired": True}, hosts, 0))
 
 
 def test_site_copies_a_missing_jar(shop):

@@ -21,14 +21,15 @@ ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_en
 
 
 def with_comparison(
-    session: Session, look: Look, hosts: Sequence[Host], plan: Plan
+    session: Session, look: Look, hosts: Sequence[Host], plan: Plan, removed: Sequence[str]
 ) -> tuple[Plan, Data]:
     """The plan with notes and refusals, and what it tells later tasks besides.
 
     That is ``copies_jars``, and in ``moved`` the members whose former address stays in a peer list.
+    ``removed``: members that leave, or have left in an earlier run.
     """
     starts = {step.node: step for step in plan.steps if step.action != "stop"}
-    leaving = {step.node for step in plan.steps} - set(starts)
+    leaving = {*removed, *(step.node for step in plan.steps)} - set(starts)
     # A member that is down or out of sync runs no slices, so it has none to lose.
     at_stake = {step.node for step in plan.steps}.intersection(look.with_state)
     found = compare(session, look, hosts, at_stake - leaving)

@@ -101,7 +101,8 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     seen, node = host["seen"], host["id"]
     overriding = list(of_drop_ins(host))
     yield from overriding
-    yield from of_release(host, hosts)
+    if not host["retired"]:  # no play starts its node again
+        yield from of_release(host, hosts)
     if not (seen["active"] and seen["command"] and seen["peers"]):
         return
     for other, place in former_addresses(host, hosts).items():

@@ -84,7 +84,7 @@ def run(params: Options, session: Session) -> Data:
     plan = with_hosts(plan, look, hosts, params["trial_seconds"])
     plan = generation.members.for_hosts(plan, look, hosts, want.replace)
     plan = for_adoption(plan, look, hosts) if want.change == "adopt" else plan
-    plan, compared = with_comparison(session, look, hosts, plan)
+    plan, compared = with_comparison(session, look, hosts, plan, want.remove)
     refusals = [*other_releases(hosts, plan), *plan.refusals]
     refusals += key_refusals(params["key_role"], session)
     refusals += obstacles(hosts, plan) + running_twice(session, look, hosts)
