@@ -130,7 +130,7 @@ def test_scratch_nodes_reach_only_each_other_and_leave_nothing(lab):
     tasks = [
         *example,
         {"pragmatica.aether.aether_scratch": {"nodes": nodes, "settle": 0}, "register": "two"},
-        {"ansible.builtin.assert": {"that": that, "fail_msg": "{{ two }}"}},
+        {"ansible.builtin.assert": {"that": that, "fail_msg": "{{ two | to_json }}"}},
         {"name": "Be killed", "pragmatica.aether.aether_scratch": silent},
     ]
 
