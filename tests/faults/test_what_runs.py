@@ -37,9 +37,9 @@ def test_installed_by_hand(of_others):
     lab = of_others
     before = {host: lab.started(host) for host in THREE}
     (lab.folder / "shop.toml").write_text(BLUEPRINT, encoding="utf-8")
-    given = {"blueprint": "shop.toml", "aether_keeper": True}
-    for play in ("rolling_restart", "keeper", "deploy"):
-        result = lab.play(play, THREE, ok=False, given=given)
+    plays = {"rolling_restart": {}, "keeper": {}, "deploy": {"blueprint": "shop.toml"}}
+    for play, given in plays.items():
+        result = lab.play(play, THREE, ok=False, given=given, aether_keeper=True)
         assert "[not_ours]" in result.text and result.changed == 0, result.tail()
     assert "pragmatica.aether.adopt" in lab.play("status", THREE).text
     assert {host: lab.started(host) for host in THREE} == before
