@@ -57,8 +57,9 @@
         that: aether__status.settled or ansible_check_mode
         success_msg: "{{ aether__status.table + aether__earlier.plan.notes }}"
         fail_msg: |-
-          Not every slice is active. The play status shows which play helps. [not_settled]
+          Not every slice is active:
           {% for sentence in aether__status.unsettled %}
           - {{ sentence }}
           {% endfor %}
+          The play status shows which play helps. [not_settled]
       run_once: true

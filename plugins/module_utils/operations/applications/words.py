@@ -47,7 +47,7 @@ def continued(text: str, more: str) -> str:
 
 def once_each(remarks: Sequence[str]) -> list[str]:
     """The remarks, each once for all slices that it concerns."""
-    return [finding.sentence for finding in _merged([Finding("remark", r) for r in remarks])]
+    return [finding.sentence for finding in _merged([Finding("", r) for r in remarks])]
 
 
 def _merged(refusals: Sequence[Finding]) -> list[Finding]:
