@@ -14,7 +14,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Callable
 
 from ansible.module_utils.common.yaml import yaml_load
 
@@ -31,6 +31,8 @@ OPTION = re.compile(
 VARIABLE = re.compile(r"(?P<e>-e )?\b(?P<name>aether_\w+)(?:=(?P<value>[^\s,)]*[^\s,).]))?")
 # What stands before a variable in a command that a message advises.
 COMMAND = r"\b(%s)(\.yml)?( with)?( -e \S+)* $"
+# Keys of results, at any depth, that the plays show beside the message.
+SHOWN = ("table", "summary", "notes", "sentence", "findings")
 # Options that the plays make of a variable with another name.
 MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},
@@ -54,17 +56,28 @@ def for_reader(
     """
     is_own = any(Path(place).resolve().is_relative_to(ROOT / own) for own in ("playbooks", "roles"))
 
+    variables = variables_of(module, spec, handed) if is_own else {}
+
     def named(text: str) -> str:
         if is_own:
-            return with_variables(text, variables_of(module, spec, handed))
+            return with_variables(text, variables)
         return with_options(text, module, spec) if "aether_" in text else text
 
-    found = dict(result)
+    found = _in_texts(result, named) if is_own else dict(result)
     if isinstance(result.get("msg"), str):
         found["msg"] = named(result["msg"])
     if result.get("warnings"):
         found["warnings"] = list(map(named, result["warnings"]))
     return found
+
+
+def _in_texts(value: Any, named: Callable[[str], str], is_shown: bool = False) -> Any:
+    """A copy in which ``named`` has changed each text that a play shows."""
+    if isinstance(value, dict):
+        return {key: _in_texts(inner, named, key in SHOWN) for key, inner in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_in_texts(inner, named, is_shown) for inner in value]
+    return named(value) if is_shown and isinstance(value, str) else value
 
 
 def variables_of(module: str, spec: Collection[str], handed: Iterable[str]) -> dict[str, str]:

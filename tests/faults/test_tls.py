@@ -257,7 +257,7 @@ def test_a_certificate_that_ends(runbook):
     lab = runbook
     for variables, said in (
         ({"aether_client_cert": "", "aether_client_key": ""}, "it needs a client certificate"),
-        ({"aether_ca_path": ""}, "comes from an unknown authority"),
+        ({"aether_ca_path": ""}, "aether_ca_path"),
         ({"aether_tls": False}, "it uses HTTPS"),
     ):
         status = lab.play("status", THREE, **variables)

@@ -314,7 +314,7 @@ def test_a_version_that_answers_with_errors(tmp_path, monkeypatch):
     A slice that only the new one has goes away.
     """
 
-    def interrupt(_check):
+    def interrupt(_check, _watched):
         raise KeyboardInterrupt
 
     with members(tmp_path, app_errors="cart:1.1") as cluster:

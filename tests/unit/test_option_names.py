@@ -149,3 +149,14 @@ def test_a_play_names_the_variable_and_a_task_of_the_user_the_option(tmp_path, t
 )
 def test_a_task_of_the_user_gets_no_variable_that_only_a_play_reads(tmp_path, module, text, shown):
     assert read_in(tmp_path, module, text) == (shown or text)
+
+
+def test_tables_and_plans_of_a_play_name_variables_too():
+    def result(name):
+        text = "Set %s." % name
+        plan = {"summary": [text], "refusals": [{"code": "ca_path", "sentence": text}]}
+        return {"table": [text], "plan": plan}
+
+    spec, place = spec_of("aether_info"), str(ROOT / "playbooks")
+    shown = names.for_reader(result("'ca_path'"), "aether_info", spec, place, [])
+    assert shown == result("aether_ca_path")

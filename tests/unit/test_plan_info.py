@@ -314,7 +314,10 @@ def test_three_members_become_five_and_three_again(monkeypatch):
                 on_host.peers = step["peers"]
                 state = states[step["action"]]
                 run(node, made, name=step["node"], state=state, step=step, on_host=on_host, timeout=20)
-            assert done(planned(made, change, hosts=hosts(), **given))
+            # The last node writes that it is on duty some time after its step has ended.
+            made.wait_for_quiet()
+            again = planned(made, change, hosts=hosts(), **given)
+            assert done(again), again["summary"]
 
         follow("add")
         result = run(quorum_check, made, require="complete", timeout=10)

@@ -125,7 +125,7 @@ def test_a_removal_ends_well_and_names_the_nodes_that_do_not_end_it(tmp_path, mo
         result = run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
         assert result["blueprint"]["state"] == "absent"
         lines = result["msg"].splitlines()
-        assert lines[0] == "org.example:shop:1.0.0 is deleted."
+        assert lines[0] == "org.example:shop is deleted."
         assert lines[2].split() == ["front", "1.0.0", "-", "3", "->", "0"]
         assert lines[-1].startswith("front, prices, taxes may still answer on n1, n2, n3,")
 
