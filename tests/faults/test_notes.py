@@ -14,7 +14,8 @@ def test_a_restart_with_a_drain_leaves_no_note(lab):
     """Nor does it heed the note of a restart that was given up long ago."""
     lab.pool.exec("n2", "sh", "-c", "echo 2020-01-31T22:00:00Z > " + NOTE)
     before = lab.started("n2")
-    result = lab.play("rolling_restart", THREE, "--limit", "n2", aether_drain="always")
+    drain = {"aether_drain": "always", "aether_make_room": True}
+    result = lab.play("rolling_restart", THREE, "--limit", "n2", **drain)
     assert "pragmatica.aether.aether_step : Drain the member: n2" in result.changes
     assert lab.started("n2") != before
     assert lab.pool.exec("n2", "test", "-e", NOTE, check=False).returncode == 1

@@ -400,6 +400,8 @@ class Pool:
                 continue
             ones, others = ("{ %s }" % ", ".join('"%s"' % self.veth(host) for host in side) for side in (fault["ones"], fault["others"]))
             match = "".join(" %s dport %d" % (protocol, fault[protocol]) for protocol in ("udp", "tcp") if fault.get(protocol))
+            if fault["kind"] == "cut1":
+                match = " ether type != arp" + match  # else the other direction would end, too, some seconds later
             if fault["kind"] == "lossy":
                 match += " numgen random mod 100 < %d" % fault["percent"]
             on_the_bridge.append("iifname %s oifname %s%s drop" % (ones, others, match))

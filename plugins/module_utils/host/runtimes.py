@@ -86,7 +86,8 @@ def lacks_package(run: Run, package: str) -> bool:
     """Whether it is certain that the host cannot install this package of Java. Changes nothing."""
     if not shutil.which("apt-cache"):
         return False
-    told = run(["apt-cache", "policy", package], environ_update={"LC_ALL": "C"})[1]
+    in_memory = ["-o", "Dir::Cache::pkgcache=", "-o", "Dir::Cache::srcpkgcache="]
+    told = run(["apt-cache", *in_memory, "policy", package], environ_update={"LC_ALL": "C"})[1]
     if re.search(r"Candidate: \d", told):
         return False
     is_fresh = glob(APT_LISTS + "/*Release") and time.time() - os.path.getmtime(APT_LISTS) < FRESH
