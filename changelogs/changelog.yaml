@@ -368,6 +368,10 @@ releases:
     changes:
       bugfixes:
       - A cluster that cannot be reached is not reported as one without a majority.
+      - A restore applies a blueprint again if instances stay away, and ends with a
+        warning if each slice has its minimum.
+      - The end of a change restarts the oldest member if instances are missing because
+        all writes hang.
       - Members that want different numbers of the same slices, none with a majority,
         no longer count as a lost majority. The leader's numbers are saved.
       - Requests to the members no longer fill Ansible's log file.

@@ -88,7 +88,7 @@ options:
     default: 0.0
     version_added: 0.4.0
   timeout:
-    description: Seconds to wait until every slice is active.
+    description: Seconds to wait until every slice is active. After them, the minimum of each slice is enough, and the message has a warning.
     type: float
     default: 60.0
   stable_for:

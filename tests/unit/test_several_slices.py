@@ -174,6 +174,18 @@ def test_a_restore_applies_again_what_has_lost_a_race(tmp_path):
         assert len(set(result["restored"])) == len(result["restored"])
 
 
+def test_a_restore_ends_well_with_the_minimum_of_each_slice(tmp_path):
+    saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
+    with members(tmp_path) as cluster:
+        release(cluster)
+        run(state, cluster, cluster.disks, state="saved", **saved)
+        run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        switch(cluster, stuck_loads=1)
+        result = run(state, cluster, cluster.disks, timeout=3.0, **saved)
+        assert "Warning: each slice has its minimum" in result["msg"]
+        assert "has 2 of 3 active" in result["msg"] and len(loaded(cluster)) == 8
+
+
 def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
     with members(tmp_path, slice_fail="1.1.0") as cluster:
         release(cluster)

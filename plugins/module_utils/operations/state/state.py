@@ -22,18 +22,19 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options, required
 from ...basics.text_files import read_text
-from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
+from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.look import Look
+from ...cluster.placement import given_up
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.slice_plan import SlicePlan, lacking, progress
+from ...cluster.slice_plan import SlicePlan, lacking, progress, too_few
 from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import State, summary
-from ..applications.follow import wait_until_removed
+from ..applications.follow import GIVEN_UP_AFTER, wait_until_removed
 from ..applications.jars import Jars
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
@@ -168,6 +169,7 @@ class Restore:
         self.replaces = not params["keep_newer"]
         self.done: list[str] = []
         self.applied: set[str] = set()  # slices
+        self.lacking: list[str] = []  # what the slices lack beyond their minimums
         self.downtime: float | None = None
         self.waited = Waited()
         self.compare(session.look())
@@ -196,7 +198,8 @@ class Restore:
         text = "Nothing differs from what was saved in %s." % path
         if done:
             text = "Restored from %s: %s." % (path, done)
-        text += " Every slice is active."
+        short = " Warning: each slice has its minimum, but %s. status shows what is left."
+        text += short % "; ".join(self.lacking) if self.lacking else " Every slice is active."
         if self.downtime:
             down = (
                 " The cluster was down for %s s, from the first stop until every slice was active."
@@ -215,22 +218,26 @@ class Restore:
         return text
 
     def put_back(self, steps: Sequence[Step]) -> None:
-        """Send the steps and wait. A blueprint whose slice loses a race is applied again."""
+        """Send the steps and wait. A blueprint whose slice loses a race is applied again.
+
+        After such a race the product sets the blueprint's numbers again, so others come last.
+        """
         session, blueprints = self.session, [step for step in steps if step.kind == "blueprint"]
         may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
-        left = steps
+        counts = [step for step in steps if may_lose and step.kind == "count"]
+        left = [step for step in steps if step not in counts]
         for tries in range(1, MOST_TRIES + 1):
             events = NewEvents(session) if may_lose and tries < MOST_TRIES else None
             for step in left:
                 self.send(step)
             lost = set() if session.check_mode else self.wait_until_active(events)
             if not lost:
-                return
-            again = [step for step in blueprints if lost.intersection(step.value.artifacts)]
-            slices = {artifact for step in again for artifact in step.value.artifacts}
-            left = [*again, *(s for s in steps if s.kind == "count" and s.name in slices)]
-            session.say("apply again after a lost race: %s" % ", ".join(s.name for s in again))
-            wait_until_removed(session, slices)
+                break
+            left = [step for step in blueprints if lost.intersection(step.value.artifacts)]
+            session.say("apply again after a lost race: %s" % ", ".join(s.name for s in left))
+            wait_until_removed(session, {name for step in left for name in step.value.artifacts})
+        if counts:
+            self.put_back(counts)
 
     def wait_for_backup(self) -> None:
         """With ``[backup]`` the product restores first, and takes no writes until then.
@@ -364,10 +371,15 @@ class Restore:
         """Wait until every saved slice has its active instances in every view.
 
         There is room for one instance on each node on duty. Ends early, and returns them, if
-        ``events`` tell that slices which were applied have lost a race.
+        ``events`` tell that slices which were applied have lost a race, or if the cluster starts no
+        more of them. At the end of the wait, the minimum of each slice is enough.
         """
         plan, applied, lost = SlicePlan(), dict.fromkeys(self.applied, 1), set[str]()
-        races = Races()
+        races, stays_short = Races(), Lasting()
+
+        def is_enough(look: Look) -> bool:
+            least = {a: min(n, look.layout.minimums.get(a) or n) for a, n in plan.wanted.items()}
+            return bool(look.reliable) and not too_few(look, SlicePlan(wanted=least))
 
         def poll() -> Polled:
             look = self.session.observe()
@@ -378,12 +390,16 @@ class Restore:
             if events and not is_done:
                 own = [event for event in events.read() if event.artifact in applied]
                 lost.update(event.artifact for event in races.lost(own))
+                left_alone = applied.keys() & given_up(look) if is_enough(look) else set()
+                if stays_short.has_lasted(left_alone, GIVEN_UP_AFTER):
+                    lost.update(left_alone)
             return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
-        if not self.waited.met:
-            left = lacking(self.session.last, plan)
+        self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
+        if not (self.waited.met or self.lacking and is_enough(self.session.last)):
+            left = self.lacking
             text = (
                 "The state is restored, but after %.0f s not every slice is active: %s. Run this"
                 " again, and it continues."
