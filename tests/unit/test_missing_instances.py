@@ -122,6 +122,13 @@ def test_a_wait_names_several_slices_in_one_line():
     assert line("cart", "tax") == "Not as many instances are active as wanted: cart, tax."
 
 
+def test_a_blueprint_that_goes_while_instances_start_is_no_success():
+    before = cluster_of(member("n1", ["n1"], blueprints=(SHOP["id"],)))
+    quorum_check.fail_if_removed(before, before)
+    with pytest.raises(quorum_check.AetherError, match="has removed org"):
+        quorum_check.fail_if_removed(before, cluster_of(member("n1", ["n1"])))
+
+
 def test_the_next_restart_waits_until_they_run_again(shop):
     """Each restart would cost one more instance."""
     give_up(shop, "n2")

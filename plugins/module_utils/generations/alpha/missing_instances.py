@@ -18,6 +18,7 @@ from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ...cluster.succession import former_versions
+from ...operations.applications.races import keep_from_removal
 from ...operations.applications.released import former_blueprint, read_documents
 from ...operations.session import Session
 from ...operations.through import write_through
@@ -67,9 +68,12 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
             said = [reasons[a] for a in sorted(document.slices) if a in reasons]
             if said:
                 whole, *scaled = former_blueprint(session, document, numbers).steps
-                requests = [dialect.apply(whole["content"]), *(dialect.scale(**s) for s in scaled)]
-                for request in requests:
-                    write_through(session, request, " ".join(said), lambda: False)
+                why = " ".join(said)
+                write_through(session, dialect.apply(whole["content"]), why, lambda: False)
+                if len(document.slices) > 1:  # they may call each other
+                    keep_from_removal(session, whole["content"])
+                for step in scaled:
+                    write_through(session, dialect.scale(**step), why, lambda: False)
             done += [sentence + " Its blueprint is applied again." for sentence in said]
     except AetherError as error:
         session.say(error.message)

@@ -60,6 +60,7 @@ def run(params: Options, session: Session) -> Data:
     restarts_help = session.generation.members.RESTARTS_HELP
     if waited.met and params["settle_timeout"]:
         text += " " + make_whole(session, params["settle_timeout"])
+        fail_if_removed(look, session.last)
         idle = {node for _artifact, node in session.entries.not_running(OLD_AFTER)}
         if restarts_help:
             restart = oldest_if_writes_hang(session)
@@ -105,6 +106,17 @@ def make_whole(session: Session, timeout: float) -> str:
 
     last = session.wait(poll, 0.0 if session.check_mode else timeout, stable_for=0.4).last
     return " ".join([*said, last])
+
+
+def fail_if_removed(before: Look, now: Look) -> None:
+    """Raise AetherError (``not_settled``) if a blueprint has gone. No slice is missing then."""
+    gone = sorted(set(before.witness.blueprints) - set(now.witness.blueprints))
+    if gone and now.reliable:
+        text = (
+            "The cluster has removed %s while it started instances. The keepers apply it again;"
+            " without keepers, run deploy."
+        )
+        raise AetherError("not_settled", text % ", ".join(gone), left=gone)
 
 
 def oldest_if_writes_hang(session: Session) -> list[str]:
