@@ -80,7 +80,7 @@ def started_together(look: Look) -> list[str]:
 
 
 def _has_never_formed(look: Look) -> bool:
-    """Whether no member shows more than that some of the nodes are on duty."""
+    """Whether the cluster is empty, and one of the nodes that answer has never been on duty."""
     on_duty = {node for view in look.answering for node in view.lifecycle}
     return not any(view.evidence for view in look.answering) and not on_duty >= {*look.uptimes}
 

@@ -166,7 +166,7 @@ class OwnNode:
         return look.survives_without.get(self.host.me, False) and self.host.may_change(look)
 
     def _can_write(self, session: Session) -> bool | None:
-        """Notes when the cluster has accepted a write."""
+        """As ``accepts_writes``. It also notes the time of an accepted write."""
         with self.host.connect() as writing:
             accepts = accepts_writes(writing, self.host.me)
         if accepts:

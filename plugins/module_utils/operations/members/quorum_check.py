@@ -109,7 +109,10 @@ def make_whole(session: Session, timeout: float) -> str:
 
 
 def fail_if_removed(before: Look, now: Look) -> None:
-    """Raise AetherError (``not_settled``) if a blueprint has gone. No slice is missing then."""
+    """Raise AetherError (``not_settled``) if a blueprint has gone.
+
+    Its slices have gone with it, so the wait for instances does not notice that.
+    """
     gone = sorted(set(before.witness.blueprints) - set(now.witness.blueprints))
     if gone and now.reliable:
         text = (

@@ -220,7 +220,8 @@ class Restore:
     def put_back(self, steps: Sequence[Step]) -> None:
         """Send the steps and wait. A blueprint whose slice loses a race is applied again.
 
-        After such a race the product sets the blueprint's numbers again, so others come last.
+        After such a race the product sets the blueprint's numbers again. So scaled numbers are
+        sent when the blueprints run.
         """
         session, blueprints = self.session, [step for step in steps if step.kind == "blueprint"]
         may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
