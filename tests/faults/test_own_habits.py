@@ -37,6 +37,8 @@ def test_site(lab):
 
 @pytest.mark.fault("known beforehand", "the inventory names no JAR, and new hosts have none")
 def test_new_hosts_without_a_release(lab):
+    if not lab.runs("n1"):  # another process has run test_site
+        lab.play("site", THREE)
     before = {host: lab.started(host) for host in THREE}
     result = lab.play("add_node", FIVE, ok=False, aether_jar="")
     assert "No release of Aether is installed here" in result.text

@@ -18,6 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
+    artifact,
     blueprint,
     check,
     deploy,
@@ -43,7 +44,7 @@ def quick(monkeypatch):
     for name in ("REMOVED_WITHIN", "MISSING_AFTER", "GIVEN_UP_AFTER"):
         monkeypatch.setattr(follow, name, 0.3)
     monkeypatch.setattr(races, "CALM_AFTER", 0.3)
-    monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
+    monkeypatch.setattr(follow, "REST_WITHIN", 60.0)  # on a busy machine, too, all instances come
 
 
 @contextlib.contextmanager
@@ -58,11 +59,11 @@ def release(cluster, version="1.0.0", names=NAMES, resources=(), **options):
     """The first slice has the route, and calls the second one."""
     text = 'id = "org.example:shop:%s"\n' % version
     for name in names:
-        artifact = "org.example:%s:%s" % (name, version)
+        built = "org.example:%s:%s" % (name, version)
         routes = [("GET", "/" + name, "public")]
         calls = ["org.example:%s:^%s" % (names[1], version)] if name == names[0] else []
-        slice_jar(cluster.files / (name + ".jar"), artifact, resources, routes, calls)
-        text += '[[slices]]\nartifact = "%s"\ninstances = 3\n' % artifact
+        slice_jar(cluster.files / (name + ".jar"), built, resources, routes, calls)
+        text += '[[slices]]\nartifact = "%s"\ninstances = 3\n' % built
     (cluster.files / "shop.toml").write_text(text)
     given = {"src": str(cluster.files / "shop.toml"), "check_path": "/" + names[0], **QUICK}
     return run(deploy, cluster, cluster.disks, folder=str(cluster.files), **given | options)
@@ -82,7 +83,7 @@ def switch(cluster, **switches):
 def loaded(cluster):
     """What the nodes run by their own word, without the group."""
     told = [cluster.get(node, "/api/node/slices").get("slices", []) for node in cluster.ids]
-    return sorted(artifact.partition(":")[2] for slices in told for artifact in slices)
+    return sorted(one.partition(":")[2] for slices in told for one in slices)
 
 
 def whole(version):
@@ -196,7 +197,8 @@ def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
 
 
 @pytest.mark.parametrize("fault", ["phantoms", "stuck_loads", "lost_activations"])
-def test_an_application_with_its_minimum_stays(tmp_path, fault):
+def test_an_application_with_its_minimum_stays(tmp_path, monkeypatch, fault):
+    monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
     with members(tmp_path) as cluster:
         if fault == "phantoms":
             release(cluster)
@@ -207,6 +209,23 @@ def test_an_application_with_its_minimum_stays(tmp_path, fault):
         assert list(result["release"]["missing"].values()) == [1]
         assert "runs 2 of 3 instances" in result["msg"]
         assert "DELETE" not in writes(result) and len(loaded(cluster)) >= 8
+
+
+@pytest.mark.parametrize(("stuck", "has_minimum"), [(1, True), (2, False)])
+def test_a_look_tells_whether_each_slice_has_its_minimum(tmp_path, stuck, has_minimum):
+    with members(tmp_path, stuck_loads=stuck) as cluster:
+        text = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 3\n'
+        front = "org.example:front:1.0.0"
+        slice_jar(tmp_path / "front.jar", front)
+        run(artifact, cluster, cluster.disks, src=str(tmp_path / "front.jar"), artifact=front)
+        with pytest.raises(AetherError, match="Not done after"):
+            run(blueprint, cluster, cluster.disks, content=text % front, timeout=0.0)
+        cluster.wait(lambda: len(loaded(cluster)) == 3 - stuck, "the other instances")
+        cluster.wait(
+            lambda: "ACTIVATING" not in str(cluster.get("n1", "/api/slices")), "their start"
+        )
+        result = run(info, cluster, cluster.disks, keeper_port=0)
+        assert (result["settled"], result["has_minimum"]) == (False, has_minimum)
 
 
 def test_the_wait_for_the_rest_counts_for_the_time_that_a_version_is_watched(monkeypatch):
