@@ -368,8 +368,8 @@ releases:
     changes:
       bugfixes:
       - A cluster that cannot be reached is not reported as one without a majority.
-      - A restore applies a blueprint again if instances stay away, and ends with a
-        warning if each slice has its minimum.
+      - A restore applies a blueprint again if instances stay away. It ends with a warning
+        if each slice has its minimum, and so does a change of members.
       - The end of a change restarts the oldest member if instances are missing because
         all writes hang.
       - Members that want different numbers of the same slices, none with a majority,

@@ -211,6 +211,11 @@ unsettled:
   returned: always
   type: list
   elements: str
+has_minimum:
+  description: Whether the members run at least the minimum of each slice, which is C(minAvailable) of its blueprint.
+  returned: always
+  type: bool
+  version_added: 0.5.0
 not_activated:
   description: Members with an instance that is loaded and not active. If it stays so, restart the member.
   returned: always

@@ -32,6 +32,7 @@ SMALL = {
 }
 LONGEST_NOTICE = 150  # seconds until members notice a loss; docs/product.md 2 has 117 at most
 # What results.py reads of a measurement, besides what was done.
+WARNING = "Warning: each slice has its minimum"
 MEASURED = ("starts_out_of_sync", "longest_write_gap", "requests", "failed_requests", "retried_requests")
 
 
@@ -199,11 +200,15 @@ class Cluster:
                 writes = watching.enter_context(Writes(management, self.settings.write_every))
             result = self.play(play, inventory or after, *arguments)
         faults = self.faults(after)
+        # Instances beyond the minimum may stay away, if the play says so.
+        warned = [fault for fault in faults if " instances (" in fault and WARNING in result.output]
+        faults = [fault for fault in faults if fault not in warned]
         if result.code:
             faults.insert(0, "the play failed: " + judge.reason(result.output))
         record = {
             "what": what,
             "ended": "; ".join(faults) or "well",
+            "warned": "; ".join(warned) or None,
             "starts_out_of_sync": (
                 judge.starts_out_of_sync(witness.timeline) if self.has_state else None
             ),

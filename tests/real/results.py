@@ -80,6 +80,8 @@ def row(records: Sequence[Mapping[str, object]]) -> List[str]:
     ends = Counter(str(record["ended"]).replace("|", "/") for record in records)
     ended = ["%d of %d" % (ends.pop("well", 0), len(records))]
     ended += ["%d x %s" % (count, reason) for reason, count in ends.items()]
+    warned = sum(bool(record.get("warned")) for record in records)
+    ended += ["%d x with a warning, as an instance stayed away" % warned] if warned else []
     seconds = [record["seconds"] for record in records]
     asked = [record for record in records if record["failed_requests"] is not None]
     failed, sent, retried = (

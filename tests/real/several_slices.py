@@ -25,7 +25,7 @@ BACK_WITHIN = 15  # seconds without an answer, for a version that cannot start
 ANSWERS_WITHIN = 30  # seconds after the last host has booted
 BOOTS_WITHIN = 300  # seconds; a boot ends when it is the turn of the host's node
 SAVED_WITHIN = 15  # seconds until the keepers have a release
-CUTS = 3  # of one cluster, because it takes longer to set it up
+REPEATS = 3  # on one cluster, because it takes longer to set it up
 
 
 def chosen(cluster: Cluster) -> Application:
@@ -65,13 +65,13 @@ def two_applications(cluster: Cluster) -> None:
     on_each(cluster)
     deploy(cluster, application, "beside another application")
     start_keepers(cluster)
-    for _cut in range(CUTS):
+    for _cut in range(REPEATS):
         cut_power(cluster, "two applications", application, cluster.slice.route)
     cluster.wipe()
 
 
 def shared_library(cluster: Cluster) -> None:
-    """our application with its library: two releases, add_node, a power cut, full_restart"""
+    """our application with its library: two releases, add_node, a power cut, full restarts"""
     first = market(cluster.lab.folder)
     cluster.form(3)
     deploy(cluster, first, "with a shared library")
@@ -83,8 +83,9 @@ def shared_library(cluster: Cluster) -> None:
     start_keepers(cluster)
     cut_power(cluster, "a shared library", second)
     what = "`full_restart`: 5 with a shared library"
-    cluster.measure(what, "full_restart", cluster.members, *KEEPERS, "-e", "aether_yes=true")
-    wait_for_answers(cluster, what + ", until each member answers", second)
+    for _restart in range(REPEATS):
+        cluster.measure(what, "full_restart", cluster.members, *KEEPERS, "-e", "aether_yes=true")
+        wait_for_answers(cluster, what + ", until each member answers", second)
     cluster.wipe()
 
 

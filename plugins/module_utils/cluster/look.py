@@ -96,6 +96,11 @@ class Look:
         """
         return {v.id: float(v.uptime or 0) for v in self.answering}
 
+    @property
+    def oldest(self) -> str:
+        """The member that has run for the longest time. Empty if none answers."""
+        return max(self.uptimes, key=self.uptimes.__getitem__, default="")
+
     @cached_property
     def peer_lists(self) -> dict[str, frozenset[str]]:
         """The peer list of each member that answers. The inventory's, if the API shows none."""

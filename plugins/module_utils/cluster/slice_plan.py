@@ -11,7 +11,7 @@ first, and is done only when every reliable member shows it.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 
 from ..basics.findings import Finding
@@ -247,6 +247,14 @@ def has_minimum(look: Look, plan: SlicePlan) -> bool:
         shows(look.witness, artifact, plan) and len(running_on(look, artifact)) >= count
         for artifact, count in least.items()
     )
+
+
+def has_shown_minimum(look: Look, artifacts: Iterable[str]) -> bool:
+    """The same without a change: by the numbers that the cluster has for these slices."""
+    plan, seen = SlicePlan(), look.layout
+    for artifact in artifacts:
+        plan.place(seen, as_shown(seen, artifact))
+    return not plan.gone and has_minimum(look, plan)
 
 
 def too_few(look: Look, plan: SlicePlan) -> dict[str, int]:

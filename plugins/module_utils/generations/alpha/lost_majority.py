@@ -63,9 +63,7 @@ def oldest_without_leader(look: Look) -> str | None:
     is_split = len({m.has_state for m in able}) > 1 and not _has_never_formed(look)
     if is_split or len(able) <= look.needed or not _leaderless_for_long(look):
         return None
-    ages = look.uptimes
-    oldest = max(ages, key=ages.__getitem__)
-    return None if shown_only_by(look, oldest) else oldest
+    return None if shown_only_by(look, look.oldest) else look.oldest
 
 
 def started_together(look: Look) -> list[str]:

@@ -58,11 +58,9 @@ class OwnNode:
         Mostly, a restart of the oldest member ends that (docs/product.md 2). So its keeper tests
         it, once after each start, and as long as the cluster shows slices that do not run.
         """
-        uptimes = look.uptimes
-        newest_start = time.monotonic() - min(uptimes.values(), default=0)
+        newest_start = time.monotonic() - min(look.uptimes.values(), default=0)
         is_tested = self._wrote > newest_start and not session.entries.not_running(OLD_AFTER)
-        is_oldest = self.host.me == max(uptimes, key=uptimes.__getitem__, default=None)
-        if is_tested or not is_oldest or not self._is_spare(look):
+        if is_tested or self.host.me != look.oldest or not self._is_spare(look):
             return False
         if self._can_write(session) is not False:
             return False

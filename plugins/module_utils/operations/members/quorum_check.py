@@ -128,7 +128,7 @@ def oldest_if_writes_hang(session: Session) -> list[str]:
     can_ask = look.leader and session.dialect.CAN_APPLY and not session.check_mode
     if not (can_ask and unsettled(look)):
         return []
-    oldest = max(look.uptimes, key=look.uptimes.__getitem__)
+    oldest = look.oldest
     with suppress(EndpointTrouble):  # any other trouble is no reason for a restart
         if look.survives_without[oldest] and accepts_writes(session, oldest) is False:
             session.say("All writes hang. A restart of the oldest member helps: %s." % oldest)

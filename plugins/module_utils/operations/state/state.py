@@ -27,7 +27,7 @@ from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.look import Look
 from ...cluster.placement import given_up
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.slice_plan import SlicePlan, lacking, progress, too_few
+from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
 from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
@@ -378,10 +378,6 @@ class Restore:
         plan, applied, lost = SlicePlan(), dict.fromkeys(self.applied, 1), set[str]()
         races, stays_short = Races(), Lasting()
 
-        def is_enough(look: Look) -> bool:
-            least = {a: min(n, look.layout.minimums.get(a) or n) for a, n in plan.wanted.items()}
-            return bool(look.reliable) and not too_few(look, SlicePlan(wanted=least))
-
         def poll() -> Polled:
             look = self.session.observe()
             targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
@@ -391,7 +387,8 @@ class Restore:
             if events and not is_done:
                 own = [event for event in events.read() if event.artifact in applied]
                 lost.update(event.artifact for event in races.lost(own))
-                left_alone = applied.keys() & given_up(look) if is_enough(look) else set()
+                is_enough = has_shown_minimum(look, names)
+                left_alone = applied.keys() & given_up(look) if is_enough else set()
                 if stays_short.has_lasted(left_alone, GIVEN_UP_AFTER):
                     lost.update(left_alone)
             return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
@@ -399,7 +396,8 @@ class Restore:
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
         self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
-        if not (self.waited.met or self.lacking and is_enough(self.session.last)):
+        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted)
+        if not (self.waited.met or is_enough):
             left = self.lacking
             text = (
                 "The state is restored, but after %.0f s not every slice is active: %s. Run this"

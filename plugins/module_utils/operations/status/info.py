@@ -25,6 +25,7 @@ from ...cluster.look import Look
 from ...cluster.migrations import holding
 from ...cluster.placement import not_activated, unsettled, unsettled_line
 from ...cluster.report import certificate_line, node_id, slices_per_node, status_table
+from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import ask_keepers, sentence
 from ..members.comparison import Comparison, compare
@@ -182,6 +183,7 @@ def _result(
         lists=look.lists,
         settled=document["settled"],
         unsettled=unsettled(look),
+        has_minimum=document["settled"] or has_shown_minimum(look, look.layout.targets),
         not_activated=not_activated(look),
         removed_blueprints=[{**e._asdict(), "id": i} for i, e in sorted(removed.items())],
         majority=document["majority"],
