@@ -367,7 +367,8 @@ releases:
   0.5.0:
     changes:
       bugfixes:
-      - A cluster that cannot be reached is not reported as one without a majority.
+      - A cluster that cannot be reached, or refuses the key or TLS, is not reported as
+        one without a majority.
       - A restore applies a blueprint again if instances stay away. It ends with a warning
         if each slice has its minimum, and so does a change of members.
       - The end of a change restarts the oldest member if instances are missing because

@@ -31,8 +31,8 @@ SMALL = {
     "aether_java_options": ["-XX:TieredStopAtLevel=1"],
 }
 LONGEST_NOTICE = 150  # seconds until members notice a loss; docs/product.md 2 has 117 at most
-# What results.py reads of a measurement, besides what was done.
 WARNING = "Warning: each slice has its minimum"
+# What results.py reads of a measurement, besides what was done.
 MEASURED = ("starts_out_of_sync", "longest_write_gap", "requests", "failed_requests", "retried_requests")
 
 

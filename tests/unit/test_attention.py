@@ -226,3 +226,17 @@ def test_every_finding_of_quorum_has_its_play():
     assert all(
         (root / "playbooks" / (play + ".yml")).exists() for play in advice.PLAYS.values() if play
     )
+
+
+@pytest.mark.parametrize(
+    ("kinds", "said"),
+    [
+        (["tls"] * 3, "MAJORITY UNKNOWN: 3 cannot be asked"),
+        (["unauthorized", "unauthorized", "down"], "MAJORITY UNKNOWN: 2 cannot be asked"),
+        (["out_of_reach", "tls", "hanging"], "MAJORITY UNKNOWN: 2 cannot be asked"),
+        (["tls", "down", "down"], "NO MAJORITY"),
+    ],
+)
+def test_members_that_cannot_be_asked_are_not_taken_for_down(kinds, said):
+    look = cluster(*(gone("n%d" % number, kind) for number, kind in enumerate(kinds, 1)))
+    assert "(%s)" % said in status_table(look)[-1]

@@ -18,6 +18,7 @@ ON_DUTY = "ON_DUTY"
 DRAINING = "DRAINING"
 DECOMMISSIONED = "DECOMMISSIONED"
 ACTIVE = "ACTIVE"
+UNASKED = ("unauthorized", "tls", "out_of_reach")  # kinds of trouble that tell nothing of health
 
 
 @dataclass(frozen=True)

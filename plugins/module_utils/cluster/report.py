@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from .look import Look
-from .model import View
+from .model import UNASKED, View
 
 DAY = 86400  # seconds
 WIDTH = 96  # characters of a line, which is indented in a terminal of 100
@@ -46,12 +46,21 @@ def status_table(look: Look) -> list[str]:
     if any(view.processes for view in look.answering):
         ids_now = [node_id(look.view(node) or View("")) or "-" for node in look.members]
         rows = [[row[0], own, *row[1:]] for row, own in zip(rows, ["NODE ID", *ids_now])]
-    majority = "" if look.holds("majority") else " (NO MAJORITY)"
-    counts = look.have, len(look.members), look.needed, look.can_lose, majority
+    counts = look.have, len(look.members), look.needed, look.can_lose, _majority(look)
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
     if all(view.has_leader for view in look.answering):
         total += "; leader %s" % (look.leader or "none")
     return [*columns(rows), "", total]
+
+
+def _majority(look: Look) -> str:
+    """Members that may not be asked can be healthy."""
+    if look.holds("majority"):
+        return ""
+    unasked = sum(bool(view.trouble and view.trouble.kind in UNASKED) for view in look.views)
+    if unasked and len(look.answering) + unasked >= look.needed:
+        return " (MAJORITY UNKNOWN: %d cannot be asked)" % unasked
+    return " (NO MAJORITY)"
 
 
 def node_id(view: View) -> str | None:
