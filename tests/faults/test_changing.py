@@ -219,6 +219,16 @@ def test_a_slice_that_stays_loaded_is_started_elsewhere(lab):
     assert lab.active("n1") == 6, result.tail()
 
 
+@pytest.mark.fault("the last look", "an instance never loads, and its slice has its minimum: a warning", then=None)
+def test_a_change_ends_well_without_an_instance_beyond_the_minimum(lab):
+    lab.switch_now("n1", stuck_loads=1000)
+    cart = next(s for s in lab.get("n1", "/api/slices")["slices"] if len(s["instances"]) < len(THREE))
+    lab.request("POST", "n1", "/api/scale", json.dumps({"artifact": cart["artifact"], "instances": len(THREE)}))
+    result = lab.play("site", THREE)
+    assert "Warning: each slice has its minimum" in result.text and "has 2 of 3 instances active" in result.text
+    assert "[not_settled]" in lab.play("verify", THREE, ok=False).text
+
+
 @pytest.mark.fault("the last look", "a member has missed the vote about the leader, and knows none: it is restarted", then=None)
 def test_a_member_that_knows_no_leader_is_restarted(lab):
     before = {h: lab.started(h) for h in THREE}
