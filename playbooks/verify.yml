@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Check that the cluster is complete and every slice is active, show its table, and return the cluster's lock.
+# At the end of a change, the minimum of each slice is enough.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
