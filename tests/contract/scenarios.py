@@ -122,6 +122,7 @@ def start_with_keys(cluster, replay, **texts) -> None:
 
 @scenario(rc1="3-ready")
 def three_nodes_that_are_ready(cluster, replay):
+    cluster.defaults["artifacts"] = "none"  # a node that pretends JARs shows one more repository
     start_with_keys(cluster, replay)
     replay("3-ready")
 
@@ -405,6 +406,7 @@ def a_node_is_shut_down_over_http(cluster, replay):
 
 @scenario(rc1="auth")
 def who_may_do_what(cluster, replay):
+    cluster.defaults["artifacts"] = "none"  # a node that pretends JARs shows one more repository
     keys = {"admin-key-0001": "ADMIN", "viewer-key-0001": "VIEWER"}
     start_with_keys(cluster, replay, repositories='"local"')
     cluster.stop("node1")
