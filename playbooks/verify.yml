@@ -55,8 +55,8 @@
 
     - name: Check that every slice is active
       ansible.builtin.assert:
-        that: aether__status.settled or aether__has_enough or ansible_check_mode
-        success_msg: "{{ aether__status.table + aether__earlier.plan.notes + ([] if aether__status.settled or ansible_check_mode else aether__warning) }}"
+        that: not aether__lacks_some or aether__has_enough
+        success_msg: "{{ aether__status.table + aether__earlier.plan.notes + (aether__warning if aether__lacks_some else []) }}"
         fail_msg: |-
           Not every slice is active:
           {% for sentence in aether__status.unsettled %}
@@ -64,6 +64,7 @@
           {% endfor %}
           The play status shows which play helps. [not_settled]
       vars:
+        aether__lacks_some: "{{ not (aether__status.settled or ansible_check_mode) }}"
         # A change is done although the product withholds an instance. The table names it, and what helps.
         aether__has_enough: "{{ aether__earlier.is_planned and aether__status.has_minimum }}"
         aether__warning: ["", "Warning: each slice has its minimum, but not every instance is active."]

@@ -560,9 +560,9 @@ results:
      releases, reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
      user_exists]
   aether_info:
-    [actions, answer, api, attention, cluster, complete, document, endpoints, failure, imbalance,
-     keepers, lists, majority, msg, node_ids, not_activated, quorum, release, removed_blueprints,
-     settled, slice_table, slices, table, troubles, unsettled, waited]
+    [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
+     imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,
+     removed_blueprints, settled, slice_table, slices, table, troubles, unsettled, waited]
   aether_inventory_check: [msg, report, translated]
   aether_lock: [boot, expiring, held, holder, msg]
   aether_node:

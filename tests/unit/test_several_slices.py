@@ -13,7 +13,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries, failures
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -285,6 +285,24 @@ def test_nobody_waits_for_an_old_entry_of_an_instance_that_runs(tmp_path, monkey
         monkeypatch.setattr(info, "SECOND_LOOK", 0.05)
         result = run(info, cluster, cluster.disks, keeper_port=0)
         assert result["settled"] and result["attention"] == []
+
+
+@pytest.mark.parametrize(
+    ("told", "has_started"),
+    [
+        ("STARTED COMPLETED", True),
+        ("STARTED FAILED COMPLETED", False),
+        ("STARTED COMPLETED STARTED FAILED COMPLETED COMPLETED", False),
+        ("STARTED FAILED COMPLETED STARTED", False),
+        ("STARTED FAILED COMPLETED STARTED COMPLETED", True),
+    ],
+)
+def test_what_a_node_tells_after_a_failure_proves_no_start(told, has_started):
+    events = [
+        failures.Event(str(second), "DEPLOYMENT_" + kind, artifact="front", node="n1")
+        for second, kind in enumerate(told.split())
+    ]
+    assert bool(failures.past_their_start(events, "")) == has_started
 
 
 def test_people_read_tables_and_one_line_for_each_reason(tmp_path):

@@ -117,7 +117,7 @@ def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, s
 
     ``events``: of one member, because clocks differ.
     """
-    last = {e.instance: e for e in sorted(events, key=lambda e: e.at) if e.artifact}
+    last = {e.instance: e for e in _in_order(events) if e.artifact}
     return {
         instance
         for instance, event in last.items()
