@@ -56,7 +56,7 @@
     - name: Check that every slice is active
       ansible.builtin.assert:
         that: not aether__lacks_some or aether__has_enough
-        success_msg: "{{ aether__status.table + aether__earlier.plan.notes + (aether__warning if aether__lacks_some else []) }}"
+        success_msg: "{{ aether__status.table + aether__earlier.plan.notes + aether__warnings }}"
         fail_msg: |-
           Not every slice is active:
           {% for sentence in aether__status.unsettled %}
@@ -67,5 +67,6 @@
         aether__lacks_some: "{{ not (aether__status.settled or ansible_check_mode) }}"
         # A change is done although the product withholds an instance. The table names it, and what helps.
         aether__has_enough: "{{ aether__earlier.is_planned and aether__status.has_minimum }}"
-        aether__warning: ["", "Warning: each slice has its minimum, but not every instance is active."]
+        aether__warning: "Warning: each slice has its minimum, but not every instance is active."
+        aether__warnings: "{{ ['', aether__warning] if aether__lacks_some else [] }}"
       run_once: true
