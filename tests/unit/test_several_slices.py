@@ -28,6 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from disks import LocalDisks, run, start
+from simnode.failing import Failing
 from simnode.testing import SimCluster
 from slice_jars import slice_jar
 
@@ -173,6 +174,27 @@ def test_a_restore_applies_again_what_has_lost_a_race(tmp_path):
         result = run(state, cluster, cluster.disks, **saved)
         assert loaded(cluster) == whole("1.0.0") and len(writes(result)) > 1
         assert len(set(result["restored"])) == len(result["restored"])
+
+
+@pytest.mark.parametrize("task", ["deploy", "restore"])
+def test_instances_that_are_given_up_come_with_another_try(tmp_path, monkeypatch, task):
+    """No event tells of them. Without two of three, the slice is below its minimum."""
+    monkeypatch.setattr(state, "GIVEN_UP_AFTER", 0.3)
+    monkeypatch.setattr(follow.NewEvents, "read", lambda _self: [])
+    monkeypatch.setattr(Failing, "removed", lambda _self: {})
+    for module in (state, blueprint):
+        monkeypatch.setattr(module, "keep_from_removal", lambda _session, _text: None)
+    saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
+    with members(tmp_path, early_slice="front") as cluster:
+        if task == "restore":
+            release(cluster)
+            run(state, cluster, cluster.disks, state="saved", **saved)
+            run(blueprint, cluster, cluster.disks, id="org.example:shop", state="absent")
+        switch(cluster, early_activations=2)
+        result = (
+            run(state, cluster, cluster.disks, **saved) if task == "restore" else release(cluster)
+        )
+        assert loaded(cluster) == whole("1.0.0") and writes(result) == ["POST", "POST"]
 
 
 def test_a_restore_ends_well_with_the_minimum_of_each_slice(tmp_path):

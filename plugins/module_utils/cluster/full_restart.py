@@ -12,8 +12,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from .model import LOCKED
 from .plan import Plan, start_in_turn
-from .refusals import FOREIGN, LOCKED, refuse, wrong_names, wrong_nodes, wrong_size
+from .refusals import FOREIGN, refuse, wrong_names, wrong_nodes, wrong_size
 from .situation import Situation
 
 # Phases of an interrupted full restart in which the saved state may be the only one.

@@ -18,7 +18,8 @@ ON_DUTY = "ON_DUTY"
 DRAINING = "DRAINING"
 DECOMMISSIONED = "DECOMMISSIONED"
 ACTIVE = "ACTIVE"
-UNASKED = ("unauthorized", "tls", "out_of_reach")  # kinds of trouble that tell nothing of health
+LOCKED = ("unauthorized", "tls")  # kinds of trouble with a node that does not let us in
+UNASKED = (*LOCKED, "out_of_reach")  # those that tell nothing of its health
 
 
 @dataclass(frozen=True)

@@ -17,6 +17,7 @@ from .report import short, some
 
 FAILED, LOADED = "FAILED", "LOADED"
 LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
+GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
 Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers
 
 
@@ -64,6 +65,16 @@ def given_up(look: Look) -> dict[str, int]:
         if has_too_many or placed < min(wanted, len(seen.on_duty)):
             found[artifact] = len(active)
     return found
+
+
+def left_alone(look: Look, artifacts: Iterable[str]) -> set[str]:
+    """Those of these slices of which the cluster starts no more instances by itself.
+
+    None while one of them has no active instance: its callers wait for it (docs/product.md 6).
+    """
+    names = set(artifacts)
+    have_begun = all(look.layout.active(artifact) for artifact in names)
+    return names.intersection(given_up(look)) if have_begun else set()
 
 
 def wanted_numbers(look: Look) -> dict[str, list[int]]:

@@ -15,8 +15,7 @@ from .quorum import majority
 from .situation import Situation
 
 SMALLEST, MOST = 3, 15
-# Nodes that must not run, or that nobody may ask.
-FOREIGN, LOCKED = ("foreign", "wrong_id", "runs_twice"), ("unauthorized", "tls")
+FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 
 REFUSALS = {
     # What the operator wants

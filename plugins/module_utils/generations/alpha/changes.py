@@ -16,11 +16,11 @@ from dataclasses import replace
 from ...basics.findings import Finding
 from ...cluster.full_restart import plan_full_restart
 from ...cluster.look import Look
+from ...cluster.model import LOCKED
 from ...cluster.plan import Plan, Step, Want, start_in_turn
 from ...cluster.quorum import majority, needed
 from ...cluster.refusals import (
     FOREIGN,
-    LOCKED,
     Refused,
     found,
     refuse,

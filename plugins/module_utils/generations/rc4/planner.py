@@ -15,10 +15,10 @@ from dataclasses import dataclass, replace
 from ...cluster import plan as plans
 from ...cluster.full_restart import UNFINISHED
 from ...cluster.look import Look
+from ...cluster.model import LOCKED
 from ...cluster.plan import Plan, Want
 from ...cluster.refusals import (
     FOREIGN,
-    LOCKED,
     Refused,
     refuse,
     wrong_hosts,

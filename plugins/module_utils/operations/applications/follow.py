@@ -18,7 +18,7 @@ from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Lasting, Polled
 from ...cluster.failures import Event, lasting_failures, not_started
 from ...cluster.look import Look
-from ...cluster.placement import given_up
+from ...cluster.placement import GIVEN_UP_AFTER, left_alone
 from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
 from ..session import Session
@@ -32,7 +32,6 @@ NOT_TAKEN_AFTER = 10.0
 REMOVED_WITHIN = 3.0
 OVERRULED_AFTER = 1.0  # seconds; some states last only a moment
 MISSING_AFTER = 3.0  # seconds for which a member does not run what is shown
-GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
 REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
 UNLOADED_WITHIN = 10.0  # seconds until the instances of a removed blueprint have gone
 
@@ -144,7 +143,7 @@ class Watch:
 
     def _check_instances(self, look: Look, wanted: set[str]) -> None:
         """Instances that the cluster will not start by itself."""
-        left = wanted.intersection(given_up(look)) if self.is_enough(look) else set()
+        left = left_alone(look, wanted) if self.accepts_minimum else set()
         if self._states["given up"].has_lasted(left, GIVEN_UP_AFTER) and self.may_try_again:
             raise TryAgain("the cluster starts no more instances of %s" % _names(left))
         missing = [artifact for artifact, _node in self.session.entries.not_running(MISSING_AFTER)]

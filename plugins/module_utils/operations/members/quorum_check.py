@@ -15,7 +15,7 @@ from ...basics.options import options
 from ...basics.waiting import Lasting, Polled
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look, reasons_as_data
-from ...cluster.placement import given_up, not_activated, unsettled, unsettled_line
+from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ..session import Session, common_result
 from ..through import accepts_writes
@@ -28,9 +28,6 @@ ARGUMENT_SPEC = options(
     stable_for=0.0,
     settle_timeout=0.0,
 )
-
-# Seconds after which a missing instance does not start by itself. A leader starts it within one.
-GIVEN_UP_AFTER = 3.0
 
 
 def run(params: Options, session: Session) -> Data:

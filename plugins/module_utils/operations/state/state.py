@@ -25,7 +25,7 @@ from ...basics.text_files import read_text
 from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.look import Look
-from ...cluster.placement import given_up
+from ...cluster.placement import GIVEN_UP_AFTER, left_alone
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
 from ...host.slice_jar import UnfitJar, read_slice
@@ -34,7 +34,7 @@ from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import State, summary
-from ..applications.follow import GIVEN_UP_AFTER, wait_until_removed
+from ..applications.follow import wait_until_removed
 from ..applications.jars import Jars
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
@@ -201,10 +201,9 @@ class Restore:
         short = " Warning: each slice has its minimum, but %s. status shows what is left."
         text += short % "; ".join(self.lacking) if self.lacking else " Every slice is active."
         if self.downtime:
-            down = (
-                " The cluster was down for %s s, from the first stop until every slice was active."
-            )
-            text += down % self.downtime
+            end = "the end of this wait" if self.lacking else "every slice was active"
+            down = " The cluster was down for %s s, from the first stop until %s."
+            text += down % (self.downtime, end)
         if left.newer:
             text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
         # The first release also named notes of the product, which it writes again by itself.
@@ -387,10 +386,9 @@ class Restore:
             if events and not is_done:
                 own = [event for event in events.read() if event.artifact in applied]
                 lost.update(event.artifact for event in races.lost(own))
-                is_enough = has_shown_minimum(look, names)
-                left_alone = applied.keys() & given_up(look) if is_enough else set()
-                if stays_short.has_lasted(left_alone, GIVEN_UP_AFTER):
-                    lost.update(left_alone)
+                short = left_alone(look, names).intersection(applied)
+                if stays_short.has_lasted(short, GIVEN_UP_AFTER):
+                    lost.update(short)
             return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
