@@ -54,7 +54,7 @@ def clean(lab, names=THREE, *arguments, **variables):
 
 
 def files(lab, names=FOUR):
-    """Without what the tests' own hosts keep (tests/sandbox/hosts_python.py)."""
+    """Without what the tests' own hosts keep (tests/sandbox/compiled)."""
     found = {h: lab.pool.exec(h, "sh", "-c", FILES).stdout.splitlines() for h in names}
     return {h: [line for line in lines if not KEPT_BY_TESTS.match(line)] for h, lines in found.items()}
 

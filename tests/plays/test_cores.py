@@ -18,7 +18,7 @@ sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import CORES, core
 
 
-@pytest.mark.parametrize("version", [min(CORES), max(CORES)])
+@pytest.mark.parametrize("version", [min(CORES), pytest.param(max(CORES), marks=pytest.mark.slow)])
 def test_a_key_that_the_inventory_encrypts_is_sent_as_it_is(version, tmp_path):
     """Before ansible-core 2.19, a text of !vault is no str."""
     environment, key = core(version), "ops-key-4711-long"

@@ -27,11 +27,13 @@ FAULTS = "docs/faults.md"
 LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 LARGE = "tests/unit/test_large_cluster.py"
-# The longest file begins: that of the members, then that of the applications.
-PLAYS = sorted((str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")), reverse=True)
+# The longest files begin.
+LONGEST = ["tests/plays/test_%s.py" % name for name in ("plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")]
+PLAYS = LONGEST + sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")} - set(LONGEST))
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
-# A play alone keeps one core busy, with a rest for the nodes: two clusters at once fill two cores.
+# Two clusters at once leave a quarter of two cores idle. Tests of faults need that, for they judge by the clock.
 TWO_AT_A_TIME = ("-v", "-n", "2", "--durations=100")
+THREE_AT_A_TIME = ("-v", "-n", "3", "--durations=100")
 BY_FILE = ("--dist", "loadfile", "--no-loadscope-reorder")
 # Simulated clusters run 50 times faster than the product. On a busy machine one may miss its moment: it gets one more try, which the report names.
 ONCE_MORE = ("--reruns", "1", "-rR")
@@ -55,11 +57,11 @@ class Part:
 PARTS = (
     Part("sanity", "ansible-lint, and the quick checks of ansible-test sanity", ("pytest", LINT, SANITY, "-n", "2", "--timeout=3600"), beside=True),
     Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
-    Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core and not slow", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "6", "--dist", "worksteal", *ONCE_MORE)),
-    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *TWO_AT_A_TIME, *BY_FILE, *ONCE_MORE)),
+    Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core and not slow", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "5", "--dist", "worksteal", *ONCE_MORE)),
+    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *BY_FILE, *ONCE_MORE)),
     Part(
         "again", "no play of README changes anything with --check, or in a second run",
-        ("pytest", *OF_README, *TWO_AT_A_TIME, *BY_FILE, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
+        ("pytest", *OF_README, *THREE_AT_A_TIME, *BY_FILE, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
     ),
     Part("slow", "long series, and further runs of plays", ("pytest", "tests/unit", "tests/released", "tests/plays", "-m", "slow", "-n", "3", *ONCE_MORE), always=False),
     Part("large", "simulated nodes grow from 3 to 15 members, and shrink again", ("pytest", LARGE), always=False),
@@ -134,7 +136,9 @@ def main(argv: List[str]) -> int:
     REPORTS.mkdir(parents=True, exist_ok=True)
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # else each process of a part compiles all tests, for 12 s
-    os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1")
+    if os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1"):
+        os.environ["AETHER_COMPILED"] = str(ROOT / ".dev" / "compiled")
+        os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]))
     os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default core costs a third of the processor time
     if options.all:
         os.environ.setdefault("AETHER_SEQUENCES", "1000")  # tests/unit/test_sequences_of_rc4.py

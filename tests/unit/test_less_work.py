@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.earlier_results 
     results_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.once_per_task import once_per_task
+from disks import AS_ON_A_HOST
 from test_lock import module
 
 PLUGINS = Path(__file__).resolve().parents[2] / "plugins"
@@ -32,7 +33,9 @@ def by_program(path, check=False, pipelining=True, **options):
     """What the action gets from its program, with this machine as the host."""
 
     def run(command, in_data):
-        done = subprocess.run(command, shell=True, input=in_data, capture_output=True)
+        done = subprocess.run(
+            AS_ON_A_HOST + command, shell=True, input=in_data, capture_output=True
+        )
         return {"stdout": done.stdout.decode()}
 
     action = SimpleNamespace(

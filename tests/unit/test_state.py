@@ -538,7 +538,7 @@ def test_no_majority_nothing_is_put_back(full, tmp_path):
     for node in ("n1", "n2"):
         full.kill(node)
     full.wait(lambda: full.request("GET", "n3", "/health/ready")[0] == 503, "n3 to see that it is alone")
-    full.nodes["n3"].store.entries["threshold/cpu.usage"] = (None, (10**6, "n3"))
+    full.nodes["n3"].store.apply({"threshold/cpu.usage": None}, (10**6, "n3"))
     assert failing(restore, full, tmp_path / "s").kind in ("refused", "no_member_answers")
 
 

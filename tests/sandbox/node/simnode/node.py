@@ -135,7 +135,7 @@ class Node:
         """Live until stopped; returns the exit code."""
         for line in self.settings.log:
             self.say(line)
-        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._every(0.1, self.duties.lead, 0.01), self._every(0.1, self.repository.load, 0.01), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
+        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._every(0.1, self._work, 0.01), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
             self.spawn(part)
         try:
             await self._done.wait()
@@ -258,6 +258,10 @@ class Node:
             if not self.frozen and self.network.connecting_since is not None:
                 function()
 
+    def _work(self):
+        self.duties.lead()
+        self.repository.load()
+
     def _tick(self):
         if not self.leaving:
             self.network.tick()
@@ -268,7 +272,7 @@ class Node:
         last, value = None, 0.5
         while True:
             every = self.switches.write_every
-            await asyncio.sleep(max(0.01, self.t(every or 1.0)))
+            await asyncio.sleep(max(0.01 if every else 0.05, self.t(every or 1.0)))
             if every and self.active and not self.frozen and (last is None or last.done()):
                 value = 1.1 - value
                 last = self.consensus.submit({"threshold/sim.busy": {"warning": value, "critical": 0.9}})

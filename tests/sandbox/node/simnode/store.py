@@ -11,7 +11,7 @@ another order agree. A deleted key stays as None, else an old write could bring 
 from __future__ import annotations
 
 import time
-from typing import Any, Dict, Iterator, Tuple
+from typing import Any, Dict, List, Tuple
 
 Version = Tuple[int, str]
 WRITE_TIMEOUT = 10.0  # seconds before time_factor
@@ -32,6 +32,7 @@ class Store:
     def __init__(self):
         self.entries: Dict[str, Tuple[Any, Version]] = {}
         self.phase = 0
+        self._keys: Dict[str, List[str]] = {}  # by prefix, for the leader asks for them all the time
 
     def apply(self, changes: Dict[str, Any], version: Version) -> None:
         """Take over what is newer."""
@@ -40,18 +41,21 @@ class Store:
             known = self.entries.get(key)
             if known is None or tuple(version) > known[1]:
                 self.entries[key] = (value, tuple(version))
+            if known is None:
+                self._keys = {}
 
     def replace(self, entries: Dict[str, Any], phase: int) -> None:
         """Forget everything, and hold this instead."""
         self.entries = {key: (value, tuple(version)) for key, (value, version) in entries.items()}
-        self.phase = phase
+        self.phase, self._keys = phase, {}
 
     def get(self, key: str, default: Any = None) -> Any:
         value = self.entries.get(key, (None,))[0]
         return default if value is None else value
 
-    def items(self, prefix: str) -> Iterator[Tuple[str, Any]]:
+    def items(self, prefix: str) -> List[Tuple[str, Any]]:
         """(rest of the key, value) of every key that begins with ``prefix`` and is not deleted."""
-        for key, (value, _) in list(self.entries.items()):
-            if value is not None and key.startswith(prefix):
-                yield key[len(prefix):], value
+        known, entries = self._keys, self.entries
+        if prefix not in known:
+            known[prefix] = [key for key in list(entries) if key.startswith(prefix)]
+        return [(key[len(prefix):], entries[key][0]) for key in known[prefix] if entries[key][0] is not None]
