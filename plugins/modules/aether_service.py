@@ -347,10 +347,10 @@ def change_service(module: Any, unit_changed: bool) -> bool:
     switches = enabled is not None and (unit["UnitFileState"] == "enabled") != enabled
     if module.check_mode:
         return acts or switches
-    if unit_changed or unit["NeedDaemonReload"] != "no":
-        systemctl(module, "daemon-reload")
     if switches:
-        systemctl(module, "enable" if enabled else "disable", "--quiet", service)
+        systemctl(module, "enable" if enabled else "disable", "--quiet", "--no-reload", service)
+    if switches or unit_changed or unit["NeedDaemonReload"] != "no":
+        systemctl(module, "daemon-reload")
     if acts:
         systemctl(module, COMMANDS[state], service)
     return acts or switches

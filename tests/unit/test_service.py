@@ -107,7 +107,7 @@ def test_only_what_differs_is_written(machine):
     unit, toml = machine.file("unit", "a unit\n"), machine.file("toml", "a file\n", mode="0640")
     answer, asked = machine.run(files=[unit, toml], release="old", state="restarted", enabled=True)
     assert names(answer) == ["unit", "toml", "current"] and machine.current() == "old"
-    assert asked == ["enable --quiet aether", "restart aether"]
+    assert asked == ["enable --quiet --no-reload aether", "daemon-reload", "restart aether"]
     assert (machine.folder / "toml").stat().st_mode & 0o777 == 0o640
 
     machine.systemd(ActiveState="active", SubState="running", UnitFileState="enabled")
@@ -258,7 +258,7 @@ def test_files_of_a_stopped_service_go_after_the_stop(machine):
     unit = machine.file("unit", "a unit")
     machine.run(files=[unit])
     answer, asked = machine.run(state="stopped", enabled=False, absent=[str(data), unit["path"]])
-    assert asked == ["disable --quiet aether", "stop aether", "daemon-reload"]
+    assert asked == ["disable --quiet --no-reload aether", "daemon-reload", "stop aether", "daemon-reload"]
     assert names(answer) == ["data", "unit"] and not data.exists()
     assert machine.run(former=True)[0]["changed_files"] == []
 
@@ -334,7 +334,7 @@ def test_a_node_that_ends_at_once_is_told_as_such(machine):
 def test_systemd_reads_a_unit_that_has_changed_first(machine):
     machine.systemd(NeedDaemonReload="yes", UnitFileState="enabled")
     _answer, asked = machine.run(state="stopped", enabled=False)
-    assert asked == ["daemon-reload", "disable --quiet aether"]
+    assert asked == ["disable --quiet --no-reload aether", "daemon-reload"]
 
 
 def test_without_a_state_it_tells_how_the_last_start_went(machine):

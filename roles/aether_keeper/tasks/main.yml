@@ -8,7 +8,9 @@
     refuse_foreign: true
   vars: {aether__if_reachable: true}
   register: aether__keeper_look
-  when: aether__host is not defined and aether__keeper_wanted
+  when:
+    - aether__host is not defined
+    - aether__keeper_wanted
 
 - name: Start or stop the keeper
   pragmatica.aether.aether_service:

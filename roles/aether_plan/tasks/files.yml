@@ -2,6 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Prepare a node that was installed by hand
+  ansible.builtin.include_tasks: take_over.yml
+  when: aether_change == 'adopt' and inventory_hostname in aether__adoption.members
+
 # The members run another release than the inventory names, and this host lacks it.
 - name: Fetch the release from a member
   ansible.builtin.fetch:

@@ -92,7 +92,9 @@
   pragmatica.aether.aether_database_info:
     config_dir: "{{ aether_config_dir }}"
     on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
-  when: aether__starts and not aether__has_new_hosts
+  when:
+    - not aether__has_new_hosts
+    - aether__starts
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
@@ -114,10 +116,6 @@
 - name: Prepare the hosts on which a node starts
   when: aether__starts
   block:
-    - name: Prepare a node that was installed by hand
-      ansible.builtin.include_tasks: take_over.yml
-      when: aether_change == 'adopt' and inventory_hostname in aether__adoption.members
-
     - name: Install the release
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_install
@@ -126,6 +124,6 @@
         - aether__wanted_release is defined and aether_release | length == 0  # else the hosts have it
         - aether_change != 'adopt'
 
-    - name: Copy the release of the members, or certificates
+    - name: Take a node over, or copy a release or certificates
       ansible.builtin.include_tasks: files.yml
-      when: aether__copied_release | length > 0 or aether_tls | default(false) | bool
+      when: aether_change == 'adopt' or aether__copied_release | length > 0 or aether_tls | default(false) | bool

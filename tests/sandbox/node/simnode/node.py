@@ -135,7 +135,7 @@ class Node:
         """Live until stopped; returns the exit code."""
         for line in self.settings.log:
             self.say(line)
-        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._every(0.1, self._work, 0.01), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
+        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._work(), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
             self.spawn(part)
         try:
             await self._done.wait()
@@ -258,9 +258,14 @@ class Node:
             if not self.frozen and self.network.connecting_since is not None:
                 function()
 
-    def _work(self):
-        self.duties.lead()
-        self.repository.load()
+    async def _work(self):
+        """Ten times a second on the leader and while an instance starts. Else more seldom, for each turn costs processor time."""
+        while True:
+            is_busy = self.leader() in (None, self.id) or any(i["state"] == "ACTIVATING" for _, i in self.store.items("instance/"))
+            await asyncio.sleep((1 if is_busy else 4) * max(0.01, self.t(0.1) * self.random.uniform(0.8, 1.2)))
+            if not self.frozen and self.network.connecting_since is not None:
+                self.duties.lead()
+                self.repository.load()
 
     def _tick(self):
         if not self.leaving:
