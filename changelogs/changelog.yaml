@@ -369,8 +369,8 @@ releases:
       bugfixes:
       - A cluster that cannot be reached, or refuses the key or TLS, is not reported as
         one without a majority.
-      - A restore applies a blueprint again if instances stay away. It ends with a warning
-        if each slice has its minimum, and so does a change of members.
+      - A release and a restore apply a blueprint again if instances stay away. A restore
+        ends with a warning if each slice has its minimum, and so does a change of members.
       - The end of a change restarts the oldest member if instances are missing because
         all writes hang.
       - Members that want different numbers of the same slices, none with a majority,

@@ -39,6 +39,8 @@ from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner
 from .way import Way, current_way
 
+# httpx does without its command line, whose libraries take longer to load than httpx itself.
+sys.modules.setdefault("httpx._main", None)  # type: ignore[arg-type]
 HTTPX_ERROR: ImportError | None = None
 try:
     # Otherwise httpx imports it with its first client, again in every worker that Ansible forks.

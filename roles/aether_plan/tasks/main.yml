@@ -126,4 +126,4 @@
 
     - name: Take a node over, or copy a release or certificates
       ansible.builtin.include_tasks: files.yml
-      when: aether_change == 'adopt' or aether__copied_release | length > 0 or aether_tls | default(false) | bool
+      when: aether_change == 'adopt' or aether__needs_files

@@ -18,5 +18,6 @@ aether__group: "{{ aether_group | default('aether_nodes') }}"
 aether__members: "{{ hostvars | pragmatica.aether.members(groups[aether__group]) }}"
 # The step whose release another member has.
 aether__copied_release: "{{ aether__own_steps | selectattr('release_from') | first | default({}) }}"
+aether__needs_files: "{{ aether__copied_release | length > 0 or aether_tls | default(false) | bool }}"
 aether__release_folder: "{{ aether_install_dir }}/releases/{{ aether__copied_release.release }}"
 aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ aether__copied_release.release }}"

@@ -5,11 +5,14 @@
 """Python keeps what it has compiled for Ansible, on a test's hosts and on its controller.
 
 Ansible sends each module as an archive of sources, which Python compiles again for every task. And
-each ansible-playbook compiles the whole collection. Only tests have this file: a benchmark with it
-would not be one.
+each ansible-playbook compiles the whole collection. A fifth of the rest goes into looking for
+garbage while Python starts and ends. Only tests have this file: a benchmark with it would not be
+one.
 """
 
+import atexit
 import builtins
+import gc
 import marshal
 import os
 import sys
@@ -50,6 +53,8 @@ def compile_collection(*given, **named):
     return once(path.encode() + source, lambda: compile_anything(**named))
 
 
+gc.set_threshold(50000)
+atexit.register(gc.freeze)
 zipimport._compile_source = compile_module
 if any(word.endswith("/ansible-playbook") for word in getattr(sys, "orig_argv", ())[:2]):
     builtins.compile = compile_collection
