@@ -25,6 +25,7 @@ the one before it, for the same release, play and conditions.
 The play `rehearse` tries its JAR in minutes.
 
 * *release*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
+* *at a company*: with keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.
 * *ended well*: the play succeeded. Every member has the right peer list, the blueprint, the
   threshold and the artifact that were there before, and runs the slices that it shows.
 * *seconds*: of the play. Without a play, those until the cluster is whole again.
