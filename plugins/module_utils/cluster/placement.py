@@ -70,7 +70,7 @@ def given_up(look: Look) -> dict[str, int]:
 def left_alone(look: Look, artifacts: Iterable[str]) -> set[str]:
     """Those of these slices of which the cluster starts no more instances by itself.
 
-    None while one of them has no active instance: its callers wait for it (docs/product.md 6).
+    Empty while one of them has no active instance: its callers wait for it (docs/product.md 6).
     """
     names = set(artifacts)
     have_begun = all(look.layout.active(artifact) for artifact in names)

@@ -201,7 +201,7 @@ class Restore:
         short = " Warning: each slice has its minimum, but %s. status shows what is left."
         text += short % "; ".join(self.lacking) if self.lacking else " Every slice is active."
         if self.downtime:
-            end = "the end of this wait" if self.lacking else "every slice was active"
+            end = "the restore ended" if self.lacking else "every slice was active"
             down = " The cluster was down for %s s, from the first stop until %s."
             text += down % (self.downtime, end)
         if left.newer:
