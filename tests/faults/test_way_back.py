@@ -11,8 +11,7 @@ import re
 
 import hosts as sandbox
 import pytest
-import yaml
-from lab import ROOT
+from lab import examples_of
 from test_full_restart import FIVE, THREE, back, given, kill, scaled, whole
 
 FILES = "cat /etc/systemd/system/aether.service /etc/aether/*; readlink /opt/aether/current"
@@ -108,15 +107,7 @@ http.server.HTTPServer(("", int(sys.argv[1])), http.server.BaseHTTPRequestHandle
 """
 
 
-def play_of(lab, tasks):
-    play = {"hosts": "n1", "become": True, "gather_facts": False, "tasks": tasks}
-    (lab.folder / "scratch.yml").write_text(json.dumps([play]), encoding="utf-8")
-    return str(lab.folder / "scratch")
-
-
 def test_scratch_nodes_reach_only_each_other_and_leave_nothing(lab):
-    source = (ROOT / "plugins/modules/aether_scratch.py").read_text(encoding="utf-8")
-    example = yaml.safe_load(re.search(r'EXAMPLES = r"""(.*?)"""', source, re.S)[1])
     member, own = lab.ips["n2"] + ":8080", ["/var/lib/aether"]
     first = ["python3", "-c", CURIOUS, "9001"]
     second = ["python3", "-c", CURIOUS, "9002", "127.0.0.1:9001", "127.0.0.1:8080", member]
@@ -128,7 +119,7 @@ def test_scratch_nodes_reach_only_each_other_and_leave_nothing(lab):
     that = ["two.nodes[1].lines[:4] == %r" % wanted, "two.nodes[1].answered"]
     silent = {"nodes": [{"name": "c", "command": ["sleep", "4711"]}], "timeout": 600}
     tasks = [
-        *example,
+        *examples_of("aether_scratch"),
         {"pragmatica.aether.aether_scratch": {"nodes": nodes, "settle": 0}, "register": "two"},
         {"ansible.builtin.assert": {"that": that, "fail_msg": "{{ two | to_json }}"}},
         {"name": "Be killed", "pragmatica.aether.aether_scratch": silent},
@@ -139,7 +130,7 @@ def test_scratch_nodes_reach_only_each_other_and_leave_nothing(lab):
         holder = said(lab, "n1", "systemctl show --property=ExecStart aether-scratch")
         lab.pool.exec("n1", "sh", "-c", "kill -KILL " + re.search(r"--pid=(\d+)", holder)[1])
 
-    lab.play_until(play_of(lab, tasks), THREE, "Be killed", kill_the_module)
+    lab.play_until(lab.play_of(tasks, "n1"), THREE, "Be killed", kill_the_module)
     lab.wait(lambda: said(lab, "n1", SCRATCH) == "", "systemd to remove it", 10)
     assert said(lab, "n1", "ls /var/lib/aether/written; pgrep -fx 'sleep 4711'") == ""
 

@@ -29,6 +29,7 @@ from pathlib import Path
 from typing import Dict, List, Optional, Sequence, Set, Union
 
 import hosts as sandbox
+import yaml
 from sampler import RUNBOOK, V1, Sampler
 from simnode.tls import Certificate
 
@@ -142,6 +143,12 @@ def playbook(name: str) -> str:
     return str(ROOT / "playbooks" / (name + ".yml")) if "/" in name else "pragmatica.aether." + name
 
 
+def examples_of(module: str) -> list:
+    """The tasks that the documentation of a module shows."""
+    source = (ROOT / "plugins" / "modules" / (module + ".py")).read_text(encoding="utf-8")
+    return yaml.safe_load(re.search(r'EXAMPLES = r"""(.*?)"""', source, re.S)[1])
+
+
 def slice_jar() -> bytes:
     """A JAR for every slice: a simulated node only looks at its checksum."""
     content = io.BytesIO()
@@ -238,6 +245,12 @@ class Lab:
         path = self.folder / "of-hosts.json"
         path.write_text(json.dumps({"aether_nodes": {"hosts": variables}}), encoding="utf-8")
         return ["-i", str(path)]
+
+    def play_of(self, tasks: list, hosts: str) -> str:
+        """Write a playbook with these tasks; its name for ``play``."""
+        play = {"hosts": hosts, "become": True, "gather_facts": False, "tasks": tasks}
+        (self.folder / "own.yml").write_text(json.dumps([play]), encoding="utf-8")
+        return str(self.folder / "own")
 
     def play(self, name: str, hosts: Optional[Sequence[str]] = None, *arguments: str, ok: Optional[bool] = True, **variables) -> Result:
         """Run the play ``name`` for ``hosts`` in the lab's folder; ``ok`` says how it must end (None: either way)."""

@@ -135,7 +135,7 @@ class Node:
         """Live until stopped; returns the exit code."""
         for line in self.settings.log:
             self.say(line)
-        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._work(), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
+        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._repeat(self._pause_of_work, self._work), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
             self.spawn(part)
         try:
             await self._done.wait()
@@ -251,21 +251,28 @@ class Node:
                 datetime.now().strftime("%H:%M:%S.%f")[:-3], own, node_info(entry, *self.settings.peers[entry]), host, port))
             self.say("  javax.net.ssl.SSLHandshakeException: error:10000133:SSL routines:OPENSSL_internal:NO_APPLICATION_PROTOCOL")
 
-    async def _every(self, seconds: float, function: Callable[[], None], floor: float = 0.005):
-        """Call it so often, once the node answers, and as long as the process is not stopped; ``floor``: real seconds, for a quick cluster at rest costs processor time, too."""
+    async def _repeat(self, pause: Callable[[], float], function: Callable[[], None]):
+        """Call it after each pause, once the node answers, and as long as the process is not stopped."""
         while True:
-            await asyncio.sleep(max(floor, self.t(seconds) * self.random.uniform(0.8, 1.2)))
+            await asyncio.sleep(pause())
             if not self.frozen and self.network.connecting_since is not None:
                 function()
 
-    async def _work(self):
+    def _about(self, seconds: float, floor: float) -> float:
+        """``floor``: real seconds, for a quick cluster at rest costs processor time, too."""
+        return max(floor, self.t(seconds) * self.random.uniform(0.8, 1.2))
+
+    async def _every(self, seconds: float, function: Callable[[], None], floor: float = 0.005):
+        await self._repeat(lambda: self._about(seconds, floor), function)
+
+    def _pause_of_work(self) -> float:
         """Ten times a second on the leader and while an instance starts. Else more seldom, for each turn costs processor time."""
-        while True:
-            is_busy = self.leader() in (None, self.id) or any(i["state"] == "ACTIVATING" for _, i in self.store.items("instance/"))
-            await asyncio.sleep((1 if is_busy else 4) * max(0.01, self.t(0.1) * self.random.uniform(0.8, 1.2)))
-            if not self.frozen and self.network.connecting_since is not None:
-                self.duties.lead()
-                self.repository.load()
+        is_busy = self.leader() in (None, self.id) or any(i["state"] == "ACTIVATING" for _, i in self.store.items("instance/"))
+        return (1 if is_busy else 4) * self._about(0.1, 0.01)
+
+    def _work(self):
+        self.duties.lead()
+        self.repository.load()
 
     def _tick(self):
         if not self.leaving:
