@@ -375,6 +375,7 @@ releases:
         all writes hang.
       - Members that want different numbers of the same slices, none with a majority,
         no longer count as a lost majority. The leader's numbers are saved.
+      - A support bundle no longer takes a write that is on its way for a member out of sync.
       - Requests to the members no longer fill Ansible's log file.
       - progress - a play in a terminal could hang for good when it printed lines.
       - A file that a play cannot write, on the controller or on a host, is found

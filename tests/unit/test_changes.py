@@ -433,7 +433,7 @@ def test_a_member_whose_state_nobody_else_shows_is_never_restarted(written_since
     seen = cluster(*empty, member("n3", THREE, peers=frozenset(["n3"]), leader=None))
     for verb in ("start", "restart"):
         (refusal,) = plan_changes(seen, Want(verb)).refusals
-        assert refusal.code == "only_copy" and "Only n3 has" in refusal.sentence
+        assert refusal.code == "only_copy" and "only on n3," in refusal.sentence
     assert check_step(seen, Step("n3", "restart", THREE)) != []
 
 

@@ -11,6 +11,7 @@ import os
 import subprocess
 import sys
 import tarfile
+from dataclasses import replace
 from pathlib import Path
 
 import callback_events as events
@@ -18,6 +19,7 @@ import pytest
 from ansible import context
 from ansible_collections.pragmatica.aether.plugins.callback import support_bundle as callback
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import support
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import support_bundle
 from fakes import host, run
 from simnode.testing import SimCluster
@@ -95,6 +97,26 @@ def test_the_members_are_asked_and_a_member_out_of_sync_is_named():
     assert any(s.startswith("n4 is out of sync") for s in sentences) and any(s.startswith("n5: no connection") for s in sentences)
     assert found["views"]["n1"]["peers"] == ["n1", "n2", "n3", "n4"]
     assert found["views"]["n1"]["node_id"] == "n1" and found["steps"][0].startswith("1. n4 restarts until it is in sync")
+
+
+@pytest.mark.parametrize("earlier", [{"evidence": ()}, {"lifecycle": {}}, {"leader": None}])
+def test_a_write_on_its_way_takes_no_majority_also_beside_a_dead_member(monkeypatch, earlier):
+    """n1 answers the first time as it did before that write."""
+    gathered, late = Session.gathered, [earlier]
+
+    def with_n1_behind(session, views):
+        return gathered(session, [replace(views[0], **late.pop()), *views[1:]] if late else views)
+
+    with SimCluster(3) as cluster:
+        cluster.start_all()
+        threshold = {"metric": "cpu.usage", "warning": 0.6, "critical": 0.8}
+        cluster.post("n1", "/api/thresholds", threshold)
+        cluster.stop("n3")
+        monkeypatch.setattr(Session, "gathered", with_n1_behind)
+        hosts = [host(cluster, node, active=node != "n3") for node in cluster.ids]
+        found = run(support_bundle, cluster, hosts=hosts)
+    assert not late and found["quorum"]["have"] == 2
+    assert found["steps"][0].startswith("1. n3 starts")
 
 
 @pytest.mark.parametrize("options", [{"become_ask_pass": True}, {"vault_ids": ("shop@prompt",)}])

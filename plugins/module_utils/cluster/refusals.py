@@ -97,7 +97,7 @@ REFUSALS = {
         " are gone for good, use recover.yml."
     ),
     "only_copy": (
-        "Only %s has some of the cluster's state, and a restart could lose it for good. Save it"
+        "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"
         " with save_state.yml -e aether_state_source=ID, and restore it with restore_state.yml."
         " If the cluster has lost its majority, run recover.yml."
     ),

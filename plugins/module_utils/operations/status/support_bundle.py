@@ -18,7 +18,7 @@ from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
 from ..members.hosts import disk_lists, generation_to_start, silent, wanted
-from ..session import Session, common_result, refuse_out_of_reach
+from ..session import Session, common_result
 from .document import SUBSETS, gather
 
 ARGUMENT_SPEC: Data = {
@@ -31,10 +31,7 @@ ARGUMENT_SPEC: Data = {
 def run(params: Options, session: Session) -> Data:
     session.watches = True
     session.disk_lists = disk_lists(params["hosts"])
-    look = session.observe()
-    refuse_out_of_reach(look)
-    if len(look.answering) == len(look.ids):
-        look = session.look()  # a dead member costs seconds each time
+    look = session.look()
     document, troubles = gather(session, look, SUBSETS)
     return common_result(
         session,
