@@ -31,10 +31,11 @@ LARGE = "tests/unit/test_large_cluster.py"
 LONGEST = ["tests/plays/test_%s.py" % name for name in ("plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")]
 PLAYS = LONGEST + sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")} - set(LONGEST))
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
+# A file stays in one process, for its tests may follow each other on one cluster.
+BY_FILE = ("--dist", "loadfile", "-v", "--durations=100")
 # Two clusters at once leave a quarter of two cores idle. Tests of faults need that, for they judge by the clock.
-TWO_AT_A_TIME = ("-v", "-n", "2", "--durations=100")
-THREE_AT_A_TIME = ("-v", "-n", "3", "--durations=100")
-BY_FILE = ("--dist", "loadfile", "--no-loadscope-reorder")
+TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
+THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
 # Simulated clusters run 50 times faster than the product. On a busy machine one may miss its moment: it gets one more try, which the report names.
 ONCE_MORE = ("--reruns", "1", "-rR")
 
@@ -58,21 +59,21 @@ PARTS = (
     Part("sanity", "ansible-lint, and the quick checks of ansible-test sanity", ("pytest", LINT, SANITY, "-n", "2", "--timeout=3600"), beside=True),
     Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
     Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core and not slow", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "5", "--dist", "worksteal", *ONCE_MORE)),
-    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *BY_FILE, *ONCE_MORE)),
+    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *ONCE_MORE)),
     Part(
         "again", "no play of README changes anything with --check, or in a second run",
-        ("pytest", *OF_README, *THREE_AT_A_TIME, *BY_FILE, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
+        ("pytest", *OF_README, *THREE_AT_A_TIME, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
     ),
     Part("slow", "long series, and further runs of plays", ("pytest", "tests/unit", "tests/released", "tests/plays", "-m", "slow", "-n", "3", *ONCE_MORE), always=False),
     Part("large", "simulated nodes grow from 3 to 15 members, and shrink again", ("pytest", LARGE), always=False),
     Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
     Part(
         "faults", "everything that may go wrong, and the Molecule scenarios; writes docs/faults.md",
-        ("pytest", "tests/scenarios", "tests/faults", *TWO_AT_A_TIME, "--dist", "worksteal", "--faults-table=" + FAULTS), always=False,
+        ("pytest", "tests/scenarios", "tests/faults", *TWO_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
     ),
     Part(
         "ecosystem", "what a collection passes on its way to others: four cores, ansible-test, the importer, the site of its documentation, and every example",
-        ("pytest", "tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME, "--dist", "loadfile"), always=False,
+        ("pytest", "tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME), always=False,
     ),
 )
 
