@@ -10,6 +10,7 @@ import importlib.util
 import json
 import os
 import signal
+import subprocess
 import sys
 import threading
 import time
@@ -28,6 +29,26 @@ while :; do case $1 in -p) prompt=$2; shift 2;; -u) shift 2;; -*) shift;; *) bre
 printf '%s' "$prompt" >&2
 read -r password
 [ "$password" = opensesame ] && exec "$@"
+"""
+# A worker that gets a further signal at each line that the handler of the first one runs.
+WORKER = """
+import os, signal, sys, time
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import ending
+
+def again(_frame, _event, _value):
+    signal.raise_signal(signal.%s)
+    return again
+
+signal.signal(signal.SIGINT, signal.SIG_DFL)
+signal.signal(signal.SIGHUP, signal.SIG_DFL)
+ending.end_on_signals()
+handler = signal.getsignal(signal.SIGTERM)
+print("ready", flush=True)
+sys.settrace(again)
+handler(signal.SIGTERM, None)
+sys.settrace(None)
+ending.end_with_parent(os.getppid())
+time.sleep(60)
 """
 
 
@@ -92,6 +113,15 @@ def test_a_signal_that_arrives_in_a_finalizer_ends_the_run(callback):
     with pytest.raises(KeyboardInterrupt):
         Connection()
         time.sleep(5)
+
+
+@pytest.mark.parametrize("second", ["SIGTERM", "SIGINT", "SIGHUP"])
+def test_a_task_ends_when_a_second_signal_interrupts_the_first(second):
+    """Ansible 2.18 sends two, and people press Ctrl-C twice. The lock waits for that task."""
+    found = {**os.environ, "PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]}
+    command = [sys.executable, "-c", WORKER % second]
+    ended = subprocess.run(command, env=found, capture_output=True, timeout=20, check=False)
+    assert (ended.returncode, ended.stdout, ended.stderr) == (1, b"ready\n", b"")
 
 
 def test_only_the_lock_of_this_run_is_removed(callback, tmp_path):

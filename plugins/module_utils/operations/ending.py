@@ -14,9 +14,11 @@ import os
 import select
 import signal
 import threading
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from glob import glob
+from types import SimpleNamespace
 
 from ..host.machine import read_text
 
@@ -25,7 +27,8 @@ SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT)
 LOOK_EVERY = 0.05  # seconds
 
 _unfinished = threading.RLock()  # held while the process must not end
-_has_ended = threading.Event()
+# No Event: the handler of a second signal would wait for the lock that the first one holds.
+_run = SimpleNamespace(has_ended=False)
 
 
 @contextmanager
@@ -35,13 +38,13 @@ def finished_first() -> Iterator[None]:
     former = signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
     is_outermost = not set(SIGNALS) <= set(former)
     with _unfinished:
-        if is_outermost and _has_ended.is_set():
+        if is_outermost and _run.has_ended:
             _end()
         try:
             yield
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, former)
-            if is_outermost and _has_ended.is_set():
+            if is_outermost and _run.has_ended:
                 _end()
 
 
@@ -49,8 +52,8 @@ def end_with_parent(parent: int) -> None:
     """In a worker of Ansible: end when the process ``parent`` has gone, or a signal was noted."""
 
     def watch() -> None:
-        while os.getppid() == parent and not _has_ended.wait(LOOK_EVERY):
-            pass
+        while os.getppid() == parent and not _run.has_ended:
+            time.sleep(LOOK_EVERY)
         _end()
 
     threading.Thread(target=watch, daemon=True).start()
@@ -58,9 +61,13 @@ def end_with_parent(parent: int) -> None:
 
 def end_on_signals() -> None:
     """Leave signals to the watcher of ``end_with_parent``. Those that are ignored stay so."""
+
+    def note(_number: int, _frame: object) -> None:
+        _run.has_ended = True
+
     for number in SIGNALS:
         if signal.getsignal(number) != signal.SIG_IGN:
-            signal.signal(number, lambda _number, _frame: _has_ended.set())
+            signal.signal(number, note)
 
 
 def end_with_reader() -> None:
@@ -77,7 +84,7 @@ def end_with_reader() -> None:
 
 def _end() -> None:
     """End this process, and the programs that it has started: ssh would keep a module alive."""
-    _has_ended.set()
+    _run.has_ended = True
     with _unfinished:
         for process in _descendants(os.getpid()):
             with suppress(OSError):
