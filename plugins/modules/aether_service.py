@@ -291,8 +291,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
-from ..module_utils.generations.rc4.ids import name_of
-from ..module_utils.host.belonging import node_id_of, with_identity
+from ..module_utils.generations.rc4.ids import name_in
+from ..module_utils.host.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.process import end
@@ -360,7 +360,8 @@ def check_node(module: Any, service: str, wanted: str) -> None:
     """With a wrong address in the inventory, a healthy member could be stopped instead."""
     unit = properties(module)
     found = node_id_of(unit["ExecStart"])
-    if found and wanted not in (found, name_of(found)) and unit["ActiveState"] == "active":
+    name = name_in(found) if has_fresh_ids(read_text(unit["FragmentPath"])) else found
+    if found and wanted not in (found, name) and unit["ActiveState"] == "active":
         text = "The service %s on this host runs %s, not %s. No changes were made. Correct the"
         text = text % (service, found, wanted) + " inventory."
         module.fail_json(msg=with_code(text, "other_node"))

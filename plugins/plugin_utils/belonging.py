@@ -30,7 +30,7 @@ def wrong_old_host(
     inventory = Inventory({"hostvars": hostvars, "groups": groups})
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")
     others = [m for m in members(hostvars, groups[group]) if m["id"] != replaced]
-    if node and replaced not in (node, name_of(node)):
+    if node and name_of(node, [replaced, *(other["id"] for other in others)]) != replaced:
         return "%s runs %s, not %s." % (host, node, replaced)
     if cluster not in ("", group) or peers and not names_one_of(peers, others):
         return "The node on %s belongs to another cluster." % host

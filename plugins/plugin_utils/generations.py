@@ -14,7 +14,7 @@ from typing import Any
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.generations.nodes import NODES, api_of
-from ..module_utils.generations.rc4.ids import members_now, name_of
+from ..module_utils.generations.rc4.ids import members_now, name_in
 from ..module_utils.host.node_jar import generation_on, of_jar
 from .variables import Variables, value_of
 
@@ -50,7 +50,7 @@ def with_names(seen: Seen, looks: Iterable[Seen]) -> Seen:
         return seen
     units = [seen, *(look for look in looks if look.get("peers") and not _returns(look))]
     peers = ["%s:%s" % member for member in members_now(units).items()]
-    return {**seen, "node_id": name_of(seen["node_id"]), "peers": peers}
+    return {**seen, "node_id": name_in(seen["node_id"]), "peers": peers}
 
 
 def _returns(seen: Seen) -> bool:

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.generations.rc4.ids import name_of
+from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.belonging import names_one_of
 from ..module_utils.host.running import NOT_OURS
 from .inventory import Inventory, Member, members_of
@@ -118,7 +118,7 @@ class Cluster:
         if node["foreign"]:
             text = "On %s, %s" % (host, NOT_OURS % " and ".join(node["foreign"]))
             yield with_code(text, "not_ours")
-        elif node["node_id"] and member["id"] not in (node["node_id"], name_of(node["node_id"])):
+        elif node["node_id"] and member["id"] != _name(node["node_id"], node):
             text = "%s has the node %s, not %s. Correct the inventory."
             yield with_code(text % (host, node["node_id"], member["id"]), "other_node")
         elif self._is_stranger(member):
@@ -137,10 +137,10 @@ class Cluster:
 
     def _is_stranger(self, member: Member) -> bool:
         """Its peer list names no other host of the cluster."""
-        peers = self.looks[member["host"]]["node"]["peers"]
+        node = self.looks[member["host"]]["node"]
         others = [other for other in self.nodes.values() if other is not member]
-        unknown = [peer for peer in peers if _name(peer, self.dead) not in self.dead]
-        return len(unknown) > 1 and not names_one_of(peers, others)
+        unknown = [peer for peer in node["peers"] if _name(peer, node) not in self.dead]
+        return len(unknown) > 1 and not names_one_of(node["peers"], others)
 
     def _missing(self) -> list[str]:
         """Names in the peer lists of the members: of those that run, if there are any."""
@@ -150,7 +150,7 @@ class Cluster:
         empty = [m for m in seen if not self.looks[m["host"]]["node"]["node_id"]]
         known = [*self.dead, *(node["id"] for node in self.nodes.values() if node not in empty)]
         names = {
-            _name(peer, known)
+            _name(peer, node)
             for node in [node for node in nodes if node["active"]] or nodes
             for peer in node["peers"]
             if not names_one_of([peer], self.nodes.values())
@@ -158,9 +158,10 @@ class Cluster:
         return sorted(names - set(known))
 
 
-def _name(peer: str, names: Sequence[str]) -> str:
+def _name(peer: str, node: Data) -> str:
     """Of ID:ADDRESS:PORT. With the API of the runbook a peer has no id, and this is its address."""
-    return name_of(peer.partition(":")[0], names)
+    node_id = peer.partition(":")[0]
+    return name_in(node_id) if node["fresh_ids"] else node_id
 
 
 def _lists(heading: str, things: Mapping[str, Sequence[str]]) -> list[str]:

@@ -79,6 +79,7 @@ def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
     host.write("lib/aether/.rolling")  # of the first release
     host.write("elsewhere/repository/other.jar")
     part = host.node(data_dir=str(host.root / "elsewhere"))
+    assert part.facts["fresh_ids"] is (api == "rc4")
     shown = ["aether.former", "etc/aether", "lib/aether", "opt/aether", "units/aether.service"]
     assert removal.paths_of(part) == ([str(host.root / path) for path in shown], [])
     removal.remove(host.module, part)
@@ -195,15 +196,16 @@ PEERS = ["n%d:10.0.0.%d:8090" % (number, number) for number in (1, 2, 3)]
 ALL = ["exporter", "keeper", "node"]
 
 
-def seen(node_id="", peers=PEERS, foreign=(), cluster="aether", endpoints=()):
+def seen(node_id="", peers=PEERS, foreign=(), cluster="aether", endpoints=(), fresh=False):
     part = {"removes": ["/opt/aether"], "stays": [], "changes": True}
     node = {"node_id": node_id, "peers": peers, "foreign": foreign, "active": True}
+    node["fresh_ids"] = fresh
     keeper, exporter = {**part, "cluster": cluster}, {**part, "endpoints": endpoints}
     return {"parts": {"node": {**part, **node}, "keeper": keeper, "exporter": exporter}}
 
 
 def planned(dead="", left_out=(), **differs):
-    looks = {"n1": seen("n1"), "n2": seen("n2-7"), "n3": seen("n3"), **differs}
+    looks = {"n1": seen("n1"), "n2": seen("n2-7", fresh=True), "n3": seen("n3"), **differs}
     hostvars = {
         host: {
             "ansible_host": "10.0.0." + host[1],
@@ -228,6 +230,7 @@ def test_the_plan_names_hosts_with_the_same_things_together():
         ({"n3": {"unreachable": True}}, "unreachable"),
         ({"left_out": ["n2"]}, "left_out"),
         ({"n3": seen("n3", foreign=["/etc/aether/aether.toml"])}, "not_ours"),
+        ({"n3": seen("n3-1")}, "other_node"),
         ({"n3": seen("n4")}, "other_node"),
         ({"n3": seen("n3", [peer.replace(".0.0.", ".9.9.") for peer in PEERS])}, "other_node"),
         ({"n3": seen("n3", cluster="production")}, "other_node"),
@@ -240,7 +243,8 @@ def test_the_plan_refuses_to_leave_a_member_or_to_touch_another_cluster(differs,
 
 
 def test_members_that_are_gone_for_good_are_left_alone():
-    plan = planned("n3,n4", n1=seen("n1", [*PEERS, "n4-2:10.0.0.4:8090"]), n3={"unreachable": True})
+    first = seen("n1-2", [*PEERS, "n4-2:10.0.0.4:8090"], fresh=True)
+    plan = planned("n3,n4", n1=first, n3={"unreachable": True})
     assert (plan["msg"], list(plan["parts"])) == ("", ["n1", "n2"])
     assert "This stays on n3:" in plan["summary"]
 
@@ -249,3 +253,8 @@ def test_a_monitoring_host_loses_only_an_exporter_of_this_cluster():
     own, other = (seen("x", endpoints=["n1=http://10.0.%d.1:8080" % net]) for net in (0, 9))
     parts = planned(m7=own, m8=other)["parts"]
     assert (parts["m7"], parts["m8"]) == (["exporter"], [])
+
+
+def test_names_that_end_with_a_number_stay_whole():
+    peers = [*PEERS, "ams-4:10.0.0.4:8090", "ams-5:10.0.0.5:8090", "n1-2:10.0.0.6:8090"]
+    assert "aether_confirm_dead=ams-4,ams-5,n1-2." in planned(n1=seen("n1", peers))["msg"]

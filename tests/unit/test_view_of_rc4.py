@@ -33,3 +33,10 @@ def test_a_dead_voter_counts_for_the_majority(three):
 def test_without_the_key_no_member_counts(three):
     reasons = run(info, three)["quorum"]["reasons"]
     assert "unauthorized" in {reason["code"] for reason in reasons}
+
+
+def test_only_known_names_stand_for_ids(three):
+    given = {"api_key": three.key, "endpoints": [e.split("=")[1] for e in three.endpoint_list()]}
+    unnamed = run(info, three, **given)
+    assert unnamed["complete"] and unnamed["cluster"]["ids"] == ["n1-1", "n2-1", "n3-1"]
+    assert run(info, three, members=["n1", "n2", "n3"], **given)["complete"]

@@ -129,6 +129,7 @@ class Client:
         **tls: Any,
     ):
         self.endpoints = tuple(endpoints)
+        self.names = {endpoint.name for endpoint in endpoints}  # of all known members
         self.allow_writes = allow_writes
         self._timeouts = connect_timeout, read_timeout
         self._use_proxy, self._transport, self._sleep = use_proxy, transport, time.sleep

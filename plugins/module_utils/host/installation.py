@@ -25,7 +25,7 @@ from typing import Any
 
 from ..basics.errors import Data
 from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
-from .belonging import node_id_of, peers_of
+from .belonging import has_fresh_ids, node_id_of, peers_of
 from .foreign_node import COPIES, RECORD
 from .machine import read_text
 from .obstacles import PROGRAMS
@@ -126,6 +126,7 @@ class Installation:
         unit, toml = read_text(UNIT % service), config + "/aether.toml"
         not_ours = foreign(UNIT % service, loaded_unit, toml)
         part.facts = {"node_id": node_id_of(unit), "peers": peers_of(unit), "foreign": not_ours}
+        part.facts["fresh_ids"] = has_fresh_ids(unit)
         releases = inside(install, "releases/" + RELEASE)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
             return Part(service, has_unit=False, facts=part.facts)

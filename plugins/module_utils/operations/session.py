@@ -103,6 +103,7 @@ class Session(ABC):
         self.client = Client(
             self.endpoints, allow_writes=not self.check_mode, transport=self.transport, **options
         )
+        self.client.names.update(known)
 
     def __enter__(self) -> Session:
         return self
@@ -182,6 +183,7 @@ class Session(ABC):
 
     def observe(self) -> Look:
         """Ask every endpoint at the same time."""
+        self.client.names.add(self.sought)
         dialect = self.dialect  # detected here once, not in every thread
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
         views = self._with_releases(views)

@@ -210,7 +210,7 @@ class Rc4(Applications):
 
 
 def _name(client: Client, node_id: str) -> str:
-    return name_of(node_id, [endpoint.name for endpoint in client.endpoints])
+    return name_of(node_id, client.names)
 
 
 def _named(client: Client, load: Data) -> Data:

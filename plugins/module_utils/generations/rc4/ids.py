@@ -17,10 +17,16 @@ def id_of(name: str, number: int) -> str:
     return "%s-%d" % (name, number)
 
 
-def name_of(node_id: str, names: Collection[str | None] = ()) -> str:
-    """``names``: of the members. In a cluster that was formed by hand, an id may be a name."""
-    found = NUMBERED.fullmatch(node_id)
-    return found[1] if found and node_id not in names else node_id
+def name_in(own_id: str) -> str:
+    """The inverse of id_of. Only for ids in a unit of rc4 that the collection has written."""
+    found = NUMBERED.fullmatch(own_id)
+    return found[1] if found else own_id
+
+
+def name_of(node_id: str, names: Collection[str | None]) -> str:
+    """The member of ``names`` that has this id. Any other id stays whole: app-1 may be a name."""
+    name = name_in(node_id)
+    return name if name in names and node_id not in names else node_id
 
 
 def number_of(node_id: str) -> int:
@@ -43,13 +49,13 @@ def members_now(units: Sequence[Mapping[str, Any]]) -> dict[str, str]:
 
     def listed(unit: Mapping[str, Any]) -> dict[str, str]:
         entries = (entry.partition(":") for entry in unit["peers"])
-        return {name_of(node_id): socket for node_id, _colon, socket in entries}
+        return {name_in(node_id): socket for node_id, _colon, socket in entries}
 
     running = [unit for unit in units if unit["active"]] or units
     last = max(running, key=lambda unit: (number_of(unit["node_id"]), unit["node_id"]))
     members, named = listed(last), {name for unit in running for name in listed(unit)}
     for unit in units:
-        name, known = name_of(unit["node_id"]), listed(unit)
+        name, known = name_in(unit["node_id"]), listed(unit)
         if name in named and name in known:
             members[name] = known[name]
     return members

@@ -18,7 +18,7 @@ from ...host.configuration import OWN, Configuration, Tree, configure, values
 from ...host.node import Membership, Setup, tls_files
 from ...host.running import USED_IDS
 from ...host.startup import Facts
-from .ids import fresh_number, id_of, name_of
+from .ids import fresh_number, id_of, name_in
 
 SERVICE = """\
 [Unit]
@@ -199,8 +199,8 @@ def _of_names(setup: Setup, names: Sequence[str]) -> Iterator[str]:
             % _cluster_name(setup)
         )
     for name in names:
-        if name_of(name) != name and name_of(name) in names:
+        if name_in(name) != name and name_in(name) in names:
             yield (
                 "The member %s has a name that a process of %s may get as its id. Set another"
-                " aether_node_id for one of them." % (name, name_of(name))
+                " aether_node_id for one of them." % (name, name_in(name))
             )

@@ -79,6 +79,7 @@ def run(params: Options, session: Session) -> Data:
     hosts, want, more = params["hosts"], wanted(params), dict[str, Any]()
     if want.change == "adopt":
         hosts, want = as_they_run(hosts), replace(want, only=to_adopt(hosts))
+    session.client.names.update(want.gone, want.remove, [want.replace])
     session.disk_lists = disk_lists(hosts, want.replace)
     look, plan, began, generation = _plan(session, want, hosts, params["since"])
     plan = with_hosts(plan, look, hosts, params["trial_seconds"])
