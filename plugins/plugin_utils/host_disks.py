@@ -46,7 +46,8 @@ class HostDisks:
     of each node.
     """
 
-    def __init__(self, action: Any, inventory: Inventory):
+    def __init__(self, action: Any, inventory: Inventory, is_whole_cluster: bool = True):
+        self.is_whole_cluster = is_whole_cluster
         self._action, self._inventory = action, inventory
         self._connections: dict[str, Any] = {}
         self._silent: dict[str, tuple[int, bytes]] = {}  # hosts that are not asked again
@@ -136,6 +137,6 @@ def disks_behind(action: Any, inventory: Inventory, endpoints: Sequence[str]) ->
         return None
     if not endpoints or not known.issuperset(map(socket_of, endpoints)):
         return None
-    disks = HostDisks(action, inventory)
+    disks = HostDisks(action, inventory, is_whole_cluster=False)
     answers = disks.run(dict.fromkeys(disks.folders, "true"))
     return disks if any(code == 0 for code, _output in answers.values()) else None

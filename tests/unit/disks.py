@@ -23,6 +23,7 @@ class LocalDisks:
     ``journal``: what the nodes have logged.
     """
 
+    is_whole_cluster = True
     service, journal = "aether", b""
 
     def __init__(self, folder, nodes):

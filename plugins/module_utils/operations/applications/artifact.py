@@ -17,7 +17,7 @@ from ...cluster.blueprints import coordinate_findings
 from ...cluster.refusals import unsafe_to_write
 from ..session import Session, common_result
 from ..through import bad_input, failing_with, key_refusals, refused
-from .jars import Jars, sha1_of
+from .jars import Jars, sha1_of, unlisted_members
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 ARGUMENT_SPEC = {
@@ -51,6 +51,7 @@ def run(params: Options, session: Session) -> Data:
     if known == {sha1}:
         return result("%s is in the repository already, with the same content." % name, sha1)
     found = [finding for finding in refusals if finding.code != "jar_disk"]
+    found += unlisted_members(session)
     if jars.is_uploaded:
         found += unsafe_to_write(look, params["allow_starting"])
         found += key_refusals("OPERATOR", session)

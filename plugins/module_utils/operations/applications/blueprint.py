@@ -56,7 +56,7 @@ from ..through import (
     write_through,
 )
 from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed
-from .jars import Jars
+from .jars import Jars, unlisted_members
 from .races import keep_from_removal
 from .released import (
     Record,
@@ -154,7 +154,7 @@ def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], lis
 
 def once_more(session: Session, **options: Any) -> Data:
     """Another change, with all that a user could allow."""
-    allowed = dict.fromkeys(ALLOWABLE.values(), True)
+    allowed = dict.fromkeys([*ALLOWABLE.values(), "is_follow_up"], True)
     return run(with_defaults(ARGUMENT_SPEC, **allowed | options, stable_for=0.0), session)
 
 
@@ -332,6 +332,9 @@ class Change:
     def copy_jars(self, artifacts: set[str]) -> None:
         """Copy what new slices need to hosts that lack it. Refuse what is nowhere."""
         new = artifacts.difference(self.seen.targets)
+        # A rollback or a repair puts back what has run.
+        if new and not self.params.get("is_follow_up") and unlisted_members(self.session):
+            raise refused(unlisted_members(self.session))
         jars = Jars(self.session, self.look)
         nowhere = jars.complete(jars.needed(new))
         self.has_calls = jars.call_others(new)

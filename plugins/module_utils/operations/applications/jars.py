@@ -22,6 +22,7 @@ from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
+from ...cluster.refusals import found as refusals_for
 from ...host.jar_folder import JarFolder, checksums_in, dependencies_in, path_of
 from ...host.slice_jar import UnfitJar, read_dependencies, read_slice
 from ..session import Session
@@ -287,6 +288,20 @@ class Jars:
                     self.session, self.session.dialect.download, _plain(artifact), LARGEST_DOWNLOAD
                 )
         return b""
+
+
+def unlisted_members(session: Session) -> list[Finding]:
+    """Refusals to install anything: members outside the inventory would get instances, but no JARs.
+
+    A task with the option ``endpoints`` does not take the members from the inventory.
+    """
+    if session.disks is None or not session.disks.is_whole_cluster:
+        return []
+    look = session.last
+    in_lists = set[str]().union(*look.peer_lists.values()) - look.listed
+    connected = set[str]().union(*(view.peers for view in look.answering))
+    strangers = connected.difference(look.ids, in_lists)
+    return refusals_for(not_in_inventory=sorted(in_lists), connected_stranger=sorted(strangers))
 
 
 def _plain(artifact: str) -> str:

@@ -33,7 +33,7 @@ from ...host.slice_jar import (
 from ..session import Session
 from ..through import able, ask, bad_input
 from .blueprint import ARGUMENT_SPEC, Change
-from .jars import Jars, sha1_of
+from .jars import Jars, sha1_of, unlisted_members
 from .released import read_documents
 from .words import refused
 
@@ -81,6 +81,8 @@ class Release(Change):
             raise AetherError("bad_input", text) from error
         except EndpointTrouble as error:
             raise AetherError("no_member_answers", error.trouble.text) from error
+        if self.copies or self.migrations or self.plan.changes:
+            self.refusals += unlisted_members(session)
         if self.refusals:
             raise refused(self.refusals)
 

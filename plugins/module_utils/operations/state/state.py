@@ -35,7 +35,7 @@ from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, slices_of
 from ...saving.state import State, summary
 from ..applications.follow import wait_until_removed
-from ..applications.jars import Jars
+from ..applications.jars import Jars, unlisted_members
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
 from ..session import Session
@@ -317,6 +317,8 @@ class Restore:
         slices = {a for s in steps if s.kind == "blueprint" for a in s.value.artifacts}
         if self.session.disks is None or not slices:
             return []
+        if unlisted_members(self.session):
+            return unlisted_members(self.session)
         jars, running = Jars(self.session, self.session.last), set(self.now.state.names()) - slices
         jars.store_all({a: path for a, path in self.saved.jars.items() if a not in running})
         return [replace(refusal, code="artifact") for refusal in jars.provide(slices)]

@@ -15,6 +15,8 @@ from aether.host.jar_folder import JarFolder
 class OwnDisk:
     """As plugin_utils/host_disks.py, with one host."""
 
+    is_whole_cluster = False
+
     def __init__(self, node: str, folder: JarFolder):
         self.folders = {node: folder}
 
