@@ -1,0 +1,29 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+argument_specs:
+  main:
+    short_description: Patch and reboot a host whose node is stopped
+    description:
+      - Upgrades the packages and runs your own tasks, if you ask for that. Then it reboots the host.
+      - It does not check the quorum. The play C(rolling_reboot) does, and stops the node first.
+    options:
+      aether_reboot:
+        type: str
+        choices: [always, if_required, never]
+        default: always
+        description: >-
+          When a host reboots. V(if_required) asks the system: C(/run/reboot-required), or C(dnf needs-restarting).
+      aether_reboot_timeout:
+        type: int
+        default: 600
+        description: Seconds until a host that reboots must be back.
+      aether_upgrade_packages:
+        type: bool
+        default: false
+        description: Upgrade all packages with apt or dnf before the reboot.
+      aether_maintenance_tasks:
+        type: path
+        default: ""
+        description: A file of tasks on the controller. They run on each host after the upgrade and before the reboot.
