@@ -221,6 +221,11 @@ repositories:
   elements: str
   version_added: 0.4.0
   sample: [local, builtin]
+secret_digest:
+  description: The sha256 of the cluster secret that the node runs with. Empty without one.
+  returned: always
+  type: str
+  version_added: 0.6.0
 fenced:
   description: Whether the node was replaced by one on another host, so that its service must not
     start.

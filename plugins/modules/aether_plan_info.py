@@ -103,6 +103,12 @@ options:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool
     default: false
+  repeated_replacements:
+    description: Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the
+      play C(rehearse) answers C(second_replacement) with yes for your JAR.
+    type: bool
+    default: false
+    version_added: 0.6.0
   profile:
     description: The row of the runbook's sizing table that the hosts must keep.
     type: str

@@ -61,7 +61,7 @@ RETURN = r"""
 rows:
   description:
     - For each row its C(name), C(text), C(result), C(evidence) and C(seconds), and whether it is
-      a C(question).
+      a C(question). C(affects) names the plays that rely on it.
     - The result is C(good), C(bad) or C(not tried). A question has C(answer) or C(unknown) in the
       place of the first two.
   returned: success

@@ -40,6 +40,16 @@ options:
         description: The TCP port on which the node answers when it has started.
         type: int
         default: 8080
+      probe_path:
+        description: A path to request on O(nodes[].port), without an API key.
+        type: str
+        default: ""
+        version_added: 0.6.0
+      tls:
+        description: Whether that request uses TLS.
+        type: bool
+        default: false
+        version_added: 0.6.0
       user:
         description: The user that runs it.
         type: str
@@ -141,6 +151,7 @@ nodes:
   description:
     - For each node its C(name); whether it has C(answered), and was still C(running) afterwards;
       its C(exit_code), else null; the C(lines) of its output, without secrets.
+    - C(probe_status) is the HTTP status for O(nodes[].probe_path), else null.
   returned: success
   type: list
   elements: dict

@@ -126,9 +126,10 @@ class NodeFiles:
             java_options=arguments(self["java_options"]),
             more=arguments(more),
             members=arguments(members),
-            peers=",".join(entries),
+            peers=",".join(self.kind.peers(self.step)),
             # A node that is back within 12 s never joins again (docs/product.md 2).
             restart_sec=str(max(self["restart_sec"], 30)),
+            **self.kind.unit_fields(self, self.step),
         )
 
 

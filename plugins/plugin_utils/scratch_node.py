@@ -13,7 +13,7 @@ from typing import Any
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.basics.findings import Finding
-from ..module_utils.host.startup import placeholders
+from ..module_utils.host.startup import KEY_DEMANDED, placeholders
 from .node_files import NodeFiles
 from .units import HARDENED
 from .variables import Variables
@@ -48,6 +48,8 @@ class ScratchNode:
             "name": self.name,
             "command": self._command(unit),
             "port": node["management_port"],
+            "probe_path": node.kind.GUARDED_PATH if node.has_keys else "",
+            "tls": node["tls"],
             "user": node["user"],
             "group": node.group,
             "properties": kept + hardened,
@@ -70,6 +72,7 @@ class ScratchNode:
         """``outcome``: what aether_scratch returned for the node."""
         node = self.node
         wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step["entries"]}
+        wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
         found = node.kind.check_start(start, wanted)
         if outcome["running"] and not outcome["answered"]:

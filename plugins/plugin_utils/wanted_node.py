@@ -43,6 +43,8 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     return {
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
         "digests": {path: digest(text) for path, text in texts.items() if path in seen["digests"]},
+        "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
+        "has_keys": node.has_keys,
         "environment": sorted(node.environment),
         "enabled": node.kind.RETURNS,
         "user": node["user"],

@@ -35,7 +35,7 @@ class Step:
     step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
     this step.
 
-    What its generation adds: ``entries``, the value of --peers. ``node_id``: the fresh id that the
+    What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
     node starts with; empty if that is its name. A generation may have more fields.
     """
 
@@ -100,6 +100,7 @@ class Want:
     allow_even: bool = False
     allow_small: bool = False
     allow_large: bool = False
+    repeated_replacements: bool = False
     only: Sequence[str] = ()
     outdated: Sequence[str] = ()
     restarted_within: float = 0

@@ -16,6 +16,7 @@ from typing import Any
 
 NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
 PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
+ADVERTISED = re.compile(r"\s--port=(\d+) .*--advertise-host=(\S+)")
 
 
 def node_id_of(command: str) -> str:
@@ -25,20 +26,20 @@ def node_id_of(command: str) -> str:
 
 
 def peers_of(command: str) -> list[str]:
-    """The peer list in the command line of a node."""
-    found = PEERS.search(command)
-    return re.findall("[^,]+", found[1]) if found else []
-
-
-def has_fresh_ids(unit: str) -> bool:
-    """Whether the collection has made the ids in this unit, each of a name and a number."""
-    return "/note-id.sh " in unit
+    """The peer list in the command line of a node. One that advertises its address adds itself."""
+    found, advertised, own = PEERS.search(command), ADVERTISED.search(command), node_id_of(command)
+    peers = re.findall("[^,]+", found[1]) if found else []
+    if advertised and peers and not any(peer.startswith(own + ":") for peer in peers):
+        peers.append("%s:%s:%s" % (own, advertised[2], advertised[1]))
+    return peers
 
 
 def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
-    """The text of a node's unit with another id and peer list."""
+    """The text of a node's unit or command line with another id and peer list."""
     former = re.escape(node_id_of(unit))
     unit = re.sub(r"(?<=--node-id=)\S+|(?<= )%s$" % former, node_id, unit, flags=re.M)
+    unit = re.sub(r"(?<=/storage/ids/)%s(?=/)" % former, node_id, unit)
+    unit = re.sub(r"(?<=^Environment=CORE_MAX=)\d+", str(len(peers)), unit, flags=re.M)
     return re.sub(r"(?<= --peers=)\S*", ",".join(peers), unit)
 
 

@@ -50,6 +50,8 @@ class Node(Protocol):
     ``SIZES``: what ``cluster.nodes`` may be. ``RETURNS``: whether a node comes back by itself, with
     its id, after a crash or a boot. ``HAS_CONFIG``: whether it reads ``aether_config``.
     ``FORMS_IN_TURN``: whether the nodes of a new cluster must start one after the other.
+    ``GUARDED_PATH``: a request that the node answers itself, and must refuse without a key. Empty
+    if it forwards no request to the leader.
     """
 
     UNIT: str
@@ -57,12 +59,19 @@ class Node(Protocol):
     RETURNS: bool
     HAS_CONFIG: bool
     FORMS_IN_TURN: bool
+    GUARDED_PATH: str
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         """``own``: what the collection sets. Without ``toml``, the node gets no such file."""
 
     def environment(self, setup: Setup, configured: Tree) -> Tree:
         """All of ``aether.env``. ``configured``: what the configuration and the user put there."""
+
+    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
+        """Those ``entries`` of a plan's step that go into --peers."""
+
+    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
+        """The values of the fields that only this generation has in its ``UNIT``."""
 
     def port_arguments(self, setup: Setup) -> list[str]:
         """Those of the command line."""

@@ -44,6 +44,7 @@ USED_IDS = "used-ids"  # in the node's folder: each id that may start only once,
 SETTING = re.compile(r"^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$", re.M)
 WORD = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|\S)+""")
 VARIABLE = re.compile(r"""["']?([A-Za-z_]\w*)=""")
+SECRET = re.compile(r"(?:^|\0)AETHER_CLUSTER_SECRET=([^\0]+)")
 ENVIRONMENT_FILES = ("aether.env", "secrets.env")
 
 
@@ -63,9 +64,16 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "last_id": "".join(read_text(given["data_dir"] + "/" + USED_IDS).split()[-1:]),
         "drop_ins": settings,
         "digests": {path: digest(text) for path, text in texts.items()},
+        "secret_digest": secret_digest(pid),
         # The unit writes this file when the node starts.
         "changed_since_start": newer(used, given["data_dir"] + "/.running") if command else [],
     }
+
+
+def secret_digest(pid: str) -> str:
+    """Of the cluster secret that the process runs with. Empty without one."""
+    found = SECRET.search(read_text("/proc/%s/environ" % pid))
+    return digest(found[1]) if found else ""
 
 
 def is_foreign(path: str) -> bool:

@@ -17,10 +17,12 @@ import os
 import re
 import shlex
 import shutil
+import ssl
 import time
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from http.client import HTTPConnection, HTTPException, HTTPSConnection
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
@@ -40,6 +42,7 @@ NODE = {
     "command": {"type": "list", "elements": "str", "required": True},
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILE},
     **options(port=8080, user="aether", group="aether", properties=[]),
+    **options(probe_path="", tls=False),
     **options("path", folders=[]),
 }
 CLONE_NEWNET = 0x40000000
@@ -47,6 +50,7 @@ CLONE_NEWNET = 0x40000000
 SCRIPT = 'trap : TERM\n%s\necho "Ended with exit code $?"\n'
 ENDED = re.compile(r"Ended with exit code (\d+)\n\Z")
 LINES_SHOWN = 4
+PROBE_TIMEOUT = 10.0  # seconds
 CONFINED = (
     "ProtectSystem=strict",
     "PrivateTmp=true",
@@ -137,6 +141,7 @@ class Scratch:
         while self._runs(node) and not answered and time.monotonic() < deadline:
             answered = bool(self.inside(lambda: reacts(node["port"])))
             time.sleep(settle if answered else LOOK_EVERY)
+        status = self.inside(lambda: probe(node)) if answered and node["probe_path"] else None
         running = self._runs(node)
         output = (self.folder / node["name"] / "output").read_bytes().decode("utf-8", "replace")
         ended = ENDED.search(output)
@@ -148,6 +153,7 @@ class Scratch:
             "name": node["name"],
             "running": running and not ended,
             "answered": answered,
+            "probe_status": status,
             "exit_code": int(ended[1]) if ended else None,
             "lines": lines,
         }
@@ -198,6 +204,25 @@ class Scratch:
         if code != 0:
             text = "systemd cannot start %s: %s" % (unit, (err or out).strip())
             raise AetherError("no_scratch", text)
+
+
+def probe(node: Node) -> int | None:
+    """The status of a request without a key. None without an answer."""
+    connection = HTTPConnection("127.0.0.1", node["port"], timeout=PROBE_TIMEOUT)
+    if node["tls"]:
+        # The request has no secret, and only scratch nodes are in this network.
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        connection = HTTPSConnection(
+            "127.0.0.1", node["port"], timeout=PROBE_TIMEOUT, context=context
+        )
+    try:
+        connection.request("GET", node["probe_path"])
+        return connection.getresponse().status
+    except (OSError, HTTPException):
+        return None
+    finally:
+        connection.close()
 
 
 def last_words(outcome: Mapping[str, Any]) -> str:

@@ -38,6 +38,11 @@ CAUSES = {
     "Exception in thread": "Correct what this error names, or use another release.",
     "Error: ": "Correct what this error names, or use another release.",
 }
+CLOSE_API = (
+    'In its aether.toml, [app-http] needs enabled = true, and no security_mode = "none". Correct'
+    " it, then restart the node. Until then, close its management port for others."
+)
+KEY_DEMANDED = (401, 403)
 
 
 def in_order(start: Facts, found: Iterable[Finding], end: Finding) -> list[Finding]:
@@ -110,14 +115,12 @@ def of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
         )
 
 
-def of_keys(wanted: Facts) -> Iterator[Finding]:
-    node = wanted["node"]
+def of_keys(wanted: Facts, remedy: str = CLOSE_API) -> Iterator[Finding]:
     if wanted.get("open"):
         yield Finding(
             "api_open",
-            "%s answers without an API key, though keys are configured. In its aether.toml,"
-            ' [app-http] needs enabled = true, and no security_mode = "none". Correct it, then'
-            " restart the node. Until then, close its management port for others." % node,
+            "%s answers without an API key, though keys are configured. %s"
+            % (wanted["node"], remedy),
             evidence="a read without a key was answered",
         )
 

@@ -14,6 +14,7 @@ aether_allow_even: false
 aether_allow_small: false
 aether_allow_large: false
 aether_allow_overload: false
+aether_repeated_replacements: false
 aether_release: ""
 aether_since: ""
 aether_recover: false

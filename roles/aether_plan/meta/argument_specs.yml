@@ -57,6 +57,12 @@ argument_specs:
         default: false
         description: >-
           Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
+      aether_repeated_replacements:
+        type: bool
+        default: false
+        description: >-
+          Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the play
+          C(rehearse) answers C(second_replacement) with yes for your JAR.
       aether_release:
         type: str
         default: ""

@@ -62,6 +62,7 @@
       - aether_allow_small
       - aether_allow_large
       - aether_allow_overload
+      - aether_repeated_replacements
       - aether_profile
   run_once: true
   register: aether__plan

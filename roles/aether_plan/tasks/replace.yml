@@ -72,6 +72,16 @@
   run_once: true
   when: aether__old.last_id | default('') | length > 0
 
+- name: Check that the plan accepts the successor
+  pragmatica.aether.aether_plan_info:
+    change: replace
+    to_fence: true
+    confirmed_dead: "{{ aether__gone }}"
+  vars:
+    aether__options: [aether_replace, aether_allow_overload]
+  run_once: true
+  when: aether__old.last_id | default('') | length > 0
+
 # The plan would refuse this only when the old node is stopped.
 - name: Check that the members have the JARs of their slices
   pragmatica.aether.aether_slice_jars:

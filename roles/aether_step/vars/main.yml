@@ -11,7 +11,7 @@ aether__hours: "{{ aether_pause | default('', true) ~ aether_window | default(''
 aether__drains: "{{ member_step.drain and aether_drain != 'never' }}"
 # A process that is replaced under a fresh id cannot get its former files back.
 aether__tries: "{{ aether__gets_fresh_id and aether_scratch_node | default(true) | bool }}"
-aether__gets_fresh_id: "{{ member_step.node_id | default('') | length > 0 and member_step.action == 'restart' }}"
+aether__gets_fresh_id: "{{ member_step.node_id | default('') | length > 0 and member_step.action != 'form' }}"
 # It expires after aether_lock_seconds.
 aether__renews_lock: "{{ aether__earlier.lock_age > aether_lock_seconds | default(3600) | float / 2 }}"
 # On the host with which a restart goes on after aether_window has ended it.

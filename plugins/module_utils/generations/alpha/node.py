@@ -75,6 +75,7 @@ class Node:
     RETURNS = True
     HAS_CONFIG = True
     FORMS_IN_TURN = True
+    GUARDED_PATH = ""
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         return configure(own, setup.wanted, setup["app_access"], setup.has_keys)
@@ -82,6 +83,12 @@ class Node:
     def environment(self, setup: Setup, configured: Tree) -> Tree:
         """CORE_MAX has no effect, or a bad one."""
         return {name: value for name, value in configured.items() if name != "CORE_MAX"}
+
+    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
+        return list(step["entries"])
+
+    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
+        return {}
 
     def port_arguments(self, setup: Setup) -> list[str]:
         ports = setup["cluster_port"], setup["management_port"]

@@ -12,7 +12,7 @@ from ...basics.times import utc
 from ...cluster.look import Look
 from ...operations.status.attention import START, ToFix, about
 from .node import Node
-from .seats import KEPT_BOTH, Seats
+from .seats import Seats
 
 ANEW = "site forms the cluster anew, and puts the saved state back."
 HALTED = "The cluster has halted: no node runs. It lost its majority, or its power. " + ANEW
@@ -25,8 +25,8 @@ REBOOTED = (
 SILENT = "%s does not answer. Start its host, or run replace_node if that is lost for good."
 OPEN = "The cluster replaces %s by %s (%s), and takes no other replacement until %s at the latest."
 BLOCKS = (
-    "The replacement of %s by %s stays open (%s), and blocks each other one. No member can come"
-    " back or restart until the cluster forms anew, with a downtime."
+    "The cluster's replacement is used up: its record of %s and %s stays open (%s). A member that"
+    " ends cannot come back until the next full restart. Plan that downtime."
 )
 # Findings whose sentence says what to do.
 OF_SETUP = ("unauthorized", "tls", "not_aether", "release", "foreign", "wrong_id", "runs_twice")
@@ -49,9 +49,10 @@ class Advice:
         voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
         new = [node for node in look.ids if voters and node not in voters]
         gone = [node for node in down if node not in new]
+        play = "full_restart" if Seats(look).is_used_up() else START
         absent = about(
-            ([node for node in gone if node in hosts_up], REBOOTED, START),
-            ([node for node in gone if node not in hosts_up], SILENT, START),
+            ([node for node in gone if node in hosts_up], REBOOTED, play),
+            ([node for node in gone if node not in hosts_up], SILENT, play),
         )
         if not look.holds("majority"):
             halts = [] if wrong or look.quorate else running
@@ -72,12 +73,14 @@ class Advice:
     def of_changes(self, look: Look) -> list[ToFix]:
         seats = Seats(look)
         record = seats.open
-        if record is None:
-            return []
-        if record.phase == KEPT_BOTH and not seats.can_settle(record):
+        found = [ToFix(finding.sentence, "full_restart") for finding in seats.idle()]
+        if record and seats.is_used_up():
             why = record.reason or record.phase
-            return [ToFix(BLOCKS % (record.old, record.new, why), "full_restart")]
-        return [ToFix(OPEN % (record.old, record.new, record.phase, utc(record.ends)), START)]
+            found.append(ToFix(BLOCKS % (record.old, record.new, why), "full_restart"))
+        elif record:
+            text = OPEN % (record.old, record.new, record.phase, utc(record.ends))
+            found.append(ToFix(text, START))
+        return found
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
         seats = Seats(look)

@@ -45,7 +45,7 @@ def run(params: Options, session: Session) -> Data:
         refusals = _refusals(seats, name, params["allow"])
         if refusals:
             raise refused(refusals, node=name, result=common_result(session, seats.look))
-        _send(session, name, seats.ids[name])
+        send_drain(session, name, seats.ids[name])
     if session.check_mode:
         return _result(session, seats.look, name, "%s would end. %s" % (name, FOR_GOOD % name))
 
@@ -64,9 +64,9 @@ def run(params: Options, session: Session) -> Data:
 def _without_meaning(params: Options) -> list[Finding]:
     cases = {
         "state=active": (params["state"] == "active", FOR_GOOD % params["name"]),
-        "A drain before a restart (aether_drain, or hold=false)": (
+        "A drain before a restart (hold=false)": (
             not params["hold"],
-            "It ends the process before a successor is reserved. Set aether_drain to never.",
+            "It ends the process before a successor is reserved. rolling_restart drains by itself.",
         ),
         "make_room": (params["make_room"], "A drain does not wait for slices. Leave it out."),
     }
@@ -92,6 +92,7 @@ def _refusals(seats: Seats, name: str, allow: Collection[str]) -> list[Finding]:
     elif record:
         is_stuck = record.phase == KEPT_BOTH or seats.may_never_end(record)
         refusals.append(never_ends(record) if is_stuck else replacing(record))
+    refusals += seats.idle()
     last = only_host_of(look, name)
     if last and "only_instance" not in allow:
         text = "%s runs the only active instance of %s." % (name, ", ".join(last))
@@ -102,7 +103,7 @@ def _refusals(seats: Seats, name: str, allow: Collection[str]) -> list[Finding]:
     return refusals
 
 
-def _send(session: Session, name: str, node_id: str) -> None:
+def send_drain(session: Session, name: str, node_id: str) -> None:
     leads = session.last.leader == name
 
     def has_begun() -> bool:
@@ -113,7 +114,7 @@ def _send(session: Session, name: str, node_id: str) -> None:
         write_through(session, rc4.drain(node_id), "drain %s" % name, has_begun)
     except AetherError as error:
         if leads:  # docs/product-rc4.md 11
-            error.message += " The product may drain no leader. aether_node can stop it."
+            error.message += " The product may drain no leader, which can only be stopped."
         raise
 
 

@@ -33,7 +33,9 @@ class Members:
             listed = [
                 (i, sockets[name]) for i, name in zip(step.ids, step.peers) if name in sockets
             ]
-            steps.append(replace(step, entries=tuple("%s:%s" % entry for entry in listed)))
+            entries = tuple("%s:%s" % entry for entry in listed)
+            # A drain ends the process, so NodeChange sends it after the reservation.
+            steps.append(replace(step, entries=entries, drain=False))
         return replace(plan, steps=tuple(steps))
 
     def change(self, params: Options, session: Session) -> Data:

@@ -33,18 +33,22 @@ User={aether_user}
 Group={group}
 WorkingDirectory={aether_data_dir}
 ReadWritePaths={aether_data_dir}
+Environment=AETHER_ROLE=core
+Environment=AETHER_ADVERTISE_HOST={address}
+Environment=CORE_MAX={seats}
 EnvironmentFile=-{aether_config_dir}/aether.env
 EnvironmentFile=-{aether_config_dir}/secrets.env
 # An id lives as long as one process. So only a play starts this service, with a fresh one.
 ExecStartPre=/bin/sh {aether_install_dir}/note-id.sh {node_id}
 ExecStart={java} -Xmx{aether_heap} -XX:+{gc} -XX:+ExitOnOutOfMemoryError \
 -Dmaven.repo.local={aether_data_dir}/repository \
--Daether.storage.defaultRoot={aether_data_dir}/storage{java_options} \
--jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
+-Daether.state.dir={aether_data_dir}/storage/ids/{node_id}/state \
+-Daether.storage.defaultRoot={aether_data_dir}/storage/ids/{node_id}/data{java_options} \
+-jar {aether_install_dir}/current/aether-node.jar{more} --advertise-host={address} --peers={peers}
 ExecStartPost=-/bin/sh -c ': > .running'
 ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
 SuccessExitStatus=143
-TimeoutStopSec={aether_stop_timeout}
+TimeoutStopSec={stop_timeout}
 Restart=no
 SyslogIdentifier={aether_service_name}
 LimitNOFILE=65536
@@ -58,22 +62,26 @@ if grep -qxF -e "$1" {USED_IDS}; then
 fi
 # Each id leaves a folder behind, which no later process reads. The last one stays, for people.
 sed '$d' {USED_IDS} | while read -r id; do
-    folder="storage/stream-segments/$id"
-    if [ -n "$id" ] && [ -d "$folder" ]; then rm -rf "$folder" || true; fi
+    if [ -n "$id" ]; then rm -rf "storage/ids/$id" "storage/stream-segments/$id" || true; fi
 done
+mkdir -p "storage/ids/$1/state" "storage/ids/$1/data"
 echo "$1" >> {USED_IDS}
 sync {USED_IDS} .
 """
 
 NAME, LABEL = "AETHER_CLUSTER_NAME", re.compile(r"[a-z]([a-z0-9-]{0,61}[a-z0-9])?")
-JWKS_URL = re.compile(r"https://.+|http://(localhost|127\.[\d.]+|\[::1\])([:/].*)?")
+STOP_TIMEOUT = 40  # seconds; the node gives up its own stop after 35
+# The unit sets these, and aether.env would override it.
+SET_BY_UNIT = ("AETHER_ROLE", "AETHER_ADVERTISE_HOST", "CORE_MAX")
 # Section or key of aether_config -> what to use instead.
 INSTEAD = {
-    **{name: text for name, text in OWN.items() if name != "backup"},
-    "dht.replication.target_rf": "no such key: it ends the node at its start in this release",
+    **{name: text for name, text in OWN.items() if name not in ("backup", "storage")},
     "management.security_mode": "aether_api_keys",
-    "storage": "aether_data_dir: the node can write nowhere else",
 }
+CLOSE_API = (
+    "This build may have one security mode for both ports. Set aether_app_access to api_key: routes"
+    " that a slice declares public still need no key."
+)
 FRESH = "Run site, which starts the member with a fresh id."
 # Text in the journal of a process that has ended -> what to do. The first match counts.
 CAUSES = {
@@ -84,6 +92,7 @@ CAUSES = {
     "No cluster secret configured": "Set aether_cluster_secret.",
     "is not writable": "Let aether_user write to the folder storage in aether_data_dir.",
     "Refusing to start: JVM": "Install a newer Java, or add that option to aether_java_options.",
+    "SWIM failed to start on UDP port": startup.CAUSES["Address already in use"],
     "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
     "reason=COMMANDED": "The cluster has drained it. " + FRESH,
     "Node did not stop within": FRESH,
@@ -93,7 +102,7 @@ CAUSES = {
 }
 # If the journal has none of them.
 EXIT_CODES = {
-    2: "It was drained, or had no majority for too long. Run site.",
+    2: "It was drained, had no majority for too long, or its gossip port is taken. Run site.",
     65: CAUSES["refusing to start: config file"],
     78: "The cluster knows its id from another process. " + FRESH,
 }
@@ -107,6 +116,7 @@ class Node:
     RETURNS = False
     HAS_CONFIG = True
     FORMS_IN_TURN = False
+    GUARDED_PATH = "/api/v1/cluster/membership"
 
     def configuration(self, setup: Setup, own: Tree) -> Configuration:
         """The product wants keys unless it is told otherwise.
@@ -122,7 +132,22 @@ class Node:
         return configure(own, setup.wanted, access, keys, INSTEAD)
 
     def environment(self, setup: Setup, configured: Tree) -> Tree:
-        return {NAME: _cluster_name(setup), **configured}
+        kept = {name: value for name, value in configured.items() if name not in SET_BY_UNIT}
+        return {NAME: _cluster_name(setup), **kept}
+
+    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
+        """A replacement is admitted by its role. A node in its own peer list announces none."""
+        own = "%s:" % step.get("node_id")
+        is_replacement = step.get("action") in ("join", "restart")
+        return [e for e in step["entries"] if not (is_replacement and e.startswith(own))]
+
+    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
+        addresses = dict(entry.split(":")[:2] for entry in step["entries"])
+        return {
+            "address": addresses.get(step.get("node_id") or step["node"], ""),
+            "seats": str(step.get("seats") or len(addresses)),
+            "stop_timeout": str(max(setup["stop_timeout"], STOP_TIMEOUT)),
+        }
 
     def port_arguments(self, setup: Setup) -> list[str]:
         ports = setup["cluster_port"], setup["management_port"]
@@ -139,9 +164,12 @@ class Node:
         yield from port_findings(setup, setup.nodes)
         yield from _of_names(setup, members.names)
         given, count = dict(values(setup.wanted)), len({*members.names} - {*members.leaving})
-        url = given.get("app-http.jwks_url")
-        if url and not JWKS_URL.fullmatch(str(url)):
-            yield "aether_config: app-http.jwks_url is wrong. Use https: this release needs it."
+        for name in given:
+            if name.startswith("storage.") and name.endswith("_path"):
+                yield (
+                    "aether_config: %s would bring the files of a previous process into a new"
+                    " cluster. Remove it: each process gets a folder in aether_data_dir." % name
+                )
         if given.get("backup.enabled") and members.before not in (0, count):
             yield (
                 "aether_config has [backup], which brings back the former number of members (%d),"
@@ -161,7 +189,7 @@ class Node:
         found = [
             *startup.of_placeholders(start, wanted),
             *startup.of_release(start, wanted),
-            *startup.of_keys(wanted),
+            *startup.of_keys(wanted, CLOSE_API),
             *startup.of_gossip(start, wanted),
         ]
         remedy = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)

@@ -17,7 +17,7 @@ from typing import Any
 from ...basics.errors import AetherError, Data, Options, explain, with_code
 from ...basics.findings import Finding
 from ...basics.times import utc
-from ...basics.waiting import FIRST_PAUSE, Lasting, Polled, Waited
+from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
 from ...cluster.model import Replacement
 from ...cluster.placement import only_on
 from ...cluster.refusals import found
@@ -30,6 +30,7 @@ from ...operations.members.trial import application_of, try_out
 from ...operations.session import Session, common_result
 from ...operations.through import write_through
 from .api import rc4
+from .drain import send_drain
 from .planner import Step
 from .refusals import ANEW, never_ends, refusal
 from .seats import DONE, KEPT_BOTH, ROLLED_BACK, Seats
@@ -42,6 +43,7 @@ RECORD_TIMEOUT = 240.0  # after that, until the record ends
 # The leader looks at a record every second. One that stays so long stays for good.
 STAYS_AFTER = 15.0
 ENDED_AFTER = 30.0  # a node that does not answer for so long has ended
+DRAIN_TIMEOUT = 40.0  # the node finishes its requests for up to 30 s
 SLICES_TIMEOUT = 20.0  # for instances that an earlier step has stopped
 
 NEEDS_PLAN = (
@@ -128,8 +130,15 @@ class NodeChange:
     def verify(self) -> None:
         wanted = {**(self.params["step"].get("wanted") or {}), "peers": self.step.entries}
         wanted.update({"release": self.step.release} if self.step.release else {})
-        if "start" in self.done:
-            verify_start(self.session, self.name, self.done["start"], wanted)
+        start = self.done.get("start")
+        if start is None:
+            return
+        if not wanted.get("keys"):
+            # Also a rollback: the previous files must start, and status names an open API.
+            verify_start(self.session, self.name, {**start, "keys": False}, wanted)
+        elif not verify_start(self.session, self.name, start, wanted, self.seat_timeout):
+            text = "%s does not answer, so it is unknown whether it demands an API key."
+            raise AetherError("not_present", text % self.name, node=self.name)
 
     # --- stop
 
@@ -160,8 +169,7 @@ class NodeChange:
             why = "%s still runs, and must not meet the new cluster" % ", ".join(former)
             raise self.refused([refusal("outdated_plan", why)])
         if not self.answers:
-            self.on_host("restarted")
-            self.verify()
+            self.start_founder()
         if step.node != step.peers[-1]:
             return "%s runs as %s, and waits for the others." % (self.name, step.node_id)
         self.waited = session.wait(self.has_formed, self.seat_timeout, longest_pause=FIRST_PAUSE)
@@ -170,6 +178,17 @@ class NodeChange:
             text %= (self.waited.seconds, self.waited.last)
             raise AetherError("not_formed", text, node=self.name)
         return self.waited.last
+
+    def start_founder(self) -> None:
+        """A node with an open API does not stay: the cluster would form with it."""
+        self.on_host("restarted")
+        try:
+            self.verify()
+        except AetherError as error:
+            if "api_open" in error.data.get("codes", ()):
+                self.on_host("stopped")
+                error.message += " %s is stopped." % self.name
+            raise
 
     def has_formed(self) -> Polled:
         seats, ids = self.observe(), set(self.step.ids)
@@ -201,6 +220,7 @@ class NodeChange:
             error.message += " " + self.what_helps()
             raise
         self.check_record()
+        self.warn_if_idle()
         seconds = self.params["trial_seconds"] or step.trial
         if seconds and step.action == "restart":
             self.try_out(seconds)
@@ -210,12 +230,31 @@ class NodeChange:
     def swap(self, old: str) -> None:
         """Successor and member have the same ports, so one ends before the other starts."""
         self.reserve(old)
+        if old and self.seats.ids.get(self.name) == old:
+            self.drain(old)
         try:
             self.on_host("restarted")
         except AetherError as error:
             text = "%s. %s stays reserved for ten minutes. The same play goes on with it."
             error.message = text % (error.message.rstrip("."), self.step.node_id)
             raise
+
+    def drain(self, old: str) -> None:
+        """Let the process finish its requests, which a stop does not. Best effort."""
+        session = self.session
+
+        def has_ended() -> Polled:
+            return self.name not in self.observe().ids, "%s finishes its requests." % old
+
+        try:
+            send_drain(session, self.name, old)
+        except AetherError as error:
+            session.say("%s stops without a drain. %s" % (old, error.message))
+        else:
+            session.wait(has_ended, 0.0 if session.check_mode else DRAIN_TIMEOUT, longest_pause=SOON)
+        # Time has passed since the quorum check.
+        if self.name in self.observe().ids and not self.seats.look.survives({self.name}):
+            raise self.refused(found(no_margin=True))
 
     def provide_jars(self) -> None:
         at_stake = [self.name] if self.name in self.seats.seated else []
@@ -326,6 +365,15 @@ class NodeChange:
         text = "%s is a member again, and the members after it are not changed. %s"
         result = common_result(self.session, self.session.last, changed=True)
         raise AetherError(finding.code, text % (self.name, finding.sentence), result=result)
+
+    def warn_if_idle(self) -> None:
+        """The next step refuses to stop its member then."""
+
+        def poll() -> Polled:
+            return not self.observe().idle(), "%s runs no slice yet." % self.name
+
+        self.session.wait(poll, SLICES_TIMEOUT)
+        self.warnings += [with_code(f.sentence, f.code) for f in self.seats.idle()]
 
     def try_out(self, seconds: float) -> None:
         try:

@@ -32,8 +32,12 @@ from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
 
 UNPROVEN = (
-    "The collection's support of Aether 1.0.0-rc4 is built from its sources, not yet run on a real"
-    " node. The play rehearse tries it with your JAR, and touches no member."
+    "Support of Aether 1.0.0-rc4 is a preview: built from its sources, not yet run on a real node."
+    " The play rehearse tries it with your JAR, and touches no member."
+)
+USES_UP = (
+    "The cluster probably takes only one replacement, which goes to %s. Any other member that is"
+    " down, now or later, then needs full_restart, with a downtime."
 )
 LOST = "What entities and streams hold is lost."
 DOWNTIME = "There is a downtime: every node stops, and with them every slice. " + LOST
@@ -46,10 +50,12 @@ class Step(plans.Step):
     """``ids``: of the processes in its peer list, in the order of ``peers``.
 
     ``has_started``: an earlier run has started ``node_id``, so this step only waits for it.
+    ``seats``: how many voters the cluster has, with dead ones.
     """
 
     ids: tuple[str, ...] = ()
     has_started: bool = False
+    seats: int = 0
 
 
 def plan_members(look: Look, want: Want) -> Plan:
@@ -76,6 +82,7 @@ def forming_steps(names: Sequence[str], number: int) -> list[Step]:
             all_stopped=True,
             node_id=ids[place],
             ids=ids,
+            seats=len(ids),
         )
         for place, name in enumerate(names)
     ]
@@ -215,14 +222,17 @@ class Planner:
         chosen = (want.only or self.staying) if want.change == "restart" else ()
         restarts = [n for n in chosen if n not in (*seatless, *cluster.restarted)]
         restarts.sort(key=lambda name: name == self.look.leader)
-        steps = self.replacements(present, restarts)
+        steps, notes = self.replacements(present, restarts), []
+        if steps and not want.repeated_replacements:
+            if restarts and len(steps) > 1:
+                refuse([refusal("one_replacement", len(steps))])
+            notes.append(USES_UP % steps[0].node)
         steps += [
             Step(name, "stop", self.staying, "%s has left: its service is disabled." % name)
             for name in want.remove
             if name not in (*want.disabled, *want.gone)
         ]
         refuse(wrong_hosts(cluster, steps))
-        notes = []
         if cluster.restarted:
             notes.append("Restarted already: %s." % ", ".join(cluster.restarted))
         if cluster.left_out:
@@ -260,6 +270,7 @@ class Planner:
                     node_id=node_id,
                     ids=tuple(live[peer] for peer in peers),
                     has_started=self.seats.ids.get(name) == node_id,
+                    seats=len(self.seats.voters),
                 )
             )
         return steps

@@ -24,6 +24,15 @@ REFUSALS = {
         " the latest. Run the same play again then. Or " + ANEW
     ),
     "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
+    "one_replacement": (
+        "This restart needs %d replacements. By its sources, Aether 1.0.0-rc4 takes one between two"
+        " full restarts: keep that for a host that fails. " + ANEW + " If rehearse answers"
+        " second_replacement with yes for your JAR, set aether_repeated_replacements=true."
+    ),
+    "idle_member": (
+        "%s has joined as a replacement and runs no slice, though instances are missing. The next"
+        " replacement may not get any either. " + ANEW
+    ),
     "vacant_seat": (
         "The member %s is not healthy, and a new node would take its seat. Run site.yml, and then"
         " the same play again."

@@ -12,9 +12,11 @@ from __future__ import annotations
 
 import re
 import time
+from collections.abc import Callable
 
 from ...api.admin_key import admin_key
-from ...api.reading import read_list
+from ...api.reading import read, read_list
+from ...basics.errors import AetherError
 from ...operations.members import drain
 from ...operations.rehearsal.cluster import ScratchCluster
 from ...operations.rehearsal.rows import Attempt, Row, expect
@@ -30,12 +32,13 @@ from ...operations.rehearsal.shared_rows import (
 )
 from .api import FORMING, rc4
 from .ids import fresh_number, id_of
+from .node import Node
 from .seats import DONE, Seats
 
 # Seconds
 FORMS_WITHIN = 20.0
 ENDS_WITHIN = 60.0
-NOTICES_WITHIN = 120.0  # a young node declares no peer faulty for 75 s
+NOTICES_WITHIN = 120.0  # a peer that was never seen healthy has 75 s of grace
 LONG_DEAD = 90.0
 
 
@@ -84,17 +87,29 @@ def wait_for_all(cluster: ScratchCluster) -> str:
     return text
 
 
-def is_open_without_app_port(cluster: ScratchCluster) -> str:
+def _is_open(cluster: ScratchCluster, configured: Callable[[str], str], if_so: str = "") -> str:
     session, step = cluster.session, cluster.plan("start").steps[0]
     try:
-        cluster.start(step, lambda toml: re.sub(r"(?m)^enabled = true", "enabled = false", toml))
-        endpoint, path = session.endpoint_of(step.node), "/api/v1/cluster/membership"
+        cluster.start(step, configured)
+        endpoint, path = session.endpoint_of(step.node), Node.GUARDED_PATH
         status = session.client.probe(endpoint, "GET", path, headers={"X-API-Key": ""}).status
     finally:
         cluster.stop_all(patience=0.0)
     text = "a read without a key gets %d." % status
     expect(status in (200, 401, 403), text)
-    return "%s: %s" % ("Yes" if status == 200 else "No", text)
+    return ("Yes: %s %s" % (text, if_so)).strip() if status == 200 else "No: " + text
+
+
+def is_open_without_app_port(cluster: ScratchCluster) -> str:
+    return _is_open(cluster, lambda toml: re.sub(r"(?m)^enabled = true", "enabled = false", toml))
+
+
+def is_open_with_public_app(cluster: ScratchCluster) -> str:
+    def public(toml: str) -> str:
+        mode = 'security_mode = "api-key"'
+        return toml.replace(mode, 'security_mode = "none"') + "\n[management]\n%s\n" % mode
+
+    return _is_open(cluster, public, "Every play that starts a node refuses that setting.")
 
 
 # --- the first cluster
@@ -113,6 +128,12 @@ def refuse_few_instances(cluster: ScratchCluster) -> str:
     errors = errors_of(cluster, BLUEPRINT % 2)
     expect(errors, "It accepts 2 instances, which the plays refuse.")
     return errors
+
+
+def shows_config_file(cluster: ScratchCluster) -> str:
+    shown = cluster.session.ask(_seats(cluster).look.leader or "", read, rc4.CONFIG).names()
+    sections = ", ".join(sorted({name.partition(".")[0] for name in shown})) or "none"
+    return "%s: its sections are: %s." % ("Yes" if "app-http.port" in shown else "No", sections)
 
 
 def has_replace(cluster: ScratchCluster) -> str:
@@ -150,6 +171,16 @@ def does_founder_retire(cluster: ScratchCluster) -> str:
         return "Yes: the record of %s is %s." % (record.old, DONE)
     text = "No: %g s after the step, the record of %s is %s. %s"
     return (text % (ENDS_WITHIN, record.old, record.phase, record.reason)).strip()
+
+
+def replaces_again(cluster: ScratchCluster) -> str:
+    """The leader: it is a founder, too, and each rolling restart ends with it."""
+    try:
+        how = restart(cluster, _seats(cluster).look.leader or "")
+    except AetherError as error:
+        text = "No: site, replace_node and rolling_restart get one between full restarts. %s"
+        return text % error.message
+    return "Yes: you may set aether_repeated_replacements. " + how
 
 
 # --- the second cluster
@@ -222,7 +253,13 @@ ROWS = (
         "Is the management API open when [app-http] is not enabled?",
         is_open_without_app_port,
     ),
+    _question(
+        "open_with_public_app",
+        "Is the management API open with keys and aether_app_access: public?",
+        is_open_with_public_app,
+    ),
     *FIRST_ROWS,
+    _question("config_shows_file", "Does /config show aether.toml?", shows_config_file, "form"),
     Row("derived_key", "The key that follows from the secret works.", accept_derived_key, FORMED),
     Row("instances", "A slice needs 3 instances.", refuse_few_instances, FORMED),
     _question("has_replace", "Can the release replace a member?", has_replace, "form"),
@@ -233,7 +270,7 @@ ROWS = (
         "form",
     ),
     SAVE,
-    Row("replace", "A fresh id takes the seat of a member that runs.", replace_follower, FORMED),
+    Row("replace", "The replacement of a running member joins and votes.", replace_follower, FORMED),
     _question(
         "address_reusable",
         "Is a new id admitted at the address of an old one?",
@@ -245,6 +282,9 @@ ROWS = (
         "Does the replacement of a founding member reach DONE?",
         does_founder_retire,
         "replace",
+    ),
+    _question(
+        "second_replacement", "Does a second replacement join and vote?", replaces_again, "replace"
     ),
     ANEW,
     RESTORE,

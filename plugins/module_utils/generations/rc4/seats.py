@@ -60,6 +60,22 @@ class Seats:
             return record.old in self.leaders.dead or record.old not in self.leaders.known
         return record.new in self.voters and record.old in self.voters
 
+    def is_used_up(self) -> bool:
+        """Whether the open record keeps out each further replacement, for good."""
+        record = self.open
+        if record is None or self.can_settle(record):
+            return False
+        return record.phase == KEPT_BOTH or self.may_never_end(record)
+
+    def idle(self) -> list[Finding]:
+        """Replacements that vote and get no instance, though a slice lacks one."""
+        layout = self.look.layout
+        serving = {a: set(layout.active(a)) & layout.on_duty for a in layout.targets}
+        is_short = any(len(serving[a]) < wanted for a, wanted in layout.targets.items())
+        joined = [name for name, node_id in self.seated.items() if self.record_of(node_id)]
+        idle = [name for name in joined if not layout.on(name)]
+        return [refusal("idle_member", ", ".join(idle))] if idle and is_short else []
+
     def still_running(self, name: str) -> list[Finding]:
         """A voter that runs may be healthy again in a moment, and one that is heard is not dead."""
         if self.ids.get(name) in self.voters:

@@ -64,7 +64,8 @@ def _of_running(seats: Seats, name: str) -> Turn:
         return Turn(refusals=(refusal("vacant_seat", ", ".join(seats.vacant)),))
     if not seats.look.survives({name}):
         return Turn(refusals=tuple(found(no_margin=True)))
-    return Turn(seats.seated[name])
+    idle = seats.idle()
+    return Turn(refusals=tuple(idle)) if idle else Turn(seats.seated[name])
 
 
 def _of_seatless(seats: Seats, name: str) -> Turn:

@@ -14,10 +14,11 @@ from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.plan import Plan
 from ..session import Session
-from .comparison import PLAYS, Host, compare, merged
+from .comparison import PLAYS, Host, compare, merged, play_for
 
 # A node that a play starts gets its files from the inventory.
 ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
+ENDED_BY_A_START |= {"other_secret", "api_open"}
 
 
 def with_comparison(
@@ -38,6 +39,8 @@ def with_comparison(
     def is_refused(finding: Finding) -> bool:
         if finding.code == "not_ours":
             return plan.change != "adopt"
+        if finding.code == "other_secret":
+            return bool(starts) and not plan.anew and finding.node in look.with_state
         # A member that is down may start at any time, also with a drop-in.
         return finding.code == "overridden" and finding.node in starts and plan.change != "start"
 
@@ -52,11 +55,11 @@ def with_comparison(
     left = [finding for finding in found.findings if not is_ended(finding)]
     copies = merged(f for f in found.findings if f.code == "missing_jar" and f.node not in leaving)
     notes = [finding.sentence + " This play copies it." for finding in copies]
-    notes += map(_note, merged(left))
+    notes += [_note(session, finding) for finding in merged(left)]
     if at_stake:
         refusals += found.lost_jars
     else:
-        notes += map(_note, found.lost_jars)
+        notes += [_note(session, finding) for finding in found.lost_jars]
     story = plan.story or (("No member changes.",) if notes and not plan.steps else ())
     plan = replace(
         plan, refusals=(*refusals, *plan.refusals), notes=(*plan.notes, *notes), story=story
@@ -65,7 +68,7 @@ def with_comparison(
     return plan, {"copies_jars": bool(copies), "moved": list(found.moved if is_moved else ())}
 
 
-def _note(finding: Finding) -> str:
-    play = PLAYS.get(finding.code, "")
+def _note(session: Session, finding: Finding) -> str:
+    play = play_for(session, PLAYS.get(finding.code, ""))
     advice = "" if play in finding.sentence else " Run %s." % play
     return with_code(finding.sentence + advice, finding.code)

@@ -11,6 +11,7 @@ and ``wanted`` what the inventory makes of the node (plugin_utils/wanted_node.py
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -18,9 +19,11 @@ from typing import Any
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ...cluster.quorum import majority
+from ...host.belonging import peers_of
 from ...host.running import NOT_OURS
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
+from .start import is_api_open
 
 Host = Mapping[str, Any]
 
@@ -33,7 +36,13 @@ PLAYS = {
     "not_applied": "rolling_restart",
     "not_enabled": "rolling_restart",
     "other_release": "upgrade",
+    "other_secret": "full_restart",
+    "api_open": "full_restart",
 }
+# Arguments that a plan chooses for one process, and not the inventory.
+OF_PROCESS = re.compile(
+    r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
+)
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
 
 
@@ -59,6 +68,8 @@ def compare(
     ours = [host for host in compared if host["id"] not in {f.node for f in strange}]
     moved = sorted({node for host in ours for node in former_addresses(host, hosts)})
     found = [finding for host in ours for finding in differences(host, hosts, len(moved))]
+    if session.generation.node.GUARDED_PATH:
+        found += [finding for host in ours for finding in of_access(session, look, host)]
     stock = Stock()
     if compared and not strange:  # a node of others has its JARs in a folder of its own
         nodes = {*restarting, *(host["id"] for host in ours if host["seen"]["peers"])}
@@ -66,6 +77,12 @@ def compare(
         places = (ours[0].get("wanted") or {}).get("repositories") or ()
         stock = stock_of(session, look, nodes, restarting, places)
     return Comparison([*strange, *of_jars(stock), *found], stock.refusals, moved)
+
+
+def play_for(session: Session, play: str) -> str:
+    """The play to advise. Where a restart uses up the cluster's replacement, all nodes restart."""
+    is_costly = play == "rolling_restart" and not session.generation.members.RESTARTS_HELP
+    return "full_restart" if is_costly else play
 
 
 def is_compared(host: Host) -> bool:
@@ -117,6 +134,25 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
         yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
 
 
+def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
+    """The secret and the keys of a running node of 1.0.0-rc4."""
+    wanted, node = host.get("wanted") or {}, host["id"]
+    secrets = {host["seen"].get("secret_digest"), wanted.get("secret_digest")}
+    if all(secrets) and len(secrets) > 1:
+        text = (
+            "the node runs with another aether_cluster_secret than the inventory has, and nodes"
+            " with different secrets cannot connect. Only full_restart changes it, with a downtime."
+        )
+        yield Finding("other_secret", text, node=node)
+    answers = any(view.id == node for view in look.answering)
+    if wanted.get("has_keys") and answers and is_api_open(session, node):
+        text = (
+            "the management API answers without a key, though the inventory has keys. If"
+            " aether_app_access is public, set it to api_key."
+        )
+        yield Finding("api_open", text, node=node)
+
+
 def of_drop_ins(host: Host) -> Iterator[Finding]:
     wanted, node = host.get("wanted") or {}, host["id"]
     for drop_in in host["seen"]["drop_ins"]:
@@ -159,8 +195,7 @@ def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
 
 def listed(host: Host) -> list[str]:
     """The peer list of the running process."""
-    lists = [w.partition("=")[2] for w in host["seen"].get("command", ()) if w[:8] == "--peers="]
-    return [entry for entry in "".join(lists[-1:]).split(",") if entry]
+    return peers_of(" ".join(host["seen"].get("command", ())))
 
 
 def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
@@ -179,8 +214,8 @@ def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
 def not_applied(host: Host) -> Iterator[str]:
     """What the next restart by a play changes. Values of files are not told: they have secrets."""
     seen, wanted = host["seen"], host.get("wanted") or {}
-    runs = [word for word in seen["command"][1:] if not word.startswith("--peers=")]
-    words = wanted.get("arguments", runs)
+    runs = [word for word in seen["command"][1:] if not OF_PROCESS.fullmatch(word)]
+    words = [word for word in wanted.get("arguments", runs) if not OF_PROCESS.fullmatch(word)]
     extra, absent = [w for w in runs if w not in words], [w for w in words if w not in runs]
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."

@@ -54,6 +54,7 @@ ARGUMENT_SPEC: Data = {
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
+    **options(repeated_replacements=False),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options("path", state_dir=""),
 }

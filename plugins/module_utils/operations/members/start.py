@@ -10,15 +10,26 @@ The product also starts without parts of it (docs/product.md 1).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import suppress
 from typing import Any
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError, explain
 from ...basics.waiting import Polled
+from ...host.startup import KEY_DEMANDED
 from ..session import Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
+
+
+def is_api_open(session: Session, name: str) -> bool | None:
+    """Whether the node lets a request without a key in. None if it does not answer."""
+    endpoint, guarded = session.endpoint_of(name), session.generation.node.GUARDED_PATH
+    path = guarded or session.dialect.STATUS
+    try:
+        status = session.client.probe(endpoint, "GET", path, headers={"X-API-Key": ""}).status
+    except EndpointTrouble:
+        return None
+    return status not in KEY_DEMANDED if guarded else status == 200
 
 
 def verify_start(
@@ -36,20 +47,19 @@ def verify_start(
     empty one is not checked.
     """
     endpoint, dialect = session.endpoint_of(name), session.dialect
+    has_keys = wanted.get("keys") or start.get("keys")
+    is_open: bool | None = False
 
     def poll() -> Polled:
+        nonlocal is_open
         trouble = dialect.read_view(session.client, endpoint).trouble
         answers = trouble is None or trouble.kind == "unauthorized"
+        if answers and has_keys and dialect.HAS_IDS:
+            is_open = is_api_open(session, name)
+            answers = is_open is not None
         return answers, "%s %s" % (name, "answers" if answers else "does not answer yet")
 
-    has_answered, is_open = start["running"] and session.wait(poll, timeout).met, False
-    # With a key, the node is asked without one, too.
-    if has_answered and (wanted.get("keys") or start.get("keys")) and dialect.HAS_IDS:
-        with suppress(EndpointTrouble):
-            answer = session.client.probe(
-                endpoint, "GET", session.dialect.STATUS, headers={"X-API-Key": ""}
-            )
-            is_open = answer.status == 200
+    has_answered = start["running"] and session.wait(poll, timeout).met
     findings = session.generation.node.check_start(start, {**wanted, "node": name, "open": is_open})
     if findings:
         data = [{"code": f.code, "message": f.sentence, "evidence": f.evidence} for f in findings]

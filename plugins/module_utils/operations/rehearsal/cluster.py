@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import shlex
 import time
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
@@ -15,6 +16,7 @@ from ...basics.errors import AetherError, Data, explain
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
 from ...cluster.plan import Plan, Step, Want
+from ...host.belonging import with_identity
 from ...host.scratch import Node, Runner, last_words
 from ..members import node as node_operation
 from ..members import quorum_check
@@ -135,8 +137,8 @@ class ScratchCluster:
     def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
         """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
         node, node_id = self.nodes[step.node], step.node_id or step.node
-        own = {"--node-id": node_id, "--peers": ",".join(step.entries)}
-        command = [_with_value(word, own) for word in node["command"]]
+        peers = self.session.generation.node.peers(step.as_data())
+        command = shlex.split(with_identity(shlex.join(node["command"]), node_id, peers))
         files = [
             {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f
             for f in node["files"]
@@ -168,8 +170,3 @@ class ScratchCluster:
 
     def _now(self, name: str) -> Data:
         return self.runner.outcome(self.nodes[name], 0.0, 0.0)
-
-
-def _with_value(word: str, values: Mapping[str, str]) -> str:
-    name = word.partition("=")[0]
-    return "%s=%s" % (name, values[name]) if name in values else word

@@ -20,6 +20,25 @@ Attempt = Callable[[ScratchCluster], str]
 
 GOOD, BAD, UNTRIED, ANSWER, UNKNOWN = "good", "bad", "not tried", "answer", "unknown"
 LINES_KEPT = 400  # of each end of what a process wrote
+# Row -> the plays that rely on it. All plays rely on a row that is not here.
+AFFECTS = {
+    row: plays
+    for rows, plays in {
+        "keys": "every play that starts a node with aether_api_keys",
+        "derived_key": "every play that has the cluster secret, and no API key",
+        "threshold": "thresholds, restore_state",
+        "settings": "deploy, restore_state, full_restart",
+        "validate instances": "deploy, scale_slices",
+        "restart leader": "rolling_restart, upgrade, add_node, remove_node, replace_node",
+        "replace": "rolling_restart, replace_node",
+        "revive spent_id": "site for a member that is down, replace_node",
+        "save restore": "save_state, restore_state, keeper, every play that stops all nodes",
+        "form_anew": "full_restart, recover, every other play that stops all nodes",
+        "halt after_halt": "site and recover after a lost majority",
+        "drain": "rolling_restart, your plays with aether_drain",
+    }.items()
+    for row in rows.split()
+}
 
 
 class Row(NamedTuple):
@@ -57,6 +76,7 @@ def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClie
             "question": row.is_question,
             "result": result,
             "evidence": evidence,
+            "affects": "" if row.is_question else AFFECTS.get(row.name, "every play"),
             "seconds": round(time.monotonic() - began, 1),
         }
         cluster.session.say("Row %s: %s. %s" % (row.name, result, evidence))
@@ -94,6 +114,8 @@ def table(rows: Sequence[Data]) -> list[str]:
             lines.append("%-9s  %-*s  %s" % (row["result"], width, row["name"], row["text"]))
             if row["result"] != GOOD and "evidence" in row:
                 lines.append("%-9s  %-*s  -> %s" % ("", width, "", row["evidence"]))
+            if row["result"] == BAD:
+                lines.append("%-9s  %-*s  -> Affects: %s." % ("", width, "", row["affects"]))
     return lines
 
 

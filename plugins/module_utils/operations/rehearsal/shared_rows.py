@@ -42,10 +42,10 @@ def read_views(cluster: ScratchCluster) -> str:
 
 def refuse_without_key(cluster: ScratchCluster) -> str:
     session, statuses = cluster.session, set()
+    path = session.generation.node.GUARDED_PATH or session.dialect.STATUS
     for endpoint in session.endpoints:
         for what, key in (("no key", ""), ("a wrong key", "wrong")):
-            path, headers = session.dialect.STATUS, {"X-API-Key": key}
-            status = session.client.probe(endpoint, "GET", path, headers=headers).status
+            status = session.client.probe(endpoint, "GET", path, headers={"X-API-Key": key}).status
             expect(status in (401, 403), "%s answers %s with %d." % (endpoint.name, what, status))
             statuses.add(str(status))
     return "Each member answers with %s." % " or ".join(sorted(statuses))

@@ -28,7 +28,7 @@ from ...cluster.report import certificate_line, node_id, slices_per_node, status
 from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import ask_keepers, sentence
-from ..members.comparison import Comparison, compare
+from ..members.comparison import Comparison, compare, play_for
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
 from ..through import failing_with
@@ -158,6 +158,7 @@ def _result(
     members = advice.of_members(look, sorted(workers), hosts_up)
     to_fix = needs_attention(look, members, slices, certificates, keepers)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
     left_out = not_compared(params["hosts"], bool(session.disks)) if params["compare"] else []
     release = _release(session, look, params["hosts"])
     return common_result(
