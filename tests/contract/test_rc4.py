@@ -122,6 +122,14 @@ def test_start(command, environ, toml, code, line):
     assert world.exit_code("n1") == code and line in world.log("n1")
 
 
+@pytest.mark.parametrize("delay, lasts, code", [(20, 22, 143), (100, 35, 3)])
+def test_a_slow_stop(delay, lasts, code):
+    world = formed(stop_delay=delay)
+    began = world.now
+    world.stop("n3")
+    assert (round(world.now - began), world.exit_code("n3")) == (lasts, code)
+
+
 def test_switches_come_from_the_jar_then_the_file_then_the_environment(tmp_path):
     file = tmp_path / "switches.json"
     file.write_text('{"formation": "ok", "time_factor": 0.5, "cpu": 0.3}')
@@ -147,6 +155,25 @@ def test_it_forms_only_with_all(deviates):
     world.advance(10)
     wanted = {"stage": "STABLE", "installedEpoch": 0, "installedVoters": ["a", "b", "c"]}
     assert [own(world, host)["voterReconfiguration"] for host in HOSTS] == [wanted] * 3
+
+
+@pytest.mark.parametrize(
+    "leftover", [{"environ": {"CORE_MAX": "3"}}, {"toml": "[cluster]\ncore_max = 3"}]
+)
+def test_core_max_is_the_size_that_forms(leftover):
+    World().form(3, **leftover)
+    with pytest.raises(TimeoutError):
+        World().form(5, **leftover)
+
+
+def test_a_young_node_declares_known_peers_dead_but_does_not_halt():
+    world = formed()
+    world.kill("n2", "n3")
+    world.advance(60)
+    members = world.get("n1", "/cluster/membership")["members"]
+    assert [member["state"] for member in members] == ["Member", "Dead", "Dead"]
+    world.advance(20)
+    assert world.exit_code("n1") == 2
 
 
 def test_a_waiting_node_never_forgets_one_that_it_has_seen():
@@ -188,6 +215,7 @@ def test_old_ids_are_accepted_after_all_have_stopped_and_the_state_is_gone():
 )
 def test_a_cut_halts_all(seconds, never_halts, code):
     world = formed(5, never_halts=never_halts)
+    world.advance(75)
     world.cut(*world.running)
     assert post(world, "/thresholds", dict(metric="m", warning=1, critical=2), "n1").status == 503
     world.advance(seconds)
@@ -240,7 +268,49 @@ def test_a_node_without_a_reservation_gets_no_dead_seat_nor_a_new_one():
     for host in ("n3", "n4", "n5"):
         world.start_node(host, host + "-2")
     world.advance(600)
-    assert voters(world, "n3") == ["n1-1", "n2-1", "n3-1"]
+    assert voters(world, "n1") == ["n1-1", "n2-1", "n3-1"]
+    assert world.get("n1", "/nodes/lifecycle/n3-2")["state"] == "SYNCING"
+
+
+@pytest.mark.parametrize(
+    "lists_itself, role, blank_is_core, joins",
+    [
+        (False, "core", False, True),
+        (False, "CORE", False, True),
+        (False, "", False, False),
+        (False, "worker", True, False),
+        (True, "core", False, False),
+        (True, "", True, True),
+    ],
+)
+def test_a_replacement_has_to_announce_its_role(lists_itself, role, blank_is_core, joins):
+    world = formed(blank_role_is_core=blank_is_core)
+    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
+    peers = {host + "-1": host for host in (*HOSTS, "n4") if host != "n4" or lists_itself}
+    world.start_node("n4", "n4-1", peers, environ={"AETHER_ROLE": role})
+    world.advance(60)
+    assert world.request("n4", "GET", "/health/ready").status == (200 if joins else 503)
+    world.advance(700)
+    assert ("n4-1" in voters(world, "n1")) == joins
+    assert phase(world, "n3-1") == ("FAILED_KEPT_BOTH" if joins else "ROLLED_BACK")
+
+
+def test_a_replacement_with_another_secret_is_never_seen():
+    world = formed()
+    post(world, "/nodes/replace/n3-1", {"replacement": "n4-1"})
+    world.start_node("n4", "n4-1", environ={"AETHER_CLUSTER_SECRET": "another"})
+    world.advance(60)
+    assert len(world.get("n1", "/cluster/membership")["members"]) == 3
+
+
+@pytest.mark.parametrize("gets_slices", [True, False])
+def test_a_replacement_that_votes_may_run_nothing(gets_slices):
+    world = formed(replacements_get_slices=gets_slices)
+    with_application(world)
+    replace(world, "n3", "n3-2")
+    world.advance(100)
+    assert "n3-2" in voters(world, "n1") and cart(world, "n3") == 200
+    assert own(world, "n3")["sliceCount"] == gets_slices
 
 
 def test_a_replacement_beside_the_leader_goes_through_its_phases():
@@ -417,6 +487,16 @@ def test_without_the_application_port_no_configured_key_counts(is_open, status):
     assert world.request("n1", "GET", "/api/v1/whoami", headers={"X-API-Key": "k"}).status == status
 
 
+@pytest.mark.parametrize("is_read, local, forwarded", [(False, 200, 503), (True, 401, 401)])
+def test_a_public_application_opens_the_management_api(is_read, local, forwarded):
+    world = World(reads_management_mode=is_read)
+    toml = 'security_mode = "none"\n[management]\nsecurity_mode = "api-key"'
+    world.start_node("n1", "a", {"a": "n1", "b": "n2", "c": "n3"}, toml)
+    world.advance(10)
+    assert world.request("n1", "GET", "/api/v1/cluster/membership", headers={}).status == local
+    assert world.request("n1", "GET", "/api/v1/nodes/status", headers={}).status == forwarded
+
+
 def test_the_derived_key_is_that_of_a_library():
     hkdf = HKDF(hashes.SHA256(), 32, b"aether-ca-seed", b"aether-bootstrap-admin-key-v1")
     assert base64.urlsafe_b64decode(derived_key("s").removeprefix("aeth_") + "=") == hkdf.derive(
@@ -524,9 +604,7 @@ def random_run(seed):
             old = world.runs[host].node.id
             if post(world, "/nodes/replace/" + old, new, listening[0]).status == 200:
                 world.stop(host)
-                world.start_node(
-                    host, new["replacement"], {n.id: h for h, n in world.running.items()}
-                )
+                world.start_node(host, new["replacement"])
         elif action < 0.7:
             world.kill(host)
         else:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import socket
 import ssl
 import subprocess
 import sys
@@ -91,9 +92,10 @@ def test_processes_form_replace_refuse_and_halt(tmp_path):
     ports, started = {host: free_ports() for host in "abc"}, []
     urls = {host: "http://127.0.0.1:%d" % ports[host][1] for host in ports}
     environ = dict(os.environ, AETHER_CLUSTER_NAME="test", AETHER_CLUSTER_SECRET="secret")
+    environ.update(AETHER_ROLE="core", AETHER_ADVERTISE_HOST="127.0.0.1")
 
     def start(node_id, *others):
-        peers = ",".join("%s:127.0.0.1:%d" % (i, ports[i[0]][0]) for i in (node_id, *others))
+        peers = ",".join("%s:127.0.0.1:%d" % (i, ports[i[0]][0]) for i in others)
         command = [sys.executable, archive, "-Daether.storage.defaultRoot=%s" % tmp_path]
         command += ["--node-id=" + node_id, "--peers=" + peers]
         command += [
@@ -108,7 +110,7 @@ def test_processes_form_replace_refuse_and_halt(tmp_path):
         return status == 200 and [entry["phase"] for entry in entries]
 
     try:
-        a, b, c = start("a1", "b1", "c1"), start("b1", "a1", "c1"), start("c1", "a1", "b1")
+        a, b, c = (start(own, "a1", "b1", "c1") for own in ("a1", "b1", "c1"))
         wait_for(lambda: all(ask(url + "/health/ready")[0] == 200 for url in urls.values()))
         with Watcher(urls, KEY) as watcher:
             assert ask(urls["b"] + "/api/v1/nodes/replace/a1", {"replacement": "a2"})[0] == 200
@@ -120,6 +122,9 @@ def test_processes_form_replace_refuse_and_halt(tmp_path):
         c.kill()
         c.wait()
         assert start("c1", "a2", "b1").wait(30) == 78
+        with socket.socket(type=socket.SOCK_DGRAM) as gossip:
+            gossip.bind(("127.0.0.1", ports["c"][0] + 100))
+            assert start("c2", "a2", "b1").wait(30) == 2
         b.kill()
         assert a.wait(30) == 2
     finally:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from .node import Node
 
 NOTICE = 3.5  # seconds until a silent member is a suspect
-BOOT_GRACE = 75.0  # a node that has just started declares no silent peer dead
+BOOT_GRACE = 75.0  # so long a node does not halt, nor give up on a peer that it never saw
 FORGET = 60.0  # with the switch remembers_dead off
 STATES = {"DRAINING": "Departing", "STOPPED": "Dead"}  # by what the peer says of itself
 
@@ -49,6 +49,15 @@ class Membership:
         if peer == self.node.id:
             return STATES.get(self.node.runtime, "Member")
         return self.members[peer].state if peer in self.members else ""
+
+    def role_of(self, peer: str) -> str:
+        """Those in the node's own peer list are cores. Any other has to say what it is."""
+        if peer in self.node.settings.peers:
+            return "core"
+        last = self.members[peer].last
+        if last and last.role:
+            return last.role
+        return "core" if self.node.switches.blank_role_is_core else ""
 
     def having(self, *states: str) -> list[str]:
         found = [peer for peer, member in self.members.items() if member.state in states]
@@ -94,7 +103,9 @@ class Membership:
             member.state = "Suspect" if member.state == "Member" else "Dead"
         if member.state in ("Suspect", "Observed") and node.state.voters:
             dies = member.since + NOTICE + node.settings.split_timeout
-            if node.is_due(max(dies, node.started + BOOT_GRACE)):
+            if member.state == "Observed":
+                dies = max(dies, node.started + BOOT_GRACE)
+            if node.is_due(dies):
                 member.state, member.since = "Dead", node.now
         forgets = member.state == "Dead" and not node.switches.remembers_dead
         if forgets and node.is_due(member.since + FORGET):

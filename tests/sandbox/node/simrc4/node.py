@@ -19,12 +19,13 @@ from simnode.tls import realm
 from . import replacements, seats, slices
 from .answers import Failure
 from .disk import Disk
-from .membership import Membership
+from .membership import BOOT_GRACE, Membership
 from .settings import Settings
 from .state import Beacon, State, Table
 from .switches import Switches
 
 BOOT, SYNC, DRAIN, STOP = 3.0, 1.0, 3.0, 2.0  # seconds; none of them was measured
+STOP_LIMIT, FLUSH = 30.0, 5.0
 KEPT_EVENTS = 200
 LIVE = ("JOINING", "ACTIVE")
 
@@ -81,7 +82,11 @@ class Node:
         if self.runtime != "STOPPED":
             self.say("Shutdown requested, stopping node...")
             self.runtime, self.leader = "STOPPED", ""
-            self._ends_at, self._ends_with = now + STOP, 143
+            lasts = STOP + self.switches.stop_delay
+            self._ends_at, self._ends_with = now + lasts, 143
+            if lasts > STOP_LIMIT:
+                self.say("Node did not stop within 30 s")
+                self._ends_at, self._ends_with = now + STOP_LIMIT + FLUSH, 3
 
     def beacon(self) -> Beacon:
         view, state, switches = self.membership, self.state, self.switches
@@ -90,6 +95,8 @@ class Node:
             self.token,
             self.realm,
             self.address,
+            self.settings.role,
+            [p for p, b in view.heard.items() if not b.origin and seats.is_admitted(self, p)],
             self.runtime,
             switches.build_version,
             self.leader,
@@ -151,11 +158,14 @@ class Node:
             if theirs is None or beacon.version <= [self.state.term, self.state.index]:
                 continue
             # A survivor without a majority cannot bring a new node in sync.
-            if self.state.voters or beacon.leader or self.id in theirs.voters:
+            is_admitted = beacon.leader and self.id in beacon.admits
+            if self.state.voters or is_admitted or self.id in theirs.voters:
                 self.state = theirs
+            elif self.id in theirs.drains:
+                self._drain("COMMANDED")
 
     def _form(self) -> None:
-        heard, size = self.membership.heard, len(self.settings.peers)
+        heard, size = self.membership.heard, self.settings.genesis_size
         self.candidates = voters = sorted({*self.candidates, *heard})
         agreeing = 1 + sum(b.candidates == voters and not b.origin for b in heard.values())
         is_complete = agreeing == len(voters) == size
@@ -206,7 +216,7 @@ class Node:
             self.is_armed, self._halts_at = True, math.inf
         elif self.is_armed and not self.switches.never_halts:
             self._halts_at = min(self._halts_at, self.now + self.settings.split_timeout)
-            if self.is_due(self._halts_at):
+            if self.is_due(max(self._halts_at, self.started + BOOT_GRACE)):
                 self._drain("QUORUM_LOSS")
 
     def _drain(self, reason: str) -> None:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import itertools
 import os
 import secrets
@@ -64,9 +63,8 @@ class Process:
         port = node.settings.cluster_port
         try:
             await loop.create_datagram_endpoint(lambda: self._datagrams, (EVERYWHERE, port))
-            with contextlib.suppress(OSError):
-                gossip = (EVERYWHERE, port + GOSSIP)
-                await loop.create_datagram_endpoint(asyncio.DatagramProtocol, gossip)
+            if not await self._take_gossip_port(port + GOSSIP):
+                return 2
             while self._step():
                 if node.is_listening and not servers:
                     servers = await open_ports(node, EVERYWHERE, self._manage, self._serve)
@@ -76,6 +74,15 @@ class Process:
             return 1
         await close_ports(servers)
         return node.exit_code or 0
+
+    async def _take_gossip_port(self, port: int) -> bool:
+        loop = asyncio.get_running_loop()
+        try:
+            await loop.create_datagram_endpoint(asyncio.DatagramProtocol, (EVERYWHERE, port))
+        except OSError as error:
+            self.node.say("SWIM failed to start on UDP port %d: %s" % (port, error.strerror))
+            return False
+        return True
 
     def _now(self) -> float:
         return time.time() / self.node.switches.time_factor
@@ -191,7 +198,7 @@ async def _until(condition: Callable[[], Any]) -> bool:
 
 
 def _say(text: str) -> None:
-    level = "ERROR" if text.startswith(("FATAL", "Failed")) else "INFO"
+    level = "ERROR" if text.startswith(("FATAL", "Failed", "SWIM")) else "INFO"
     stamp = datetime.now().strftime("%H:%M:%S.%f")[:-3]
     print("%s [main] %-5s o.p.a.Main - %s" % (stamp, level, text), flush=True)
 

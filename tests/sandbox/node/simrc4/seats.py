@@ -32,9 +32,15 @@ def protected(node: Node) -> set[str]:
     return set(node.state.voters).union(*pairs)
 
 
+def is_admitted(node: Node, peer: str) -> bool:
+    state = node.state
+    is_expected = peer in state.ever_voted or peer in state.reserved or peer in node.settings.peers
+    is_core = node.membership.role_of(peer) == "core"
+    return is_expected and is_core and not _has_spent_address(node, peer)
+
+
 def ready_and_admitted(node: Node) -> list[str]:
-    known = {*node.state.ever_voted, *node.state.reserved, *node.settings.peers}
-    return [p for p in node.ready() if p in known and not _has_spent_address(node, p)]
+    return [peer for peer in node.ready() if is_admitted(node, peer)]
 
 
 def _has_spent_address(node: Node, peer: str) -> bool:
@@ -84,9 +90,9 @@ def drain_surplus(node: Node) -> None:
     if node.switches.keeps_surplus or not node.is_due(state.settled_at):
         return
     is_whole = set(ready).issuperset(state.voters)
-    awaited = ready_and_admitted(node) if state.wanted > len(state.voters) else []
-    for peer in sorted(set(ready) - protected(node) - set(awaited)):
-        if is_whole or peer in state.ever_voted:
+    awaited = node.settings.peers if state.wanted > len(state.voters) else ()
+    for peer in sorted({node.id, *node.membership.heard} - protected(node) - set(awaited)):
+        if node.membership.role_of(peer) == "core" and (is_whole or peer in state.ever_voted):
             command_drain(node, peer)
 
 

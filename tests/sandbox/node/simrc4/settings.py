@@ -28,6 +28,7 @@ ROLES = ("VIEWER", "OPERATOR", "ADMIN")
 # Key of the file -> its default, which also gives the type.
 DEFAULTS: dict[str, Any] = {
     "cluster.nodes": 5,
+    "cluster.core_max": 0,
     "cluster.tls": False,
     "cluster.ports.management": 8080,
     "cluster.ports.cluster": 8090,
@@ -39,7 +40,6 @@ DEFAULTS: dict[str, Any] = {
     "app-http.jwks_url": "",
     "app-http.api-keys": {},
     "app-http.api_keys": [],
-    "management.security_mode": "",
     "membership.split_timeout": "15s",
     "slice.repositories": ["local"],
     "tls.cluster_secret": "",
@@ -72,6 +72,9 @@ class Settings:
     cluster_name: str
     secret: str
     peers: dict[str, str]  # id -> host:port, with the node itself
+    role: str  # as it announces it
+    genesis_size: int
+    storage_root: str
     cluster_port: int
     management_port: int
     app_port: int  # 0: none
@@ -101,6 +104,9 @@ def read(
 
     cluster_port = port("port", "CLUSTER_PORT", "cluster.ports.cluster")
     peers = _peers(arguments.get("peers") or environ.get("CLUSTER_PEERS", ""))
+    # Only the entry that a node adds for itself carries its role.
+    role = "" if node_id in peers else environ.get("AETHER_ROLE", "").lower()
+    host = arguments.get("advertise-host") or environ.get("AETHER_ADVERTISE_HOST") or host
     peers.setdefault(node_id, "%s:%d" % (host, cluster_port))
     if len(peers) < 3:
         raise Refusal(1, "FATAL: a cluster needs at least 3 nodes, and has %d" % len(peers))
@@ -108,20 +114,23 @@ def read(
     secret = secret or environ.get("AETHER_CLUSTER_SECRET", "")
     if not secret.strip():
         raise Refusal(1, "Failed to setup TLS: No cluster secret configured.")
-    _check_folder(properties, node_id, disk)
+    root = properties.get("aether.storage.defaultRoot") or "/data/aether"
+    _check_folder(root, node_id, disk)
     has_app = file["app-http.enabled"]
-    mode = file["management.security_mode"] or file["app-http.security_mode"]
     home = properties.get("user.home") or environ.get("HOME", "")
     return Settings(
         node_id=node_id,
         cluster_name=name,
         secret=secret,
         peers=peers,
+        role=role,
+        genesis_size=_core_max(file, environ) or len(peers),
+        storage_root=root,
         cluster_port=cluster_port,
         management_port=port("management-port", "MANAGEMENT_PORT", "cluster.ports.management"),
         app_port=file["app-http.port"] if has_app else 0,
         tls=file["cluster.tls"],
-        needs_key=mode.lower() != "none" if has_app else not switches.open_without_app_port,
+        needs_key=_needs_key(document, file, switches),
         keys=_keys(file, environ) if has_app else {},
         repositories=file["slice.repositories"],
         local_repository=properties.get("maven.repo.local", home + "/.m2/repository"),
@@ -198,8 +207,6 @@ def _problems(document: dict, file: dict) -> Iterator[str]:
         yield "[dht.replication] target_rf is removed"
     if mode.replace("_", "-") not in ("none", "api-key", "jwt"):
         yield "[app-http] security_mode is unknown"
-    if file["management.security_mode"].lower() not in ("", "none", "api-key"):
-        yield "[management] security_mode is unknown"
     has_url = JWKS_URL.fullmatch(file["app-http.jwks_url"])
     if file["app-http.enabled"] and mode == "jwt" and not has_url:
         yield '[app-http] security_mode = "jwt" but jwks_url is missing or unusable'
@@ -216,8 +223,21 @@ def _cluster_name(environ: Mapping[str, str]) -> str:
     return name
 
 
-def _check_folder(properties: Mapping[str, str], node_id: str, disk: Disk) -> None:
-    root = properties.get("aether.storage.defaultRoot") or "/data/aether"
+def _core_max(file: dict, environ: Mapping[str, str]) -> int:
+    given = environ.get("CORE_MAX", "")
+    return int(given) if given.isdecimal() else file["cluster.core_max"]
+
+
+def _needs_key(document: dict, file: dict, switches: Switches) -> bool:
+    own_mode = _value(document, "management.security_mode", "")
+    if own_mode and switches.reads_management_mode:
+        return own_mode != "none"
+    if file["app-http.enabled"]:
+        return file["app-http.security_mode"].lower() != "none"
+    return not switches.open_without_app_port
+
+
+def _check_folder(root: str, node_id: str, disk: Disk) -> None:
     folder = "%s/stream-segments/%s/wal" % (root, node_id)
     try:
         disk.make_folder(folder)

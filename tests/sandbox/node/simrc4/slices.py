@@ -55,6 +55,8 @@ def place(node: Node) -> None:
         return
     may_stay = seats.protected(node).intersection(node.membership.having("Member", "Suspect"))
     hosts = [peer for peer in node.ready() if peer in state.voters]
+    if not node.switches.replacements_get_slices:
+        hosts = [peer for peer in hosts if peer in state.founders]
     load_of = Counter(host for placed in state.instances.values() for host in placed)
     instances = {}
     for artifact, target in state.targets.items():

@@ -53,6 +53,8 @@ class Beacon(NamedTuple):
     token: str
     realm: str
     address: str
+    role: str
+    admits: list[str]  # the nodes without a state that may have its own
     runtime: str
     build_version: str
     leader: str

@@ -35,11 +35,14 @@ class Switches:
     leader_in_lifecycle: bool = False
     has_replace: bool = True
     open_without_app_port: bool = False
+    blank_role_is_core: bool = False
+    keeps_surplus: bool = False  # a node without a reservation is not drained
+    replacements_get_slices: bool = True
+    reads_management_mode: bool = False  # [management] security_mode
 
     # Each changes one behaviour of the product, for a rehearsal to notice.
     accepts_returning_id: bool = False
     forms_with_majority: bool = False
-    keeps_surplus: bool = False  # a node without a reservation is not drained
     never_halts: bool = False
     never_swaps: bool = False  # a replacement gets no seat
     drain_never_ends: bool = False
@@ -54,6 +57,7 @@ class Switches:
     # Faults and figures, named as those of April's node.
     never_ready: bool = False
     boot_delay: float = 0.0
+    stop_delay: float = 0.0
     hang: bool = False  # no answer over HTTP; it stays a member
     slice_fail: str = ""  # artifacts that contain this text cannot start
     slice_delay: float = 0.0

@@ -101,7 +101,13 @@ def membership(node: Node, request: Request) -> Table:
     states = {peer: view.state_of(peer) for peer in sorted([node.id, *view.members])}
     counted = [state for peer, state in states.items() if peer in voters or not voters]
     members = [
-        dict(nodeId=peer, state=state, incarnation=0, role="core", strictCore=state == "Member")
+        {
+            "nodeId": peer,
+            "state": state,
+            "incarnation": 0,
+            "role": view.role_of(peer),
+            "strictCore": state == "Member" and view.role_of(peer) == "core",
+        }
         for peer, state in states.items()
     ]
     return {

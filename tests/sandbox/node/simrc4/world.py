@@ -183,18 +183,21 @@ class World:
         environ: Mapping[str, str] | None = None,
         **switches: Any,
     ) -> Run:
-        """``peers``: id -> host; by default the nodes that run. ``toml`` is added to the file."""
+        """``peers``: id -> host, its whole peer list. ``toml`` is added to the file.
+
+        Without ``peers`` it starts as the makers start a replacement: with the others, and a role.
+        """
+        address, port, management, application = self.ports(host)
+        given = {"AETHER_CLUSTER_NAME": NAME, "AETHER_CLUSTER_SECRET": SECRET}
         if peers is None:
             peers = {node.id: other for other, node in list(self.running.items())}
-        entries = [
-            "%s:%s:%d" % (i, *self.ports(h)[:2]) for i, h in {**peers, node_id: host}.items()
-        ]
-        _, port, management, application = self.ports(host)
+            given.update(AETHER_ROLE="core", AETHER_ADVERTISE_HOST=address)
+        entries = ["%s:%s:%d" % (i, *self.ports(h)[:2]) for i, h in peers.items()]
         own = "[app-http]\nenabled = true\nport = %d\n" % application
         self.disks[host].files[CONFIG] = own + toml
         command = ["-Dmaven.repo.local=" + REPOSITORY, "--config=" + CONFIG, "--node-id=" + node_id]
         command += ["--port=%d" % port, "--management-port=%d" % management]
-        given = {"AETHER_CLUSTER_NAME": NAME, "AETHER_CLUSTER_SECRET": SECRET, **(environ or {})}
+        given.update(environ or {})
         return self.start(host, [*command, "--peers=" + ",".join(entries)], given, **switches)
 
     def form(self, size: int = 3, number: int = 1, **options: Any) -> None:
