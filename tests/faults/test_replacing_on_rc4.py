@@ -9,6 +9,8 @@ from __future__ import annotations
 from lab_rc4 import Rc4Lab
 
 THREE = ["n1", "n2", "n3"]
+NEW_SECRET = {"aether_cluster_secret": "another secret of the cluster"}
+KEY = "0123456789abcdef"
 
 
 def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
@@ -34,7 +36,33 @@ def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_
             given = {"aether_replace": name, "aether_old_host": name}
             return lab.play("replace_node", hosts, others=[name], given=given, **more)
 
+        refused = move("n1", ["n2", "n3", "n4"], ok=False, **NEW_SECRET)
+        assert "[other_secret]" in refused.text and lab.runs("n1"), refused.tail()
         assert "[cannot_replace]" in move("n1", ["n2", "n3", "n4"]).text
         assert lab.node_id("n4") == "n4-2" and lab.is_cluster(["n2", "n3", "n4"])
         refused = move("n2", ["n3", "n4", "n5"], ids={"n5": "n2"}, ok=False)
         assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()
+
+
+def test_a_new_secret_needs_a_full_restart(tmp_path):
+    with Rc4Lab("t-secret", THREE, tmp_path, founder_retires=True) as lab:
+        lab.play("site")
+        lab.variables.update(NEW_SECRET)
+        advice = lab.play("status").text
+        assert "aether.full_restart" in advice and "rolling_restart" not in advice
+        assert "[other_secret]" in lab.play("rolling_restart", ok=False).text
+        assert [*map(lab.node_id, THREE)] == ["n1-1", "n2-1", "n3-1"]
+        lab.play("full_restart")
+        assert lab.is_cluster(THREE) and "Needs attention" not in lab.play("status").text
+
+
+def test_no_node_stays_with_an_open_management_api(tmp_path):
+    with Rc4Lab("t-open", THREE, tmp_path) as lab:
+        keys = [{"key": KEY, "name": "ops", "role": "ADMIN"}]
+        lab.variables.update(aether_keeper=False, aether_api_keys=keys)
+        assert "[api_open]" in lab.play("site", ok=False, aether_app_access="public").text
+        assert not any(map(lab.runs, THREE))
+        lab.play("site")
+        before = [*map(lab.node_id, THREE)]
+        assert "[api_open]" in lab.play("full_restart", ok=False, aether_app_access="public").text
+        assert [*map(lab.node_id, THREE)] == before

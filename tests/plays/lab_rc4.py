@@ -33,6 +33,8 @@ class Rc4Lab(Lab):
         super().__init__(name, hosts, folder, time_factor, formation="ok")
         self.april, self.jar = self.jar, sandbox.jar("rc4")
         self.variables = {**VARIABLES, **SECRET, "aether_state_dir": str(folder / "states")}
+        if answers.get("founder_retires"):
+            self.variables["aether_repeated_replacements"] = True
         self.answer(**answers)
 
     def answer(self, **switches):

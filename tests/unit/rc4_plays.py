@@ -9,6 +9,7 @@ so that the witness sees a spent one.
 """
 
 import random
+import re
 import threading
 import time
 from contextlib import ExitStack, contextmanager, nullcontext
@@ -25,11 +26,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
 from fakes import parameters
 from simrc4.world import World
 
 RC4 = {"name": "1.0.0-rc4", "generation": "rc4", "is_later": False}
 STATES = {"join": "started", "stop": "stopped"}
+
+
+def environment_of(unit):
+    return dict(re.findall(r"^Environment=(\w+)=(.*)", unit, re.M))
 
 
 class Killed(BaseException):
@@ -40,7 +46,7 @@ class Site:
     """``names``: the inventory. ``stride``: the controller sleeps up to so many seconds at once.
 
     ``kill_in``: the play is killed at that one of its writes, pauses and tasks on hosts.
-    ``on_pause``: called in each pause.
+    ``on_pause``: called in each pause. ``repeated``: aether_repeated_replacements.
     """
 
     def __init__(self, size=3, seed=1, stride=3.0, **switches):
@@ -48,12 +54,13 @@ class Site:
         self.names = ["n%d" % n for n in range(1, size + 1)]
         self.units, self.unreachable, self.release = {}, set(), "aaaaaaaaaaaa"
         self.kill_in, self.on_pause, self.touched = None, None, []
-        self._defaults = {}
+        self.repeated, self._defaults = True, {}
 
     # --- what a user types
 
     def plan(self, change="start", **options):
         hosts = [self.host(name) for name in self.names]
+        options["repeated_replacements"] = self.repeated
         return self.task(plan_info, change=change, hosts=hosts, **options)["plan"]
 
     def play(self, change="start", **options):
@@ -72,7 +79,7 @@ class Site:
     def step(self, step, **options):
         state = STATES.get(step["action"], "restarted")
         service = {key: step[key] for key in ("entries", "release")}
-        service["starts_as"] = step["node_id"]
+        service.update(starts_as=step["node_id"], step=step)
         given = {"name": step["node"], "state": state, "step": step, "service": service}
         return self.task(node, **{"api": "rc4", **given, **options})
 
@@ -151,9 +158,11 @@ class Site:
             self._tick()
             self.units[name] = arguments
             self._tick()
-            peers = dict(entry.split(":")[:2] for entry in arguments["entries"])
-            keys = {"AETHER_API_KEYS": self.world.key + ":plays::ADMIN"}
-            self.world.start_node(name, arguments["starts_as"], peers, environ=keys)
+            unit = NodeFiles({}, {**arguments["step"], "api": "rc4"}).unit()
+            entries = re.search(r"--peers=(\S+)", unit)[1].split(",")
+            peers = dict(entry.split(":")[:2] for entry in entries)
+            environ = {**environment_of(unit), "AETHER_API_KEYS": self.world.key + ":plays::ADMIN"}
+            self.world.start_node(name, arguments["starts_as"], peers, environ=environ)
         self._tick()
         return {"changed": True, "changed_files": []}
 

@@ -14,6 +14,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal import (
+    shared_rows,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import host, run
 from rc4_plays import Killed, Site
 from simnode.testing import SimCluster
@@ -205,10 +209,50 @@ def test_a_restart_ends_with_the_leader(formed):
     assert {r["phase"] for r in site.world.get("n1", "/nodes/replacements")} == {"DONE"}
 
 
+def test_a_restart_of_several_is_refused_and_keeps_the_replacement(formed):
+    site = formed(founder_retires=False)
+    site.repeated = False
+    error = failure(site.play, "restart")
+    assert codes(error) == ["one_replacement"] and "full_restart.yml" in error.message
+    hosts = [{**site.host(name), "in_play": name == "n2"} for name in site.names]
+    limited = site.task(plan_info, change="restart", hosts=hosts)["plan"]
+    assert order(limited) == [("restart", "n2-2")] and "only one" in limited["notes"][0]
+    site.reboot("n3")
+    site.play()
+    assert site.is_whole() and site.touched == ["n3"]
+    (entry,) = site.task(info)["attention"]
+    assert "used up" in entry["sentence"] and entry["play"] == "full_restart"
+    site.reboot("n2")
+    site.world.advance(30)
+    assert {entry["play"] for entry in site.task(info)["attention"]} == {"full_restart"}
+
+
+@pytest.mark.parametrize("drain_never_ends", [False, True])
+def test_a_member_is_drained_between_the_reservation_and_its_stop(formed, drain_never_ends):
+    site = formed(drain_never_ends=drain_never_ends)
+    result = site.step(site.plan("restart")["steps"][0])
+    assert [action["path"].split("/")[-2] for action in result["actions"]] == ["replace", "drain"]
+    assert site.is_whole()
+
+
+@pytest.mark.parametrize("gets_slices", [True, False])
+def test_no_member_stops_after_a_replacement_that_serves_nothing(formed, gets_slices):
+    site = formed(replacements_get_slices=gets_slices, artifacts="org.example")
+    site.world.request("n1", "POST", "/api/v1/blueprints", (shared_rows.BLUEPRINT % 3).encode())
+    site.world.advance(20)
+    first, second, _leader = site.plan("restart")["steps"]
+    warnings = site.step(first)["warnings"]
+    if gets_slices:
+        assert not warnings and site.step(second)["changed"]
+        return
+    assert "[idle_member]" in warnings[0] and "runs no slice" in str(site.task(info)["attention"])
+    assert codes(failure(site.step, second)) == ["idle_member"] and site.touched == ["n2"]
+
+
 def test_check_mode_sends_nothing(formed):
     site = formed()
     results = [site.step(step, check_mode=True) for step in site.plan("restart")["steps"]]
-    assert [action["sent"] for action in results[0]["actions"]] == [False]
+    assert [action["sent"] for action in results[0]["actions"]] == [False, False]
     assert all(r["changed"] for r in results) and site.world.get("n1", "/nodes/replacements") == []
 
 

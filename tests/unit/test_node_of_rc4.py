@@ -11,9 +11,18 @@ import shlex
 import subprocess
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import (
+    peers_of,
+    with_identity,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node import Membership
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import digest, text_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    comparison,
+    start_check,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import (
     for_plan,
     for_preflight,
@@ -23,7 +32,10 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files impor
     node_findings,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.wanted_node import wanted_node
+from fakes import run
 from node_jars import node_jar
+from rc4_plays import environment_of
+from simrc4.testing import Cluster
 from simrc4.world import World
 from test_host_facts import inventory
 
@@ -34,9 +46,9 @@ KEYS = {"aether_api_keys": [{"key": "0123456789abcdef", "name": "ops", "role": "
 JWT = {"aether_app_access": "jwt", "aether_config": {"app-http": {"jwks_url": "https://a/b"}}}
 
 
-def files_of(name, variables):
+def files_of(name, variables, **of_step):
     step = {"node": name, "node_id": name + "-4", "api": "rc4", "action": "form"}
-    step.update(entries=ENTRIES, endpoints=[], repositories=["local"])
+    step.update(entries=ENTRIES, endpoints=[], repositories=["local"], **of_step)
     service = NodeFiles({**SECRET, **variables}, step).service()
     assert service["enabled"] is False
     return {file["path"]: text_of(file) for file in service["files"]}
@@ -52,7 +64,9 @@ def start(world, name, variables):
     world.disks[name].files.update({path: text.encode() for path, text in files.items()})
     world.disks[name].read_only = ["/data"]
     lines = files["/etc/aether/aether.env"] + files["/etc/aether/secrets.env"]
-    world.start(name, command_of(files), dict(w.split("=", 1) for w in shlex.split(lines)))
+    environment = environment_of(files["/etc/systemd/system/aether.service"])
+    environment.update(word.split("=", 1) for word in shlex.split(lines))
+    world.start(name, command_of(files), environment)
 
 
 @pytest.mark.parametrize(
@@ -60,19 +74,53 @@ def start(world, name, variables):
     [
         ({}, 200),
         ({"aether_app_access": "public", "aether_group": "Shop_nodes"}, 200),
+        ({"aether_extra_env": {"CORE_MAX": 5, "AETHER_ROLE": "worker"}}, 200),
         (KEYS, 401),
         ({**KEYS, "aether_app_access": "public"}, 401),
         ({**KEYS, **JWT}, 401),
     ],
 )
 def test_they_form_a_cluster_that_wants_keys_if_the_inventory_has_some(variables, without_key):
-    world = World()
+    world = World(reads_management_mode=True)
     for name in NAMES:
         start(world, name, variables)
     world.advance(60)
     path, key = "/api/v1/nodes/status/n1-4", {"X-API-Key": "0123456789abcdef"}
     assert world.request("n1", "GET", path, headers={}).status == without_key
     assert "STABLE" in str(world.request("n1", "GET", path, headers=key).body)
+
+
+@pytest.mark.parametrize("reads_management_mode", [True, False])
+def test_an_open_api_is_noticed_before_there_is_a_leader(reads_management_mode):
+    with Cluster(time_factor=0.01, reads_management_mode=reads_management_mode) as cluster:
+        toml = 'security_mode = "none"\n[management]\nsecurity_mode = "api-key"\n'
+        cluster.start_node("n1", "n1-1", {name + "-1": name for name in NAMES}, toml)
+        cluster.advance(10)
+        given = {"name": "n1", "start": {"running": True}, "keys_configured": True, "api": "rc4"}
+        if reads_management_mode:
+            assert run(start_check, cluster, ids=["n1"], **given)["answered"]
+            return
+        with pytest.raises(AetherError, match="Set aether_app_access to api_key"):
+            run(start_check, cluster, ids=["n1"], **given)
+
+
+def test_a_replacement_is_absent_from_its_peer_list_and_its_host_still_knows_it():
+    files = files_of("n3", {}, action="join", seats=5)
+    unit = files["/etc/systemd/system/aether.service"]
+    assert command_of(files)[-1] == "--peers=" + ",".join(ENTRIES[:2])
+    wanted = {"AETHER_ROLE": "core", "AETHER_ADVERTISE_HOST": "n3", "CORE_MAX": "5"}
+    assert environment_of(unit) == wanted and peers_of(unit) == ENTRIES
+    assert environment_of(with_identity(unit, "n3-9", ENTRIES))["CORE_MAX"] == "3"
+    assert "=/var/lib/aether/storage/ids/n3-4/data " in unit and "TimeoutStopSec=40\n" in unit
+
+
+def test_a_node_with_the_shared_storage_root_of_version_0_5_needs_no_restart():
+    wanted = command_of(files_of("n1", {}))
+    new = ("-Daether.", "--advertise-host")
+    command = [word for word in wanted if not word.startswith(new)]
+    command.insert(1, "-Daether.storage.defaultRoot=/var/lib/aether/storage")
+    seen = {"command": command, "peers": ENTRIES, "release": "", "changed_since_start": []}
+    assert not list(comparison.not_applied({"seen": seen, "wanted": {"arguments": wanted[1:]}}))
 
 
 def test_systemd_never_starts_it_by_itself():
@@ -84,7 +132,7 @@ def test_systemd_never_starts_it_by_itself():
 def test_a_host_starts_once_with_each_id_and_keeps_the_folder_of_the_last(tmp_path):
     script, folders = (
         files_of("n1", {})["/opt/aether/note-id.sh"],
-        tmp_path / "storage/stream-segments",
+        tmp_path / "storage/ids",
     )
 
     def starts(node_id):
@@ -109,16 +157,7 @@ def test_a_host_starts_once_with_each_id_and_keeps_the_folder_of_the_last(tmp_pa
         ({"aether_extra_env": {"AETHER_CLUSTER_NAME": "a_"}}, Membership(NAMES), "name is 'a_'"),
         ({}, Membership(["db", "db-2", "n3"]), "db-2 has a name that a process of db"),
         ({"aether_config": {"backup": {"enabled": True}}}, Membership(NAMES, 5), "[backup]"),
-        (
-            {"aether_config": {"dht": {"replication": {"target_rf": 2}}}},
-            Membership(NAMES),
-            "no such",
-        ),
-        (
-            {**KEYS, **JWT, "aether_config": {"app-http": {"jwks_url": "http://a/b"}}},
-            Membership(NAMES),
-            "Use https",
-        ),
+        ({"aether_config": {"storage": {"a": {"disk_path": "/a"}}}}, Membership(NAMES), "previous"),
     ],
 )
 def test_what_the_product_would_refuse_is_found(variables, members, part):
@@ -165,6 +204,7 @@ def test_a_running_node_is_compared_with_its_own_id():
         (65, ["FATAL: refusing to start: config file 'a' (--config=)"], "Correct aether_config"),
         (1, ["FATAL: stream WAL directory a is not writable"], "folder storage"),
         (2, ["DrainProcedure: DRAINING (reason=QUORUM_LOSS)", "Bye"], "has halted"),
+        (2, ["SWIM failed to start on UDP port 8190"], "uses that port"),
         (78, [], "from another process"),
     ],
 )

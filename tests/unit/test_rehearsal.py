@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.recording im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import rehearsal
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.rehearsal import Rehearsal
+from rc4_plays import environment_of
 from simrc4.world import World
 
 
@@ -27,7 +28,7 @@ class Nodes:
         self.world = world
 
     def start(self, node):
-        environment = {}
+        environment = environment_of("\n".join(node["properties"]))
         for file in node["files"]:
             text = file.get("content") or b64decode(file["secret_content"]).decode()
             self.world.disks[node["name"]].files[file["path"]] = text
@@ -86,6 +87,9 @@ def answers(result):
 
 LIKELIER = {
     "open_without_app_port": "No",
+    "open_with_public_app": "Yes",
+    "config_shows_file": "Yes",
+    "second_replacement": "No",
     "has_replace": "Yes",
     "leader_in_lifecycle": "No",
     "address_reusable": "Yes",
@@ -100,7 +104,10 @@ def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse):
     assert answers(result) == LIKELIER
     assert all(row["evidence"] for row in result["rows"])
     written = [e for e in result["record"]["exchanges"]["replace"] if e["method"] == "POST"]
-    assert [(e["status"], list(e["body"])) for e in written] == [(200, ["replacement"])]
+    assert [(e["status"], e["path"].split("/")[-2]) for e in written] == [
+        (200, "replace"),
+        (200, "drain"),
+    ]
     assert {p["exit_code"] for p in result["record"]["processes"]} >= {2, 65, 78}
     options = result.pop("options")
     assert not any(options[n] in json.dumps(result) for n in ("api_key", "cluster_secret"))
@@ -123,13 +130,18 @@ def test_the_simulated_node_does_all_that_the_plays_rely_on(rehearse):
 def test_one_other_behaviour_fails_exactly_its_row(rehearse, switch, rows):
     result = rehearse(**{switch: True})
     assert result["not_good"] == rows, "\n".join(result["table"])
+    assert sum("-> Affects: " in line for line in result["table"]) == len(rows)
 
 
 def test_the_other_answers_to_open_questions_fail_no_row(rehearse):
     other = dict.fromkeys(["open_without_app_port", "leader_in_lifecycle", "founder_retires"], True)
-    result = rehearse(**other, remembers_dead=False)
+    result = rehearse(**other, remembers_dead=False, reads_management_mode=True, keeps_surplus=True)
     assert result["not_good"] == [], "\n".join(result["table"])
-    assert answers(result) == {**LIKELIER, **dict.fromkeys(other, "Yes"), "remembers_dead": "No"}
+    assert answers(result) == {
+        **LIKELIER,
+        **dict.fromkeys([*other, "second_replacement"], "Yes"),
+        **dict.fromkeys(["remembers_dead", "open_with_public_app"], "No"),
+    }
 
 
 @pytest.mark.parametrize(

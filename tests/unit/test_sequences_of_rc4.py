@@ -25,6 +25,8 @@ QUESTIONS = {
     "leader_in_lifecycle": 0.5,
     "has_replace": 0.85,
     "open_without_app_port": 0.5,
+    "blank_role_is_core": 0.3,
+    "keeps_surplus": 0.5,
 }
 PLAYS = ["start", "start", "start", "restart", "restart", "resize", "upgrade", "full_restart"]
 
@@ -87,6 +89,7 @@ def test_no_id_twice_and_no_downtime_that_was_not_announced(seed):
     chance = random.Random(seed)
     answers = {name: chance.random() < share for name, share in QUESTIONS.items()}
     site = Site(chance.choice([3, 3, 5]), seed, stride=12, **answers)
+    site.repeated = chance.random() < 0.8  # also where it is not true
     site.play()
     for _event in range(EVENTS):
         chance.choice([fault, play])(site, chance)

@@ -88,4 +88,4 @@ def test_a_replacement_that_is_open_and_then_blocks_others(cluster):
     cluster.stop("n3")
     cluster.start_node("n3", "n3-2")
     cluster.until(lambda: "KEPT_BOTH" in str(cluster.get("n1", "/nodes/replacements")), 600)
-    assert advised(cluster) == [("The replacement of n", "full_restart")]
+    assert advised(cluster) == [("The cluster's replac", "full_restart")]

@@ -251,7 +251,9 @@ class NodeChange:
         except AetherError as error:
             session.say("%s stops without a drain. %s" % (old, error.message))
         else:
-            session.wait(has_ended, 0.0 if session.check_mode else DRAIN_TIMEOUT, longest_pause=SOON)
+            session.wait(
+                has_ended, 0.0 if session.check_mode else DRAIN_TIMEOUT, longest_pause=SOON
+            )
         # Time has passed since the quorum check.
         if self.name in self.observe().ids and not self.seats.look.survives({self.name}):
             raise self.refused(found(no_margin=True))

@@ -270,7 +270,9 @@ ROWS = (
         "form",
     ),
     SAVE,
-    Row("replace", "The replacement of a running member joins and votes.", replace_follower, FORMED),
+    Row(
+        "replace", "The replacement of a running member joins and votes.", replace_follower, FORMED
+    ),
     _question(
         "address_reusable",
         "Is a new id admitted at the address of an old one?",
