@@ -34,6 +34,11 @@ def peers_of(command: str) -> list[str]:
     return peers
 
 
+def has_fresh_ids(unit: str) -> bool:
+    """Whether the collection has made the ids in this unit, each of a name and a number."""
+    return "/note-id.sh " in unit
+
+
 def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
     """The text of a node's unit or command line with another id and peer list."""
     former = re.escape(node_id_of(unit))
