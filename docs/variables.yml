@@ -126,7 +126,7 @@ full_restart:
     type: bool
     default: true
     description: Whether a scratch node must start on each host with the new release and configuration, before a full restart stops a node,
-      and before a running member of 1.0.0-rc4 is replaced.
+      and before a member of 1.0.0-rc4 is replaced.
   aether_go_back:
     type: bool
     default: true

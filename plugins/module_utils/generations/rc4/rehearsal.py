@@ -38,7 +38,7 @@ from .seats import DONE, Seats
 # Seconds
 FORMS_WITHIN = 20.0
 ENDS_WITHIN = 60.0
-NOTICES_WITHIN = 120.0  # a peer that was never seen healthy has 75 s of grace
+NOTICES_WITHIN = 120.0  # a node does not halt in its first 75 s
 LONG_DEAD = 90.0
 
 
