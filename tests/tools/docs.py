@@ -49,7 +49,9 @@ def main() -> int:
     (source / "_static").mkdir()
     (source / "_static" / "site.css").write_text(CSS, encoding="utf-8")
     for page in source.glob("*.md"):
-        page.write_text(page.read_text(encoding="utf-8").replace("](../", "]("), encoding="utf-8")
+        text = page.read_text(encoding="utf-8")
+        text = re.sub(r"\[([^\]]+)\]\(\.\./\.\./README\.md[^)]*\)", r"\1 (see `README.md`)", text)
+        page.write_text(text.replace("](../", "]("), encoding="utf-8")
     for name in ("security", "design", "product", "product-rc4", "keeper", "faults", "real"):
         (source / (name + ".md")).write_text(inside((ROOT / "docs" / (name + ".md")).read_text(encoding="utf-8")), encoding="utf-8")
     (source / "variables.md").write_text(variables(), encoding="utf-8")
