@@ -90,8 +90,8 @@
           pragmatica.aether.aether_service:
             service: "{{ aether__service }}"
             state: stopped
-            # A member that leaves must not come back.
-            enabled: "{{ omit if aether__step else false }}"
+            # A member that leaves must not come back, and none may start when its host reboots.
+            enabled: "{{ omit if aether__step and not aether__maintains else false }}"
             files: "{{ [aether__mark] if aether__has_state else [] }}"
           vars:
             aether__mark:
@@ -129,6 +129,17 @@
         - name: Run the tasks of aether_restart_hook
           ansible.builtin.include_tasks: "{{ aether__hook }}"
           when: aether__has_hook
+
+        - name: Patch and reboot the host
+          ansible.builtin.include_role:
+            name: pragmatica.aether.aether_reboot
+          when: aether__maintains
+
+        - name: Take the cluster's lock again after the reboot
+          ansible.builtin.include_role:
+            name: pragmatica.aether.aether_lock
+            tasks_from: keep.yml
+          when: aether__maintains
       rescue:
         - name: Note the failure
           ansible.builtin.set_fact:

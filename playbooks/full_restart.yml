@@ -8,12 +8,13 @@
 # Members that leave: -e aether_remove=ID, for a dead host also -e aether_remove_dead=true. Ids that only the peer lists name: -e aether_confirm_dead=ID.
 # TLS: set aether_tls, and -e aether_tls_before=false (what the nodes speak now). Tasks to run on each host while all nodes are stopped:
 # -e aether_restart_hook=FILE. Interrupted, run the same command again, on any controller: it continues from the saved state.
+# To patch and reboot all hosts meanwhile: -e aether_reboot=always -e aether_upgrade_packages=true.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
   vars:
     aether_change: full_restart
 
-- name: Check the hook
+- name: Check the work on the hosts
   hosts: "{{ aether_group | default('aether_nodes') }}"
   strategy: linear
   any_errors_fatal: false
@@ -37,6 +38,10 @@
         file: "{{ aether__hook }}"
         apply: {when: false}
       when: aether__has_hook
+
+    - name: Check and announce the maintenance of the hosts
+      ansible.builtin.include_tasks: tasks/announce_maintenance.yml
+      when: aether__maintains or aether_upgrade_packages is defined or aether_maintenance_tasks is defined
 
 - name: Restart all members at once
   ansible.builtin.import_playbook: change_members.yml

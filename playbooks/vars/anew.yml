@@ -7,6 +7,9 @@ aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aethe
 # On each host, until the state is restored: a copy of it, and its name once the node is stopped.
 aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
 aether__has_hook: "{{ aether_change == 'full_restart' and aether_restart_hook | default('') | length > 0 }}"
+aether__maintains: >-
+  {{ aether_change == 'full_restart' and aether_reboot | default('', true) | length > 0
+  and not aether_recover | default(false) | bool }}
 # Relative to the working folder, or to this playbook.
 aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
 aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
@@ -21,7 +24,7 @@ aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).
 aether__has_state: "{{ aether__plan.plan.save or aether__seen.phase | default('') | length > 0 }}"
 aether__lost: "{{ aether__plan.plan.everyone | reject('in', ansible_play_hosts) }}"
 # For the play that runs while all nodes are stopped.
-aether__has_work: "{{ aether__has_hook or aether__lost | length > 0 }}"
+aether__has_work: "{{ aether__has_hook or aether__maintains or aether__lost | length > 0 }}"
 aether__snapshot: {file: "{{ aether__copy }}/former.json", id: "{{ aether__seen.path | basename }}"}
 # From the first stop on, a failure does not end the run: it is noted, and leads to the way back.
 aether__of_hosts: "{{ aether__plan.plan.everyone | map('extract', hostvars) }}"

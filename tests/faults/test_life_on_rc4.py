@@ -73,6 +73,25 @@ def test_the_life_of_a_cluster(tmp_path, answers):
         assert lab.pool.exec("n5", "ls", "/etc/aether", check=False).returncode
 
 
+@pytest.mark.parametrize("release", ["rc4", "april"])
+def test_a_full_restart_patches_and_reboots_all_hosts(tmp_path, release):
+    (tmp_path / "patch.yml").write_text("- ansible.builtin.command: touch /etc/patched /run/old\n")
+    with Rc4Lab("t-patch", THREE, tmp_path, 0.2) as lab:
+        if release == "april":
+            lab.variables.update(aether_jar=str(lab.april), aether_cluster_secret="")
+        lab.play("site")
+        lab.release_shop(THREE)
+        given = {"aether_reboot": "always", "aether_maintenance_tasks": "patch.yml"}
+        started = [*map(lab.started, THREE)]
+        for name in given:
+            lab.play("full_restart", ok=False, given={**given, name: "wrong"})
+        assert [*map(lab.started, THREE)] == started
+        assert "until the slowest host is back" in lab.play("full_restart", given=given).text
+        for host in THREE:
+            lab.pool.exec(host, "sh", "-c", "test -e /etc/patched && test ! -e /run/old")
+        assert lab.serves(THREE) and lab.enabled("n1") is (release == "april")
+
+
 def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
     with Rc4Lab("t-cross", THREE, tmp_path, 0.2) as lab:
         april = {"aether_jar": str(lab.april), "aether_cluster_secret": ""}
