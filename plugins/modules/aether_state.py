@@ -119,6 +119,11 @@ msg:
   description: What was found or done, or what is wrong and what to do, as a sentence.
   returned: always
   type: str
+missing_jars:
+  description: The artifacts whose JARs the saved state lacks. If there are any, the backup is incomplete, and the task warns.
+  returned: when O(state=saved) succeeds
+  type: list
+  elements: str
 endpoints:
   description: The management endpoints that were used, each V(ID=URL).
   returned: when the members were asked

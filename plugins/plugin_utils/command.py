@@ -40,6 +40,8 @@ WITHOUT_HOSTS = ("authority", "slices", "status", "verify")
 ONLY_LOCK = ("migrations", "scale_slices", "thresholds", "undeploy")
 # They visit only the hosts that --limit leaves.
 OF_SINGLE_HOSTS = ("keeper", "monitoring", "preflight", "rehearse", "support_bundle")
+# Without their effect, a change would come at another time or hit more members.
+LIMITING = ("aether_window", "aether_remove")
 PATTERN = re.compile(r"[*?~\[@]")
 
 
@@ -112,16 +114,22 @@ class Command:
                 yield "-e gives all hosts the same %s. Set it for each in the inventory." % name
 
     def _without_effect(self) -> Iterator[str]:
-        """A file of variables, or the answers of a form, may serve several plays."""
+        """A pipeline may give all plays the same variables. Those without our prefix are its own.
+
+        So only a misspelt variable is refused, and a limit that a change would ignore.
+        """
         plays, wishes = " and ".join(self.plays), wishes_of(self.plays)
         for name in sorted(self.variables):
             meant, others = _meant(name), plays_for(name)
             if meant:
                 text = "Nothing reads the variable %s. Use -e %s=VALUE." % (name, meant)
-                is_certain = meant in wishes and re.search("[_-]", name)
+                is_ours = name.startswith(("aether_", "aether-"))
+                is_harmful = is_ours and (meant in wishes or self._is_typed(name))
             elif others and {*others, "support_bundle"}.isdisjoint(self.plays):
                 text = "%s has no effect on %s. It is for %s. Leave it out, or run that play."
-                text, is_certain = text % (name, plays, others[0]), False
+                text %= (name, plays, others[0])
+                changes = not {*OF_CLUSTER, "uninstall"}.isdisjoint(self.plays)
+                is_harmful = changes and name in LIMITING and self._is_typed(name)
             elif re.match("aether_[^_]", name) and name not in {*options(), *VARIABLES}:
                 if not self._is_used(name):
                     self.warnings.append("No play of the collection reads the variable %s." % name)
@@ -130,7 +138,7 @@ class Command:
                 continue
             if self._is_used(name) or self.variables[name] in (False, "false"):
                 continue
-            if is_certain or self._is_typed(name):
+            if is_harmful:
                 yield text
             else:
                 self.warnings.append(text)

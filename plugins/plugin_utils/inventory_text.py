@@ -15,6 +15,7 @@ import yaml
 from ..module_utils.api.redaction import NAMED, credentials
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.configuration import is_hidden
+from .plain import plain
 from .variables import options
 
 OF_A_HOST = ("aether_node_id", "aether_address")
@@ -88,6 +89,7 @@ def _is_secret(name: str, value: Any) -> bool:
 
 def inventory_text(group: str, hosts: Mapping[str, Data], comments: Sequence[str]) -> str:
     """What all hosts have in common belongs to the group. Defaults are left out."""
+    group, hosts = plain(group), plain(hosts)  # PyYAML cannot write Ansible's own types
     secrets = Secrets()
     shown = {host: {n: secrets.hidden(n, v) for n, v in own.items()} for host, own in hosts.items()}
     first = next(iter(shown.values()))

@@ -12,11 +12,15 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from ..module_utils.host.config_rules import authority_key
+from ..module_utils.host.machine import read_text
 
 # Variables of the environment. AWX runs ansible-runner, and then removes what that keeps.
 OF_AWX, OF_RUNNER = "AWX_PRIVATE_DATA_DIR", "AWX_ISOLATED_DATA_DIR"
 OF_PIPELINES = ("CI", "JENKINS_URL", "TF_BUILD")
 OF_CONTAINERS = ("KUBERNETES_SERVICE_HOST", "container")
+# ansible-navigator gives ansible-runner a temporary folder with this name, and deletes it on exit.
+OF_NAVIGATOR = "/ansible-navigator_"
+MOUNTS = "/proc/self/mountinfo"  # in a container, only this shows that name
 
 
 class Job(NamedTuple):
@@ -66,11 +70,13 @@ def job_of(variables: Mapping[str, Any], environment: Mapping[str, str] = os.env
     kept = os.path.abspath(os.path.expanduser(given)) if given else ""
     if has(OF_AWX):
         return Job("a job of AWX", kept, can_ask=False)
-    if has(OF_RUNNER):
+    if has(OF_RUNNER) and OF_NAVIGATOR not in environment[OF_RUNNER]:
+        if OF_NAVIGATOR in read_text(MOUNTS):
+            return Job("in a container of ansible-navigator", kept, can_ask=False)
         return Job("a job of ansible-runner", kept or environment[OF_RUNNER], can_ask=False)
     if has(*OF_PIPELINES):
-        return Job("a job of a pipeline", kept)
-    return Job("in a container" if has(*OF_CONTAINERS) else "", kept)
+        return Job("a job of a pipeline", kept, can_ask=not has(OF_RUNNER))
+    return Job("in a container" if has(*OF_CONTAINERS) else "", kept, can_ask=not has(OF_RUNNER))
 
 
 def _whole(path: str) -> Path:

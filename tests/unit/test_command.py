@@ -82,14 +82,11 @@ def test_every_option_of_ansible_playbook_was_looked_at():
         ("site -e 'aether_yes: true'", "Write -e NAME=VALUE"),
         ("site -e secrets.yml", "-e @FILE"),
         ("remove_node -e aether_remove=n2 -e aether_remove=n3", "aether_remove=FIRST,SECOND"),
-        ("deploy -e check_path=/cart/count", "Use -e aether_check_path="),
         ("deploy -e aether_chek_path=/cart/count", "Use -e aether_check_path="),
         ("remove_node -e aether-remove=n3", "Use -e aether_remove="),
         ("site -e aether_config.app.text=a", "Use -e aether_config="),
         ("deploy -e aether_window=22:00-04:00", "no effect on deploy. It is for rolling_restart"),
-        ("""status -e '{"aether_fail_on": "critical"}'""", "It is for capacity"),
-        ("uninstall -e aether_purge=true", "no effect on uninstall"),
-        ("deploy -e instances=5", "It is for scale_slices"),
+        ("uninstall -e aether_remove=n3", "It is for remove_node"),
         ("rolling_restart -l n1 --limit n2", "--limit FIRST,SECOND"),
         ("rolling_restart -l n2,n33", "--limit names n33"),
         ("undeploy -l n1", "Run it without --limit"),
@@ -118,6 +115,23 @@ def test_a_command_that_does_what_it_says(line):
     assert said(line) == ("", "")
 
 
+@pytest.mark.parametrize(
+    ("line", "advice"),
+    [
+        ("deploy -e check_path=/cart/count", "Use -e aether_check_path="),
+        ("""status -e '{"aether_fail_on": "critical"}'""", "It is for capacity"),
+        ("uninstall -e aether_purge=true", "no effect on uninstall"),
+        ("deploy -e instances=5", "It is for scale_slices"),
+        ("deploy -e version=1.1.0", "no effect on deploy"),
+        ("verify -e aether_report_dir=out -e aether_window=22:00-04:00", "no effect on verify"),
+        ("site -e user=ann -e environment=staging", "Use -e aether_user="),
+    ],
+)
+def test_a_harmless_variable_gets_only_a_warning(line, advice):
+    refused, warned = said(line)
+    assert not refused and advice in warned
+
+
 def test_one_member_may_be_the_controller():
     assert said("site", n1={"ansible_connection": "local"}) == ("", "")
 
@@ -130,7 +144,7 @@ def test_a_template_of_the_user_may_read_any_variable():
 def test_a_file_of_variables_may_serve_several_plays():
     refused, warned = said("status", {"aether_blueprint": "shop.toml", "user": "ann"})
     assert not refused and "aether_blueprint has no effect on status" in warned
-    assert "Use -e aether_check_path" in said("deploy", {"check_path": "/count"})[0]
+    assert "Use -e aether_check_path" in said("deploy", {"check_path": "/count"})[1]
 
 
 def test_a_larger_playbook_may_have_its_own_variables(tmp_path):
@@ -161,7 +175,7 @@ def test_every_play_of_readme_checks_its_command():
 
 @pytest.mark.parametrize(
     ("play", "words", "advice"),
-    [("rehearse", ["-e", "aether_remove=n1"], "It is for remove_node"), ("site", ["--step"], "")],
+    [("rehearse", ["-e", "ansible_limit=n1"], "Use --limit"), ("site", ["--step"], "")],
 )
 def test_a_play_ends_with_the_refusal(tmp_path, play, words, advice):
     done = command(tmp_path, {"aether_nodes": {"hosts": {"n1": NOWHERE}}}, play, *words)

@@ -27,6 +27,15 @@ def test_a_controller_that_stays_keeps_its_places(environment):
     assert job.warnings("/tmp/x", "aether_state_dir") == []
 
 
+def test_ansible_navigator_deletes_its_artifacts(tmp_path, monkeypatch):
+    job = job_of({}, {"AWX_ISOLATED_DATA_DIR": "/tmp/ansible-navigator_x1/artifacts/7"})
+    assert job.place_of("aether-state") == os.path.expanduser("~/aether-state") and not job.can_ask
+    (tmp_path / "mounts").write_text("9 8 0:3 /tmp/ansible-navigator_x1 /runner rw - ext4 a rw")
+    monkeypatch.setitem(job_of.__globals__, "MOUNTS", str(tmp_path / "mounts"))
+    job = job_of({}, RUNNER)
+    assert "will be lost" in job.warnings(job.place_of("aether-state"), "aether_state_dir")[0]
+
+
 def test_ansible_runner_keeps_its_artifacts():
     job = job_of({}, RUNNER)
     assert job.place_of("aether-support") == "/runner/artifacts/7/aether-support"

@@ -80,7 +80,13 @@ def test_a_state_without_a_jar_says_so_and_is_refused_where_no_host_has_it(tmp_p
         start(cluster, disks)
         release(cluster, disks, jar)
         disks.down = set(cluster.ids)
-        assert "It has no JAR of %s" % NAME in save(cluster, disks, tmp_path / "saved")["msg"]
+        for reach, name, why in (
+            (disks, "saved", "cannot be reached"),
+            (disks, "saved", "into a new directory"),
+            (None, "other", "does not reach the disks"),
+        ):
+            done = save(cluster, reach, tmp_path / name)
+            assert done["missing_jars"] == [NAME] and why in done["warnings"][0]
         disks.down = set()
         run(blueprint, cluster, disks, id=WANTED["id"], state="absent", stable_for=0.1)
         shutil.rmtree(tmp_path / "hosts")

@@ -14,7 +14,12 @@ import time
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved, shelf
-from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import State, digest
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import (
+    Kept,
+    Part,
+    State,
+    digest,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Version
 
 STATES = [State(levels={"a": "LEVEL%d" % n}) for n in range(4)]
@@ -121,3 +126,13 @@ def test_no_lock_is_held_for_ever(tmp_path):
     path.write_text(json.dumps({"until": ahead + 60}), encoding="utf-8")
     os.utime(path, (ahead, ahead))  # the clock was a long way ahead, and was set back
     assert not booting.is_locked(str(path))
+
+
+def test_states_without_their_jars_do_not_push_out_the_last_complete_one(tmp_path, monkeypatch):
+    shop = Kept("a.b:shop:1.0.0", (Part("a.b:cart:1.0.0", 1),))
+    lacking = [State((shop,), {"a.b:cart:1.0.0": count}) for count in (2, 3)]
+    monkeypatch.setitem(globals(), "STATES", [*STATES[:2], *lacking])
+    made = shelf.Shelf(str(tmp_path), "shop", 1, print)
+    for number in (1, 2, 3):
+        made.add(version_of(number), lambda folder, number=number: fill(folder, number))
+    assert [version.number for version in opened(tmp_path).versions] == [3, 1]

@@ -12,9 +12,10 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable, NamedTuple
 
-from .state import Kept, State, Thresholds, is_same, is_version_of
+from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
 
 SALT = os.urandom(16)
+Names = Collection[tuple[str, str]]  # each with its kind, one of KINDS
 
 
 def slices_of(blueprint: Kept) -> str:
@@ -85,9 +86,7 @@ class Difference:
         return [step.why for step in self.missing + self.newer]
 
 
-def difference(
-    saved: State, now: State, defaults: Thresholds, left_out: Collection[str] = ()
-) -> Difference:
+def difference(saved: State, now: State, defaults: Thresholds, left_out: Names = ()) -> Difference:
     """What the cluster, which shows ``now``, has to get to be as ``saved``.
 
     ``left_out``: blueprints, override keys and artifacts that were not saved.
@@ -104,8 +103,10 @@ def difference(
     }
     for kind, (was, there) in parts.items():
         # Overrides for all nodes come first, because they replace those for one.
-        names = sorted({*was, *there} - {*left_out}, key=lambda n: (n.startswith("node/"), n))
+        names = sorted({*was, *there}, key=lambda n: (n.startswith("node/"), n))
         for name in names:
+            if (kind, name) in left_out:
+                continue
             values = [part[name] for part in (was, there) if name in part]
             if len(values) == 2 and (values[0] == values[1] or None in values):
                 continue  # the API hides some values of overrides
@@ -115,15 +116,28 @@ def difference(
     return found
 
 
-def _blueprints(found: Difference, saved: State, now: State, left_out: Collection[str]) -> None:
+def absent(saved: State, now: State) -> list[str]:
+    """The blueprints that ran at the save, and of which the cluster has no version.
+
+    The last check of a restore. It takes no exceptions, so a wrong one cannot hide a loss.
+    """
+    return [
+        blueprint.id
+        for blueprint in saved.blueprints
+        if blueprint.id not in dormant(saved)
+        and not any(b.id == blueprint.id or is_version_of(b, blueprint) for b in now.blueprints)
+    ]
+
+
+def _blueprints(found: Difference, saved: State, now: State, left_out: Names) -> None:
     was, there = ({b.id: b for b in state.blueprints} for state in (saved, now))
     wanted, known = dict(saved.counts or {}), set(was)
-    for blueprint in saved.blueprints:
-        name, mine = blueprint.id, there.get(blueprint.id)
-        if name in left_out:
-            continue
+    restored = {name: b for name, b in was.items() if ("blueprint", name) not in left_out}
+    unsaved = {name: b for name, b in there.items() if name not in restored}
+    for name, blueprint in restored.items():
+        mine = there.get(name)
         # Other versions of this application, which its slices belong to.
-        others = [i for i, b in there.items() if mine is None and is_version_of(b, blueprint)]
+        others = [i for i, b in unsaved.items() if mine is None and is_version_of(b, blueprint)]
         for other in others:
             found.add("no_blueprint", other, {}, there, is_newer=True)
         known.update(others)

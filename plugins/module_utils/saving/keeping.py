@@ -157,7 +157,7 @@ def decide(
             return Decision(SAVE, "Another host has saved this state already.")
         text = "Only %s has saved the present state. It is compared when more keepers answer."
         return Decision(WAIT, text % ", ".join(holders))
-    has_all = back and not difference(back.state, now, seen.defaults, back.left_out).missing
+    has_all = back and not difference(back.state, now, seen.defaults, back.lost).missing
     if few or has_all or len(keepers.told) == 1 and stays and quiet >= 5 * TURN:
         return Decision(SAVE, "The cluster has started again, and no saved state has to come back.")
     # One keeper restores the state. If nothing changes, the next one does.

@@ -33,7 +33,7 @@ from typing import Any
 from ..basics.errors import AetherError, Data
 from . import restart_journal, stored
 from .blueprint_files import text_of, whole_file
-from .state import State, as_data, from_data
+from .state import State, as_data, dormant, from_data
 from .versions import Version
 
 FORMAT = 2  # the newest; 1 without overrides for single nodes
@@ -56,7 +56,7 @@ MANIFEST_FORM = {
 class Saved:
     """A saved state. The number of its version is 0 if no keeper has saved it.
 
-    ``left_out``: names of what could not be saved.
+    ``left_out``: names of what could not be saved, without their kinds: see ``lost``.
     """
 
     version: Version
@@ -65,9 +65,28 @@ class Saved:
     path: str = ""
 
     @property
+    def lost(self) -> set[tuple[str, str]]:
+        """(kind, name) of ``left_out``. A blueprint, a JAR and an override may have one name."""
+        found = set()
+        for name in self.left_out:
+            if name in dormant(self.state):
+                found.add(("blueprint", name))
+            if name in self.state.artifacts and not jar_in(self.path, name).is_file():
+                found.add(("artifact", name))
+            if self.state.overrides.get(name, "") is None or name.startswith("node/"):
+                found.add(("override", name))
+        return found
+
+    @property
+    def missing_jars(self) -> list[str]:
+        """Slices that can be restored only where the nodes still find their JARs."""
+        running = [b for b in self.state.blueprints if b.id not in dormant(self.state)]
+        return sorted({name for b in running for name in b.artifacts}.difference(self.jars))
+
+    @property
     def jars(self) -> dict[str, Path]:
         """Artifact -> its file."""
-        names = set(self.state.artifacts).difference(self.left_out)
+        names = set(self.state.artifacts) - {name for kind, name in self.lost if kind == "artifact"}
         return {name: jar_in(self.path, name) for name in sorted(names)}
 
     def text(self, blueprint: str) -> str:

@@ -107,8 +107,11 @@ class Shelf:
         self._read.pop(version, None)
         self.versions = sorted({version, *self.versions}, reverse=True)
         self._open_newest()
+        readable = filter(None, map(self._open, self.versions))
+        complete = next((state for state in readable if not state.missing_jars), None)
+        staying = {state.version for state in (self.copy, complete) if state}
         for old in outdated(self.versions, self.keep):
-            if self.copy is None or old != self.copy.version:
+            if old not in staying:
                 shutil.rmtree(self.path_of(old), ignore_errors=True)
                 self.versions.remove(old)
                 self._read.pop(old, None)

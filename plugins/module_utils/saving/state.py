@@ -87,6 +87,17 @@ class State:
         return bool(has_parts) or self.thresholds != defaults
 
 
+def dormant(state: State) -> dict[str, list[str]]:
+    """Blueprint -> its slices that the cluster never started, although it answered "applied".
+
+    See docs/product.md 6. A restore could start them.
+    """
+    if state.counts is None:
+        return {}
+    found = {b.id: sorted(b.own - set(state.counts)) for b in state.blueprints}
+    return {identity: artifacts for identity, artifacts in found.items() if artifacts}
+
+
 def is_same(applied: Kept, shown: Kept) -> bool:
     """Whether the slices are the same. A shown minimum may be higher: the autoscaler raises it."""
     return len(applied.slices) == len(shown.slices) and all(

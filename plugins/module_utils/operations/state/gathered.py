@@ -33,7 +33,7 @@ from ...saving.agreement import agreement, continued
 from ...saving.blueprint_files import text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
-from ...saving.state import Kept, Part, State, as_data, summary
+from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..through import ask_each, ask_members
@@ -82,9 +82,9 @@ class Gathered:
         self.state = replace(self.agreed.state, artifacts=found)
         self.difference = Difference()
         if before:
-            left_out = {*before.left_out, *self._not_uploaded(before.state)}
+            on_disks = {("artifact", name) for name in self._not_uploaded(before.state)}
             now = self.since(before.state)
-            self.difference = difference(before.state, now, self.defaults, left_out)
+            self.difference = difference(before.state, now, self.defaults, before.lost | on_disks)
 
     def _with_leaders_numbers(self) -> Mapping[str, State]:
         """What each member shows. Where no majority agrees on the numbers, the leader's count."""
@@ -145,6 +145,20 @@ class Gathered:
                 continue
             self.unreadable.pop(artifact, None)
         self.state = replace(self.state, artifacts=found)
+
+    def why_without_jar(self) -> str:
+        """Why ``find_jars`` may have found nothing, and what helps."""
+        disks = self.session.disks
+        if disks is None:
+            return (
+                "This task does not reach the disks of the hosts. Save again on a controller that"
+                " has them in its inventory."
+            )
+        failed = sorted(set(disks.folders) - set(self._jars.folders if self._jars else ()))
+        if failed:
+            text = "The hosts of %s cannot be reached or read. Fix that, and save again."
+            return text % ", ".join(failed)
+        return "No host has it. Copy it with aether_artifact, and save again."
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
         """The state that one member shows, without artifacts. Raises EndpointTrouble."""
@@ -271,17 +285,6 @@ def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:
 
 
 # --- what cannot be restored
-
-
-def dormant(state: State) -> dict[str, list[str]]:
-    """Blueprint -> its slices that the cluster never started, although it answered "applied".
-
-    See docs/product.md 6. A restore could start them.
-    """
-    if state.counts is None:
-        return {}
-    found = {b.id: sorted(b.own - set(state.counts)) for b in state.blueprints}
-    return {identity: artifacts for identity, artifacts in found.items() if artifacts}
 
 
 def losses(

@@ -32,7 +32,7 @@ from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
-from ...saving.difference import Difference, Step, slices_of
+from ...saving.difference import Difference, Step, absent, slices_of
 from ...saving.state import State, summary
 from ..applications.follow import wait_until_removed
 from ..applications.jars import Jars, unlisted_members
@@ -97,22 +97,31 @@ def save(path: str, params: Options, session: Session) -> Data:
             )
             raise AetherError("other_state", text % (path, before.version.at, differs))
         if before:
-            return result("This state is saved in %s already." % path)
+            done = result("This state is saved in %s already." % path)
+            return _marked(done, before.missing_jars, "Save again, into a new directory.")
         refuse_losses(params, now, files)
         if session.check_mode:
-            return result("Would be saved in %s: %s" % (path, shown), changed=True)
+            done = result("Would be saved in %s: %s" % (path, shown), changed=True)
+            return _marked(done, now.without_jar, now.why_without_jar())
         with saved.writing(path) as folder:
             store(folder, now, files, params["overrides"], cluster=params["cluster"])
             refuse_losses(params, now, files)  # some artifacts may be unreadable
     text, lost = "Saved in %s and read back: %s" % (path, shown), saved.read(path).left_out
     text += " LOST, as allowed: %s." % ", ".join(lost) if lost else ""
-    without = ", ".join(now.without_jar)
-    if without:
-        text += " It has no JAR of %s, because this task found none on the hosts." % without
-    done = result(text, changed=True)
+    missing = sorted({*now.without_jar, *now.unreadable})
+    done = _marked(result(text, changed=True), missing, now.why_without_jar())
     if params["packed"]:
         done["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
     return done
+
+
+def _marked(result: Data, missing: Sequence[str], why: str) -> Data:
+    """The result of a save, with a warning if it lacks the JARs ``missing``."""
+    if missing:
+        text = "INCOMPLETE BACKUP. It has no JAR of %s, which new hosts would need. %s"
+        text %= (", ".join(missing), why)
+        result = {**result, "msg": "%s %s" % (result["msg"], text), "warnings": [text]}
+    return {**result, "missing_jars": list(missing)}
 
 
 def _read_files(paths: Sequence[str], instances: int) -> list[Blueprint]:
@@ -191,10 +200,12 @@ class Restore:
         if {step.kind for step in left.steps(self.replaces)} == {"count"} and self.applied:
             self.put_back(left.steps(self.replaces))
             left = self.compare(self.session.last)
-        if left.steps(self.replaces):
+        gone = absent(self.saved.state, self.now.state)
+        if gone or left.steps(self.replaces):
+            differs = left.sentences() or ["blueprint %s: none" % name for name in gone]
             text = "Everything was sent, but the cluster still differs from %s: %s."
-            text = text % (path, "; ".join(left.sentences()))
-            raise AetherError("differs", text, difference=left.sentences())
+            text = text % (path, "; ".join(differs))
+            raise AetherError("differs", text, difference=differs)
         text = "Nothing differs from what was saved in %s." % path
         if done:
             text = "Restored from %s: %s." % (path, done)

@@ -30,6 +30,7 @@ class SavedState:
         self.host, self.shelf = host, host.shelf
         self.is_shared = self.is_final = False
         self._shown = "", 0.0  # checksum of what the cluster shows, and since when
+        self._searched = ""  # path of the state whose missing JARs were looked for
 
     def follow(self, session: Session, look: Look) -> bool:
         """Do what keeping.py decides. Returns whether the state is saved."""
@@ -51,6 +52,8 @@ class SavedState:
         gathered.state, (action, why), version = keeping.consider(
             seen, self.shelf, self.host.all_keepers(look), clock(), time.time()
         )
+        if action == keeping.NOTHING and self._finds_missing_jars(gathered):
+            action, why = keeping.SAVE, "The saved state lacks JARs that this host has."
         wanted = gathered.state.blueprints
         starting = [b.id for b in shown.blueprints if b not in wanted and not b.own <= seen.active]
         self.is_final = not starting or seen.quiet > keeping.TURN
@@ -74,6 +77,15 @@ class SavedState:
             self.shelf.add(version, write)
             log("Version %d is saved in %s." % (version.number, self.shelf.path_of(version)))
         return action in (keeping.SAVE, keeping.NOTHING)
+
+    def _finds_missing_jars(self, gathered: Gathered) -> bool:
+        """Earlier releases saved no JARs from the disk. It is searched once for each state."""
+        copy = self.shelf.copy
+        if not copy or not copy.missing_jars or self._searched == copy.path:
+            return False
+        self._searched = copy.path
+        gathered.find_jars(copy)
+        return bool(set(gathered.state.artifacts) - set(copy.state.artifacts))
 
     def confirm(self, look: Look) -> None:
         """Note that members in sync show the newest saved state."""
