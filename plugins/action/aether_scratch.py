@@ -23,6 +23,10 @@ FAILED = (
     "Refused, this run has stopped no node. A scratch node was started with the new release and"
     " configuration, beside the cluster, and failed."
 )
+WITHOUT_DROP_INS = (
+    " A scratch node gets only the writable folders of %s. If the node needs more from there, add"
+    " -e aether_scratch_node=false."
+)
 UNTRIED = (
     "Refused, this run has stopped no node. No scratch node can be started on %s. To do without"
     " it, add -e aether_scratch_node=false. %s"
@@ -49,6 +53,11 @@ class ActionModule(ActionBase):
         if not findings:
             return {**result, "msg": "A scratch node of %s has started." % node.name}
         text = " ".join(filter(None, (FAILED, explain(findings), last_words(outcome))))
+        drop_ins = [
+            one["path"] for one in (variables.get("aether__host") or {}).get("drop_ins", ())
+        ]
+        if drop_ins:
+            text += WITHOUT_DROP_INS % ", ".join(drop_ins)
         return {"changed": False, "failed": True, "msg": with_code(text, "would_not_start")}
 
     def _start(self, arguments: Data, task_vars: Any) -> Data:

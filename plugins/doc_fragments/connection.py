@@ -95,5 +95,5 @@ notes:
   - If the controller gets no connection to the members, the requests go through their hosts by ssh. The variable C(aether_via) names one host for that.
   - The module is sent to another host when the task has C(delegate_to) or C(async). The host then needs httpx.
 requirements:
-  - httpx >= 0.27 where the task runs
+  - httpx >= 0.27 and < 1 where the task runs
 """

@@ -97,6 +97,21 @@ default_group:
   returned: always
   type: str
   sample: aether
+shared_folders:
+  description: Which of O(config_dir) and O(data_dir) have files of others, and stay as they are.
+  returned: always
+  type: list
+  elements: str
+  sample: [data_dir]
+left_behind:
+  description: What stays behind if the node gets these folders and this user, as sentences.
+  returned: always
+  type: list
+  elements: str
+configured_ports:
+  description: The ports in the node's files, by the names of their variables.
+  returned: always
+  type: dict
 obstacles:
   description:
     - What would stop the node's files from being written here, or the service from using them, each
@@ -272,6 +287,7 @@ import pwd
 import re
 import stat
 from collections.abc import Sequence
+from fnmatch import fnmatch
 from glob import glob
 from typing import Any, Callable
 
@@ -285,6 +301,8 @@ from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.node_jar import installed, of_jar
 from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
+from ..module_utils.host.ownership import RELEASE, shared_folders
+from ..module_utils.host.relocation import configured_ports, left_behind
 from ..module_utils.host.running import UNIT, refuse_foreign, what_runs
 from ..module_utils.host.runtimes import find_java, find_python
 from ..module_utils.host.sections import repositories_in
@@ -315,9 +333,9 @@ def name_of(number: int, lookup: Callable[[int], Any]) -> str:
 
 
 def removable(names: Sequence[str], current: str, wanted: str, keep: int) -> list[str]:
-    """The oldest releases beyond ``keep``, never the current or the wanted one."""
+    """The oldest of our releases beyond ``keep``, never the current or the wanted one."""
     staying = {wanted, current} - {""}
-    others = [name for name in names if name not in staying]
+    others = [name for name in names if name not in staying and fnmatch(name, RELEASE)]
     return others[max(0, keep - len(staying)) :]
 
 
@@ -365,6 +383,9 @@ def main() -> None:
         default_group=default_group,
         group_exists=bool(known(grp.getgrnam, given["group"])),
         obstacles=obstacles_of({**given, "java": java}),
+        shared_folders=shared_folders(given),
+        left_behind=list(left_behind(given)),
+        configured_ports=configured_ports(service),
         releases=names,
         jar_releases=installed(given["install_dir"]),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),

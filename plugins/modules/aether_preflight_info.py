@@ -115,6 +115,10 @@ releases:
   returned: always
   type: list
   elements: str
+old_systemd:
+  description: A sentence if the systemd of the host is too old, else empty.
+  returned: always
+  type: str
 obstacles:
   description:
     - What would stop the node's files from being written here, or the service from using them, each
@@ -230,6 +234,7 @@ def runtimes_of(module: Any) -> dict[str, Any]:
         "java": java,
         "java_version": version,
         "lacks_java_package": is_old and runtimes.lacks_package(run, given["java_package"]),
+        "old_systemd": runtimes.old_systemd(run),
         "keeper_without_httpx": python if lacks_httpx else "",
     }
 

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterator, Sequence
 
 from ..module_utils.basics.errors import Data
@@ -13,6 +14,7 @@ from ..module_utils.basics.findings import Finding
 from ..module_utils.basics.release import Release, refusal
 from ..module_utils.host.configuration import values, variable
 from ..module_utils.host.foreign_node import COPIES
+from ..module_utils.operations.members.comparison import USE_PORT, port_change
 from .inventory import member_of
 from .inventory_text import inventory_text
 from .node_files import NodeFiles
@@ -102,6 +104,13 @@ class Member:
         yield "Copies of the former files go to %s on each host." % (COPIES % facts["service"])
         if facts["user"] != user:
             yield "Nodes that run as %s will run as %s (aether_user)." % (facts["user"], user)
+        folder = os.path.normpath(value_of("aether_data_dir", self.given))
+        if facts.get("folder", "/") not in ("/", folder):
+            text = "The working directory becomes %s. Files that slices keep in %s stay there."
+            yield text % (folder, facts["folder"])
+        for name in USE_PORT:
+            if self.variables[name] != value_of(name, self.given):
+                yield port_change(name, self.variables[name], value_of(name, self.given))
         if not facts["has_service"]:
             text = "%s runs without systemd. If something starts it at boot, remove that."
             yield text % self.node.id

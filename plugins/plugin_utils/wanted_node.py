@@ -15,8 +15,9 @@ from ..module_utils.basics.errors import Data
 from ..module_utils.generations.nodes import NODES, api_started_with
 from ..module_utils.host.node_jar import generation_on
 from ..module_utils.host.running import digest, text_of, without_secrets
+from ..module_utils.operations.members.comparison import USE_PORT
 from .node_files import NO_STEP, NodeFiles
-from .variables import Variables
+from .variables import Variables, value_of
 
 COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 
@@ -47,6 +48,7 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
         "has_keys": node.has_keys,
         "environment": sorted(node.environment),
         "enabled": node.kind.RETURNS,
+        "ports": {name: value_of(name, variables) for name in USE_PORT},
         "user": node["user"],
         "group": node.group,
         "repositories": node["repositories"],

@@ -10,6 +10,7 @@ import re
 
 import pytest
 import yaml
+from ansible.parsing.dataloader import DataLoader
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.adoption import Adoption
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
@@ -206,3 +207,17 @@ def test_a_slice_whose_jar_no_host_has_is_refused():
     members = list(adoption(nodes).members().values())
     lost = adopting.lost_jars(["org.shop:cart:1.0", "org.shop:pay:1.0"], members)
     assert [finding.sentence.split()[0] for finding in lost] == ["org.shop:pay:1.0"]
+
+
+def test_names_of_a_yaml_inventory_can_be_printed():
+    group, host = DataLoader().load("- shop\n- n1")
+    text = adoption({host: node("n1")}).as_yaml(group)
+    assert list(yaml.safe_load(text)["shop"]["hosts"]) == ["n1"]
+
+
+def test_the_plan_names_another_working_directory_and_port():
+    found = adoption(
+        {"n1": {**node("n1"), "folder": "/srv/a"}}, {"n1": {"aether_app_http_port": 80}}
+    )
+    notes = " ".join(found.members()["n1"]["notes"])
+    assert "keep in /srv/a stay there" in notes and "to 80. Update firewalls" in notes

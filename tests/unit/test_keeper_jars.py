@@ -42,3 +42,18 @@ def test_a_jar_is_saved_from_the_disk_and_only_a_whole_one_comes_back(tmp_path, 
     for copy in Path(state).parent.glob("*/artifacts/*.jar"):
         copy.write_bytes(b"something else")
     assert place_jars(tmp_path, config) == "" and not on_disk.exists()
+
+
+def test_a_renewed_keeper_adds_the_jars_that_its_state_lacks(tmp_path, monkeypatch):
+    (tmp_path / "program").mkdir()
+    with keeper_program(tmp_path / "program") as program:
+        for name, seconds in QUICK.items():
+            monkeypatch.setattr(name, seconds)
+        with Hosts(program, tmp_path, jars=str(tmp_path / "jars")) as hosts:
+            hosts.fill()
+            assert not hosts.saved("n2").artifacts
+            (tmp_path / "jars" / JAR).parent.mkdir(parents=True)
+            (tmp_path / "jars" / JAR).write_bytes(b"a slice")
+            hosts.start_again("n2")
+            hosts.settle()
+            assert list(hosts.saved("n2").artifacts) == [CART]

@@ -113,3 +113,29 @@ def test_folder_of_another_node(place, enabled, folders):
         (units / "multi-user.target.wants" / "blue.service").symlink_to(units / "blue.service")
     told = [o["message"] for o in module.obstacles_of(OPTIONS) if o["code"] == "shared_folder"]
     assert [message.split()[4].rstrip(",") for message in told] == folders
+
+
+@pytest.mark.parametrize(
+    ("option", "mode", "names", "refused"),
+    [
+        ("data_dir", 0o755, ["lost+found"], False),
+        ("data_dir", 0o755, ["db"], True),
+        ("data_dir", 0o755, ["storage"], True),
+        ("data_dir", 0o777, ["uploads"], False),
+        ("data_dir", 0o777, ["uploads", "storage"], True),
+        ("config_dir", 0o755, ["nginx"], False),
+        ("config_dir", 0o700, ["nginx"], True),
+        ("state_dir", 0o755, ["postgresql"], True),
+        ("state_dir", 0o755, ["uninstalled", "of-jobs"], False),
+    ],
+)
+def test_a_folder_of_others_is_used_as_it_is_or_refused(
+    place, monkeypatch, option, mode, names, refused
+):
+    monkeypatch.chdir(place)
+    for name in names:
+        os.makedirs("shared/" + name)
+    os.chmod("shared", mode)
+    keeper = {"keeper": True, "keeper_service_name": "k", "state_dir": "states"}
+    told = module.obstacles_of({**OPTIONS, **keeper, option: "shared"})
+    assert any("a subfolder, such as shared/" in one["message"] for one in told) is refused

@@ -280,7 +280,7 @@ def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
     monkeypatch.setattr(client, "HTTPX_ERROR", ImportError("No module named 'httpx'"))
     with pytest.raises(AnsibleActionFail) as told:
         action("aether_quorum_check", endpoints=["n1=http://127.0.0.1:1"]).run(task_vars={})
-    assert "%s -m pip install httpx" % sys.executable in str(told.value)
+    assert "%s -m pip install 'httpx<1'" % sys.executable in str(told.value)
     assert inside("aether_config_check", node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)[0] in (0, 1)
 
 
@@ -288,7 +288,7 @@ def test_a_module_without_httpx_says_what_is_missing_where_and_what_to_do(tmp_pa
     (tmp_path / "httpx.py").write_text("raise ModuleNotFoundError(\"No module named 'httpx'\")\n", encoding="utf-8")
     code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=["n1=http://127.0.0.1:1"])
     assert code == 1 and answer["failed"]
-    assert "httpx is missing on " in answer["msg"] and "%s -m pip install httpx" % sys.executable in answer["msg"]
+    assert "httpx is missing on " in answer["msg"] and "%s -m pip install 'httpx<1'" % sys.executable in answer["msg"]
     code, answer = module("aether_config_check", stub=tmp_path, node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)
     assert "httpx" not in json.dumps(answer)
 

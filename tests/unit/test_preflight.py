@@ -300,7 +300,7 @@ def test_the_operation_fails_with_everything():
 def test_a_controller_without_httpx_is_not_ready(monkeypatch):
     monkeypatch.setattr(client, "HTTPX_ERROR", ImportError("No module named 'httpx'"))
     report = operation.run(params([], on_errors="report"), None)
-    assert not report["ready"] and "%s -m pip install httpx" % sys.executable in report["msg"]
+    assert not report["ready"] and "%s -m pip install 'httpx<1'" % sys.executable in report["msg"]
 
 
 def test_nodes_that_run_say_what_the_key_may_do():

@@ -103,9 +103,15 @@ def test_whether_a_system_lacks_the_package(tmp_path, monkeypatch, system, days,
     ("facts", "code", "level", "way"),
     [
         ({"java_version": 17, "lacks_java_package": True}, "java", ERROR, "into /opt"),
+        ({"old_systemd": "It has 239."}, "old_systemd", WARNING, "aether_scratch_node"),
         ({"keeper_without_httpx": "/bin/python3.11"}, "keeper_python", WARNING, "3.11 -m venv"),
     ],
 )
 def test_preflight_names_a_way_that_exists(facts, code, level, way):
     found = one(check_hosts(open_network(hosts(facts=facts))), code)
     assert found.level == level and way in found.sentence and "play installs" not in found.sentence
+
+
+@pytest.mark.parametrize(("told", "is_old"), [("239 (239-82.el8)", True), ("247 (247.3)", False)])
+def test_the_oldest_systemd(told, is_old):
+    assert bool(runtimes.old_systemd(lambda _words: (0, "systemd " + told, ""))) is is_old

@@ -42,7 +42,7 @@ def host(tmp_path, monkeypatch):
         monkeypatch.setattr(module, "UNIT", str(tmp_path / "%s.service"))
     folders = {name + "_dir": str(tmp_path / name) for name in ("install", "config", "data")}
     module = SimpleNamespace(
-        params={**folders, "service": "shop", "java": "java", "user": "root"},
+        params={**folders, "service": "shop", "java": "java", "user": "root", "group": "root"},
         check_mode=False,
         run_command=lambda _command: (0, "", ""),
         sha256=sha256,
@@ -129,3 +129,10 @@ def test_a_node_with_new_files_is_adopted_only_when_its_former_process_has_ended
     assert read(host) == {"adopted": False, "node": before, "problems": []}
     host.running.clear()
     assert read(host)["adopted"]
+
+
+def test_a_file_that_the_new_user_cannot_read_is_a_problem(host):
+    host.module.params.update(user="nobody", group="nogroup")
+    for mode, is_said in ((0o644, False), (0o600, True)):
+        (host.folder / "log.xml").chmod(mode)
+        assert ("new user nobody cannot read" in str(read(host)["problems"])) is is_said

@@ -9,15 +9,22 @@ from __future__ import annotations
 import json
 import os
 import pwd
+import shutil
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import installation, removal
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+    installation,
+    relocation,
+    removal,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import MARK
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.uninstalling import uninstall_plan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.units import EXPORTER, unit
+from test_stored_states import CART, GREETER, STORED
 
 STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"
 RELEASE = "releases/9f86d081884c/aether-node.jar"
@@ -65,10 +72,12 @@ class Host:
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
-    for module in (installation, removal):
+    for module in (installation, removal, relocation):
         monkeypatch.setattr(module, "UNIT", str(tmp_path / "units" / "%s.service"))
     monkeypatch.setattr(installation, "IN_MEMORY", [str(tmp_path / "%s.former")])
     monkeypatch.setattr(installation, "COPIES", str(tmp_path / "%s-before-adopt"))
+    monkeypatch.setattr(installation, "RECORD", str(tmp_path / "%s-before-adopt/node.json"))
+    monkeypatch.setattr(installation, "NEEDRESTART", str(tmp_path / "needrestart/conf.d/%s.conf"))
     return Host(tmp_path)
 
 
@@ -188,6 +197,54 @@ def test_saved_states_are_set_aside_until_their_removal_is_asked_for(host):
 
     assert uninstall(False) == [other, "states/uninstalled/%s/state.json" % STATE]
     assert uninstall(True) == [other] and os.listdir(host.root / "states") == [other.split("/")[1]]
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="it gives files to another user")
+@pytest.mark.parametrize("adopted", [False, True])
+def test_older_files_of_the_user_of_the_node_stay_and_are_named(host, adopted):
+    host.install(user="nobody")
+    host.write("needrestart/conf.d/aether.conf", MARK)
+    others = ["etc/aether/ca.pem", "lib/aether/.ssh/id", "lib/aether/exports/orders.csv"]
+    if adopted:
+        others += ["default/aether", "aether-before-adopt%s/default/aether" % host.root]
+    for path in others:
+        host.write(path)
+    for path in (host.root / "lib").rglob("*"):
+        shutil.chown(path, "nobody")
+    part = host.node()
+    assert len(removal.paths_of(part)[1]) == 3 and "the user nobody" in part.stays
+    assert (str(host.root / "default/aether") in part.stays) is adopted
+    removal.remove(host.module, part)
+    assert host.files() == sorted(others) and not (host.root / "needrestart").exists()
+
+
+def test_a_state_that_stays_gets_the_jars_that_only_the_node_had(host):
+    before = saved.read(shutil.copytree(STORED / "df76dc8/keeper", host.root / "states" / STATE))
+    host.write("repository/org/example/cart/1.0.0/cart-1.0.0.jar", "cart")
+    part = installation.Part("keeper", has_unit=False, jars=str(host.root / "repository"))
+    assert before.missing_jars == [CART]
+    installation.Installation([]).add_states(part, str(host.root / "states"), "aether", False)
+    removal.remove(host.module, part)
+    shutil.rmtree(host.root / "repository")
+    after = saved.read(str(host.root / "states/uninstalled" / STATE))
+    assert set(after.jars) == {CART, GREETER} and after.jars[CART].read_text() == "cart"
+    assert (after.version, after.left_out) == (before.version, before.left_out)
+    assert os.listdir(host.root / "states") == ["uninstalled"]
+
+
+def test_what_another_folder_user_or_port_leaves_behind_is_named(host):
+    def said(**other):
+        fixed = {"service": "aether", "keeper_service_name": USER, "state_dir": "/states"}
+        given = {**host.given(user="nobody"), **fixed, **other}
+        return " ".join(relocation.left_behind(given))
+
+    host.install(user="nobody")
+    host.write("etc/aether/aether.env", with_lines("MINE=1\n", 'OWN="2"\n'))
+    host.write("etc/aether/aether.toml", NodeFiles({}).configuration.toml)
+    assert said() == said(data_dir=host.given()["data_dir"] + "/") == ""
+    assert "stay in %s/lib/aether" % host.root in said(data_dir="/new")
+    assert "loses the lines" in said(config_dir="/new") and "nobody stays" in said(user="new")
+    assert list(relocation.configured_ports("aether").values()) == [8090, 8080, 8070]
 
 
 # --- from which hosts

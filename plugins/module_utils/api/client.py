@@ -73,7 +73,8 @@ Write = tuple[str, str, object]  # method, path and body of a request that chang
 def missing_httpx() -> str:
     """What to install, for the user. Empty if it is there."""
     text = (
-        "The Python library httpx is missing on %s (%s). Install it with: %s -m pip install httpx"
+        "The Python library httpx is missing on %s (%s), or too new. Install it with:"
+        " %s -m pip install 'httpx<1'"
     )
     python = sys.executable
     return text % (socket.gethostname(), python, python) if HTTPX_ERROR else ""

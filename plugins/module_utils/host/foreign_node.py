@@ -24,7 +24,7 @@ from . import machine
 from .foreign_unit import ForeignUnit
 from .machine import read_text
 from .node_jar import of_jar
-from .obstacles import is_seen
+from .obstacles import is_seen, may
 from .process import SHELLS, Process, nodes
 from .running import UNIT, digest, drop_ins, foreign, is_foreign
 from .service import properties
@@ -158,6 +158,7 @@ class ForeignNode:
             "config": self.config,
             "toml": read_text(self.config),
             "relative": {t: self.absolute(t) for t in self.named_files() if not os.path.isabs(t)},
+            "folder": self.process.folder,
             "memory_mb": machine.memory_mb(),
             "jar": self.jar,
             "sha256": self.module.sha256(self.open_jar) or "",
@@ -261,6 +262,12 @@ class ForeignNode:
                     " with ProtectHome=read-only or PrivateTmp=false, or move the file."
                 )
                 yield problem(text % path, path)
+        user, group = self.given["user"], self.given["group"]
+        is_other = _name(pwd.getpwuid, self.process.owner[0]) != user
+        for path in map(self.absolute, self.named_files()) if is_other else ():
+            if path != self.config and not may(os.R_OK, path, user, group):
+                text = "The node uses %s, which its new user %s cannot read. Let that user read it."
+                yield problem(text % (path, user), path)
         writable = (*TEMPORARY, self.given["data_dir"] + "/")
         for path in [] if self.unit.opens_folders() else sorted(set(self.process.written_files())):
             if not path.startswith(writable):

@@ -15,11 +15,12 @@ import json
 import os
 import pwd
 import re
+import stat
 import time
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from glob import escape, glob
+from glob import glob
 from pathlib import Path
 from typing import Any
 
@@ -28,8 +29,8 @@ from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
 from .belonging import has_fresh_ids, node_id_of, peers_of
 from .foreign_node import COPIES, RECORD
 from .machine import read_text
-from .obstacles import PROGRAMS
-from .running import ENVIRONMENT_FILES, FENCE, MARK, UNIT, USED_IDS, foreign
+from .ownership import CERTIFICATES, FOLDERS, OF_NODE, PROGRAMS, RELEASE, entries, inside, is_own
+from .running import ENVIRONMENT_FILES, FENCE, UNIT, foreign
 from .shared_file import with_lines
 
 # Where the units of all releases name their folders and their user.
@@ -40,15 +41,12 @@ IN_UNIT = {
     "user": r"^User=(\S+)",
     "group": r"^Group=(\S+)",
 }
-FOLDERS = ("data_dir", "config_dir", "install_dir")
-# In the node's folder, besides what belongs to its user.
-OF_NODE = ("repository", "storage", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)
-CERTIFICATES = ("ca.pem", "node.pem", "node.key")
-RELEASE = "[0-9a-f]" * 12
+NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
 IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
 OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")
 OF_JOBS = "of-jobs"  # in the keeper's folder
-OF_EXPORTER = ("exporter.json", "secrets.env", "ca.pem", "client.pem", "client.key")
+OF_EXPORTER = ("exporter.json", "secrets.env")
+EXPORTER_TLS = ("ca.pem", "client.pem", "client.key")  # ours if they belong to its user
 NO_LOGIN = "/usr/sbin/nologin"
 FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
 
@@ -61,6 +59,7 @@ class Part:
     ``shared``: files that lose the collection's lines. ``programs``: what another cluster could use
     again. ``folders``: they go if nothing is left in them. ``stays``: what else stays, in words;
     ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
+    ``jars``: the node's repository, from which saved states get the JARs that they lack.
     """
 
     service: str
@@ -75,26 +74,13 @@ class Part:
     stays: list[str] = field(default_factory=list)
     named: list[str] = field(default_factory=list)
     facts: Data = field(default_factory=dict)
-
-
-def is_own(path: str) -> bool:
-    return any(line.startswith(MARK) for line in read_text(path).splitlines())
+    jars: str = ""
 
 
 def named_in(unit: str) -> dict[str, str]:
     """The keys of IN_UNIT that the text of a unit has."""
     found = {name: re.search(pattern, unit, re.M) for name, pattern in IN_UNIT.items()}
     return {name: os.path.normpath(match[1]) for name, match in found.items() if match}
-
-
-def inside(folder: str, *patterns: str) -> list[str]:
-    """What the folder has of these names, also if it was not written to its end."""
-    names = [pattern + ending for pattern in patterns for ending in ("", ".new")]
-    return sorted({path for name in names for path in glob(os.path.join(escape(folder), name))})
-
-
-def entries(folder: str) -> list[str]:
-    return inside(folder, "*", ".*")
 
 
 def read_json(path: str) -> Data:
@@ -130,22 +116,30 @@ class Installation:
         releases = inside(install, "releases/" + RELEASE)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
             return Part(service, has_unit=False, facts=part.facts)
+        own = set(inside(data, *OF_NODE)).difference(_before_adopt(service))
         if os.path.exists(COPIES % service):  # the user is older than the collection's files
             part.stays += [COPIES % service, "the user " + named["user"]]
             part.files += filter(os.path.exists, [RECORD % service])
+        elif any(_belongs_to(path, named["user"]) for path in entries(data) if path not in own):
+            part.stays.append("the user " + named["user"])  # the next new user would get its files
         else:
             self._add_user(part, named["user"], named["group"], home=data)
         if not (part.has_unit or releases):
             return part
-        own = filter(lambda path: _belongs_to(path, named["user"]), entries(data))
-        part.files += self._take(part, data, {*own, *inside(data, *OF_NODE)})
+        part.files += self._take(part, data, own)
         shared = self._take(part, config, inside(config, *ENVIRONMENT_FILES))
         part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
         part.files += [path for path in shared if path not in part.shared]
-        written = [*filter(is_own, inside(config, "aether.toml")), *inside(config, *CERTIFICATES)]
+        written = [*filter(is_own, inside(config, "aether.toml")), *_certificates(config, unit)]
         part.files += self._take(part, config, written)
         part.programs = self._take(part, install, [*inside(install, *PROGRAMS), *releases])
         part.folders += [install + "/releases"] if install in part.folders else []
+        for path in filter(is_own, [NEEDRESTART % service]):
+            part.files.append(path)
+            if entries(os.path.dirname(path)) == [path]:  # needrestart is not installed
+                part.folders += map(str, list(Path(path).parents)[:2])
+        going = {*part.files, *part.programs, UNIT % service}
+        part.stays += [path for path in _before_adopt(service) if path not in going]
         return part
 
     def keeper(self, service: str) -> Part:
@@ -154,6 +148,7 @@ class Installation:
         program, config = named["install_dir"], named["config_dir"]
         settings = read_json(config + "/keeper.json")
         part.facts = {name: settings[name] for name in ("cluster", "folder") if name in settings}
+        part.jars = settings.get("jars", "")
         if part.has_unit or not os.path.exists(UNIT % service):
             names = ("aether_keeper.py", "place_jars.py", "keeper", "aether", "__pycache__")
             part.files += self._take(part, program, inside(program, *names))
@@ -197,7 +192,8 @@ class Installation:
             (part.stays if is_needed else part.files).extend(written)
             names = ("aether_exporter.py", "exporter", "aether", "__pycache__")
             part.files += self._take(part, program, inside(program, *names))
-            part.files += self._take(part, config, inside(config, *OF_EXPORTER))
+            tls = [p for p in inside(config, *EXPORTER_TLS) if _belongs_to(p, named["user"])]
+            part.files += self._take(part, config, [*inside(config, *OF_EXPORTER), *tls])
         return part
 
     def _begin(self, service: str, given: Mapping[str, Any]) -> tuple[Part, Data]:
@@ -262,6 +258,23 @@ def _folders_of(unit: str) -> list[str]:
     named = named_in(unit)
     states = read_json(named.get("config_dir", "") + "/keeper.json").get("folder")
     return [folder for folder in (*map(named.get, FOLDERS), states) if folder]
+
+
+def _certificates(folder: str, unit: str) -> list[str]:
+    """Role aether_tls writes them together, with a key that only the node's user can read."""
+    key = folder + "/node.key"
+    is_written = _belongs_to(key, named_in(unit).get("user", "")) and (
+        stat.S_IMODE(os.lstat(key).st_mode) == stat.S_IRUSR
+    )
+    return inside(folder, *CERTIFICATES) if is_written else []
+
+
+def _before_adopt(service: str) -> list[str]:
+    """What is still there of a node that was installed by hand. It may have secrets."""
+    copies, record = Path(COPIES % service), read_json(RECORD % service)
+    paths = ["/%s" % copy.relative_to(copies) for copy in copies.rglob("*") if copy.is_file()]
+    paths += [record.get("jar", ""), record.get("repository", "")]
+    return sorted(filter(os.path.exists, paths))
 
 
 def _belongs_to(path: str, user: str) -> bool:

@@ -21,11 +21,13 @@ from typing import Any, NamedTuple
 
 from ..basics.options import options
 from .machine import COMMANDS, read_text
+from .ownership import PROGRAMS, RELEASE, STORES, entries, files_of_others, inside, is_dedicated
 from .running import ENVIRONMENT_FILES
 from .runtimes import JAVA_VERSION
 from .writable import why_no_file, why_no_folder
 
-PROGRAMS = ("current", "booting.py", "note-id.sh")  # beside the releases
+# What may be in the folder of a keeper that has not run yet.
+BEFORE_KEEPER = ("full-restart", "lost+found", "of-jobs", "uninstalled", "*-????????T??????Z*")
 UNITS = "/etc/systemd/system"
 # The unit has ProtectHome and PrivateTmp.
 HIDDEN = ("/home", "/root", "/run/user", "/tmp", "/var/tmp")
@@ -59,6 +61,7 @@ def obstacles_of(given: Mapping[str, Any]) -> list[dict[str, Any]]:
         *(Obstacle("path", text % path) for path in hidden),
         *_closed(set(used).difference(hidden), given["user"], given["group"]),
         *_shared(given),
+        *_of_others(given),
     ]
     return [obstacle._asdict() for obstacle in dict.fromkeys(found)]
 
@@ -97,27 +100,62 @@ def _not_writable(given: Mapping[str, Any]) -> Iterator[Obstacle]:
         yield Obstacle("path", why)
 
 
-def _closed(paths: Iterable[str], user: str, group: str) -> Iterator[Obstacle]:
-    """Folders above these paths that the user cannot enter. It may not exist yet."""
-    number, groups = -1, set()
+def may(access: int, path: str, user: str, group: str) -> bool:
+    """``access``: such as os.X_OK. The user may not exist yet. An ACL is taken to allow it."""
+    number, groups, found = -1, set(), os.stat(path)
     with suppress(KeyError):
         groups.add(grp.getgrnam(group).gr_gid)
     with suppress(KeyError):
         account = pwd.getpwnam(user)
         number = account.pw_uid
         groups.update(os.getgrouplist(user, account.pw_gid))
+    with suppress(OSError):
+        if "system.posix_acl_access" in os.listxattr(path):
+            return True
+    bits = stat.S_IRWXO | (stat.S_IRWXG if found.st_gid in groups else 0)
+    bits |= stat.S_IRWXU if found.st_uid == number else 0
+    return number == 0 or bool(found.st_mode & bits & access * 0o111)
+
+
+def _closed(paths: Iterable[str], user: str, group: str) -> Iterator[Obstacle]:
+    """Folders above these paths that the user cannot enter."""
     above = {str(parent) for path in paths for parent in Path(os.path.realpath(path)).parents}
+    text = "The user %s cannot enter %s, so the node cannot start. Run 'chmod o+x %s' there."
     for folder in sorted(filter(os.path.isdir, above)):
-        found, has_list = os.stat(folder), False
-        with suppress(OSError):
-            has_list = "system.posix_acl_access" in os.listxattr(folder)
-        enters = stat.S_IXOTH | (stat.S_IXGRP if found.st_gid in groups else 0)
-        enters |= stat.S_IXUSR if found.st_uid == number else 0
-        if not (found.st_mode & enters or has_list or number == 0):
-            text = (
-                "The user %s cannot enter %s, so the node cannot start. Run 'chmod o+x %s' there."
-            )
+        if not may(os.X_OK, folder, user, group):
             yield Obstacle("path", text % (user, folder, folder))
+
+
+def _of_others(given: Mapping[str, Any]) -> Iterator[Obstacle]:
+    """Folders that could only be used by taking something away from others."""
+    install, config, data = (given[name] for name in FOLDERS)
+    account = given["user"], given["group"]
+    others = files_of_others(config, given)
+    if others and not may(os.X_OK, config, *account):
+        yield _use_subfolder("config_dir", config, others[0])
+    others = files_of_others(data, given)
+    stores = set(others).intersection(inside(data, *STORES))
+    # Stores alone were prepared for the node. Among other files, they are those of others.
+    if others and (stores and stores != set(others) or not may(os.W_OK, data, *account)):
+        yield _use_subfolder("data_dir", data, min(stores or others))
+    elif others and given.get("keeper") and not may(os.X_OK, data, "", given["group"]):
+        text = "The keeper could not save the JARs in %s. Let the group %s enter that folder."
+        yield Obstacle("path", text % (data, given["group"]))
+    link = Path(install, "current")
+    is_release = link.resolve().match(RELEASE) or any(link.glob("*aether*"))
+    if link.is_symlink() and not (is_release or is_dedicated(install, given["service"])):
+        yield _use_subfolder("install_dir", install, str(link))
+    states = given["state_dir"] if given.get("keeper") else ""
+    if states and not is_dedicated(states, given["keeper_service_name"]):
+        others = sorted(set(entries(states)) - set(inside(states, *BEFORE_KEEPER)))
+        if others and not inside(states, "confirmed.json"):  # each keeper writes it
+            yield _use_subfolder("keeper_dir", states, others[0])
+
+
+def _use_subfolder(name: str, folder: str, example: str) -> Obstacle:
+    text = "%s has files of others, such as %s. Set aether_%s to a subfolder, such as %s."
+    subfolder = os.path.join(folder, "aether-" + name.removesuffix("_dir"))
+    return Obstacle("shared_folder", text % (folder, example, name, subfolder))
 
 
 def _shared(given: Mapping[str, Any]) -> Iterator[Obstacle]:

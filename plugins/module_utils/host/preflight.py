@@ -176,6 +176,12 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
         yield Finding("database", text)
     for text in entry["databases"].get("short", ()):
         yield Finding("database_connections", text, level=WARNING)
+    if facts.get("old_systemd"):
+        text = (
+            " It confines the node less, and cannot run scratch nodes. Use a newer system, or set"
+            " aether_scratch_node: false."
+        )
+        yield Finding("old_systemd", facts["old_systemd"] + text, level=WARNING)
     yield from _java(facts, wants)
     yield from _python(facts)
     yield from _ports(facts)
@@ -235,8 +241,8 @@ def _python(facts: Entry) -> Iterator[Finding]:
         yield Finding(
             "keeper_python",
             "The keeper needs the library httpx in %s, and this system may have no package for"
-            " that. Run '%s -m venv /opt/keeper && /opt/keeper/bin/pip install httpx' there, and"
-            " set aether_keeper_python to /opt/keeper/bin/python." % (python, python),
+            " that. Run '%s -m venv /opt/keeper && /opt/keeper/bin/pip install \"httpx<1\"' there,"
+            " and set aether_keeper_python to /opt/keeper/bin/python." % (python, python),
             level=WARNING,
         )
 

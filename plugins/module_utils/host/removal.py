@@ -18,9 +18,11 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from ..basics.errors import with_code
-from .installation import Installation, Part, entries, is_own
+from ..basics.errors import AetherError, with_code
+from .installation import Installation, Part
+from .kept_states import set_aside
 from .machine import read_text
+from .ownership import entries, is_own
 from .running import UNIT
 from .shared_file import with_lines
 
@@ -50,7 +52,7 @@ def remove(module: Any, part: Part) -> None:
         _remove_paths(part.files)
         for state, aside in part.set_aside.items():
             os.makedirs(os.path.dirname(aside), 0o700, exist_ok=True)
-            os.rename(state, aside)
+            set_aside(state, aside, part.jars)
         for path in part.shared:
             Path(path).write_text(with_lines(read_text(path), ""), encoding="utf-8")
         _remove_folders(part.folders)
@@ -60,6 +62,8 @@ def remove(module: Any, part: Part) -> None:
         _remove_paths([UNIT % part.service] if part.has_unit else [])
     except OSError as error:
         _fail(module, "%s cannot be removed: %s" % (error.filename, error.strerror))
+    except AetherError as error:
+        _fail(module, error.message.rstrip("."))
     if part.has_unit:
         run(module, "systemctl", "daemon-reload")
         module.run_command(["systemctl", "reset-failed", part.service])  # only if it has failed

@@ -33,6 +33,7 @@ JDKS = (
     "/opt/java/*",
 )
 OLDEST_PYTHON = 9  # 3.9
+OLDEST_SYSTEMD = 247  # the first with all settings of the units; ProtectProc came last
 APT_LISTS = "/var/lib/apt/lists"
 OS_RELEASE = "/etc/os-release"
 FRESH = 86400  # seconds for which a list of packages tells what a system has
@@ -75,6 +76,14 @@ def find_python(run: Run) -> str:
         if minor and int(minor[1]) >= OLDEST_PYTHON:
             return PYTHON
     return sys.executable if PLAIN.fullmatch(sys.executable) else PYTHON
+
+
+def old_systemd(run: Run) -> str:
+    """A sentence if the host's systemd is too old, else empty."""
+    found = re.match(r"systemd (\d+)", run(["systemctl", "--version"])[1])
+    if not found or int(found[1]) >= OLDEST_SYSTEMD:
+        return ""
+    return "The host has systemd %s, and the oldest supported is %d." % (found[1], OLDEST_SYSTEMD)
 
 
 def has_library(run: Run, python: str, library: str) -> bool:

@@ -29,6 +29,7 @@ from typing import Any, Protocol, TypeVar
 from ..basics.errors import AetherError, Data
 from ..basics.options import options, required
 from .machine import read_text
+from .runtimes import old_systemd
 from .service import HEAD, LOOK_EVERY, reacts, secrets
 from .shared_file import with_lines
 from .systemd import read_environment
@@ -51,6 +52,12 @@ SCRIPT = 'trap : TERM\n%s\necho "Ended with exit code $?"\n'
 ENDED = re.compile(r"Ended with exit code (\d+)\n\Z")
 LINES_SHOWN = 4
 PROBE_TIMEOUT = 10.0  # seconds
+# Folders that systemd makes for a service, as a drop-in may ask.
+MANAGED = {
+    "LogsDirectory": "/var/log/",
+    "CacheDirectory": "/var/cache/",
+    "StateDirectory": "/var/lib/",
+}
 CONFINED = (
     "ProtectSystem=strict",
     "PrivateTmp=true",
@@ -182,7 +189,10 @@ class Scratch:
 
     def _folders(self, node: Node) -> list[str]:
         """Those that the node names, and those in which the host's own node may write."""
-        writable = self._shown(self.module.params["service"], "ReadWritePaths").split()
+        service = self.module.params["service"]
+        writable = self._shown(service, "ReadWritePaths").split()
+        for setting, above in MANAGED.items():
+            writable += [above + name for name in self._shown(service, setting).split()]
         named = {*node["folders"], *(path.lstrip("-+") for path in writable)}
         return sorted(filter(os.path.isdir, named))
 
@@ -203,7 +213,7 @@ class Scratch:
         code, out, err = self.module.run_command([*words, *command], expand_user_and_vars=False)
         if code != 0:
             text = "systemd cannot start %s: %s" % (unit, (err or out).strip())
-            raise AetherError("no_scratch", text)
+            raise AetherError("no_scratch", old_systemd(self.module.run_command) or text)
 
 
 def probe(node: Node) -> int | None:

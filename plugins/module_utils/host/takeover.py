@@ -20,6 +20,7 @@ from typing import BinaryIO
 
 from .foreign_node import COPIES, RECORD, ForeignNode, jars_in
 from .machine import free_mb
+from .ownership import change_owner
 from .running import ENVIRONMENT_FILES, UNIT
 from .systemd import arguments, environment_lines
 
@@ -119,7 +120,8 @@ class Takeover:
         account = pwd.getpwnam(self.given["user"])
         if not folder.is_symlink():
             folder.mkdir(mode=0o750, exist_ok=True)
-            _give(folder, account.pw_uid, account.pw_gid)
+            # The former user may have had this folder as its repository.
+            change_owner([str(folder)], folder.stat().st_uid, account.pw_uid, account.pw_gid)
         for jar, new in late.items():
             with _as(*reader):
                 source = jar.open("rb")
@@ -130,8 +132,7 @@ class Takeover:
         node, environment = self.node, self.copies + "/environment"
         self.write(environment, environment_lines(self.facts["environment"]), 0o600)
         command = arguments(["/usr/bin/env", self.facts["java"], *node.process.command[1:]])
-        more = {"folder": node.process.folder, "file": environment}
-        text = AS_IT_RAN.format(**self.facts, **more, command=command.strip())
+        text = AS_IT_RAN.format(**self.facts, file=environment, command=command.strip())
         self.write(UNIT % node.service, text, 0o600)  # the command may have secrets
 
     def write(self, path: str, text: str, mode: int) -> None:
@@ -143,13 +144,6 @@ class Takeover:
 
 def _is_same(one: Path, other: Path) -> bool:
     return other.is_file() and filecmp.cmp(one, other, shallow=False)
-
-
-def _give(folder: Path, user: int, group: int) -> None:
-    """The former user may have had this folder as its repository."""
-    for above, _folders, names in os.walk(folder) if folder.stat().st_uid != user else ():
-        for path in (above, *(os.path.join(above, name) for name in names)):
-            os.lchown(path, user, group)
 
 
 def _need_room(path: str, size: int, what: str) -> None:

@@ -24,6 +24,7 @@ from ..basics.errors import with_code
 from ..basics.options import options, required
 from .machine import read_text
 from .obstacles import is_seen
+from .ownership import OF_NODE, change_owner, inside, owner_of
 from .shared_file import with_lines
 from .writable import why_no_file
 
@@ -90,6 +91,14 @@ def _has_owners(file: File) -> bool:
         return bool(pwd.getpwnam(file["owner"]) and grp.getgrnam(file["group"]))
     except KeyError:
         return False
+
+
+def _follow_user(repository: File) -> None:
+    """If the node gets another user, that one gets the node's files."""
+    path = repository["path"]
+    user, group = pwd.getpwnam(repository["owner"]).pw_uid, grp.getgrnam(repository["group"]).gr_gid
+    if owner_of(path) != user:
+        change_owner(inside(os.path.dirname(path), *OF_NODE), owner_of(path), user, group)
 
 
 class WrittenFiles:
@@ -208,6 +217,8 @@ class WrittenFiles:
                 os.symlink(former, path)
             else:
                 os.makedirs(path)
+        elif os.path.basename(path) == "repository" and self.is_real and _has_owners(file):
+            _follow_user(file)
         if not os.path.islink(path):
             self.set_attributes(file)
 

@@ -7,7 +7,8 @@
   pragmatica.aether.aether_host_info:
     cpu_seconds: "{{ aether__cpu_seconds | default(omit) }}"
     wanted_release: "{{ aether__wanted_release | default(omit) }}"
-    paths: "{{ [aether__keeper_unit] + (aether__release_paths if aether__wanted_release is defined else []) }}"
+    paths: "{{ aether__own_files + (aether__release_paths if aether__wanted_release is defined else []) }}"
   vars:
     aether__keeper_unit: /etc/systemd/system/{{ aether_keeper_service_name | default('aether-keeper') }}.service
+    aether__own_files: ["{{ aether__keeper_unit }}", "{{ aether__needrestart }}"]
   register: aether__host

@@ -8,3 +8,6 @@
 
 - name: Install the release
   ansible.builtin.import_tasks: install.yml
+
+- name: Keep needrestart from restarting the node
+  ansible.builtin.import_tasks: needrestart.yml

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Every role installs packages here. aether__packages: their names on Debian.
-- name: Find the package manager of the host
+- name: Find the package manager and the distribution of the host
   ansible.builtin.setup:
-    gather_subset: ["!all", "!min", pkg_mgr]
+    gather_subset: ["!all", "!min", pkg_mgr, distribution]
 
 - name: Check that Ansible can use zypper
   ansible.builtin.assert:
@@ -34,6 +34,7 @@
     install_recommends: "{{ false if aether__apt else omit }}"
   vars:
     aether__apt: "{{ ansible_facts.pkg_mgr == 'apt' }}"
-    aether__java: ['openjdk-([0-9]+)-jre', 'java-\1-openjdk']
+    aether__vendor: "{{ 'amazon-corretto' if ansible_facts.distribution == 'Amazon' else 'openjdk' }}"
+    aether__java: ['openjdk-([0-9]+)-jre', 'java-\1-{{ aether__vendor }}']
     aether__known: "{{ aether__packages | join(' ') | regex_replace(*aether__java) | replace('-venv', '') }}"
     aether__renamed: "{{ aether__known | replace('prometheus-client', 'prometheus_client') | split }}"

@@ -9,16 +9,22 @@ aether__downloaded: "{{ aether_download_dir }}/aether-node-{{ aether__wanted_rel
 # Without realpath, Ansible would look for it beside the playbook.
 aether__local_jar: "{{ aether__downloaded if aether_jar_url | length > 0 else aether_jar | expanduser | realpath }}"
 aether__release_dir: "{{ aether_install_dir }}/releases/{{ aether__wanted_release }}"
-aether__release_paths: "{{ aether__folders | map(attribute='path') | list + [aether__release_dir ~ '/aether-node.jar'] }}"
-aether__folders:
+aether__release_jar: "{{ aether__release_dir }}/aether-node.jar"
+aether__release_paths: "{{ aether__all_folders | map(attribute='path') | list + [aether__release_jar] }}"
+aether__all_folders:
   - {path: "{{ aether_install_dir }}/releases", directory: true, owner: root, group: root, mode: "0755"}
   - {path: "{{ aether__release_dir }}", directory: true, owner: root, group: root, mode: "0755"}
   - {path: "{{ aether_config_dir }}", directory: true, owner: root, group: "{{ aether_user_group }}", mode: "0750"}
   - {path: "{{ aether_data_dir }}", directory: true, owner: "{{ aether_user }}", group: "{{ aether_user_group }}", mode: "0750"}
+# A folder with files of others keeps its owner and mode.
+aether__paths_by_option: {config_dir: "{{ aether_config_dir }}", data_dir: "{{ aether_data_dir }}"}
+aether__shared_paths: "{{ aether__host.shared_folders | map('extract', aether__paths_by_option) | list }}"
+aether__folders: "{{ aether__all_folders | rejectattr('path', 'in', aether__shared_paths) | list }}"
+aether__needrestart: /etc/needrestart/conf.d/{{ aether_service_name }}.conf
 aether__lacks_folders: "{{ aether__host.paths | pragmatica.aether.lacks_folders(aether__folders) }}"
 aether__lacks_jar: "{{ aether__sha256 not in aether__host.paths.values() | join }}"
-# A host without the user or the group also lacks the folders that belong to them.
-aether__lacks_something: "{{ aether__needs_java or aether__lacks_folders or aether__lacks_jar }}"
+aether__lacks_account: "{{ not aether__host.user_exists or aether__shared_paths | length > 0 and aether__needs_group }}"
+aether__lacks_something: "{{ aether__needs_java or aether__lacks_account or aether__lacks_folders or aether__lacks_jar }}"
 aether__needs_java: "{{ aether__host.java_version < aether_java_version | int }}"
 aether__needs_group: "{{ not (aether__host.group_exists or aether__made_with_user) }}"
 # useradd creates the group, too.

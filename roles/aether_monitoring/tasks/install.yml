@@ -15,6 +15,13 @@
     name: "{{ aether_monitoring_user }}"
     system: true
 
+# A user that exists keeps its home and shell, so uninstall does not take it for ours.
+- name: Look for the user {{ aether_monitoring_user }}
+  ansible.builtin.getent:
+    database: passwd
+    key: "{{ aether_monitoring_user }}"
+    fail_key: false
+
 - name: Create the user {{ aether_monitoring_user }}
   ansible.builtin.user:
     name: "{{ aether_monitoring_user }}"
@@ -23,10 +30,11 @@
     shell: /usr/sbin/nologin
     system: true
     create_home: false
+  when: ansible_facts.getent_passwd[aether_monitoring_user] is none
 
 - name: Install the exporter's libraries in a virtual environment
   ansible.builtin.pip:
-    name: [prometheus_client>=0.14, httpx>=0.27, cryptography>=42.0]
+    name: [prometheus_client>=0.14, "httpx>=0.27,<1", cryptography>=42.0]
     virtualenv: "{{ aether_monitoring_venv }}"
     virtualenv_command: "{{ aether_monitoring_python }} -m venv"
     umask: "0022"  # the exporter's user reads it

@@ -58,6 +58,8 @@ def with_comparison(
     notes += [_note(session, finding) for finding in merged(left)]
     if at_stake:
         refusals += found.lost_jars
+        if found.lost_jars:  # they may be in the previous folder
+            refusals += merged(finding for finding in left if finding.code == "left_behind")
     else:
         notes += [_note(session, finding) for finding in found.lost_jars]
     story = plan.story or (("No member changes.",) if notes and not plan.steps else ())

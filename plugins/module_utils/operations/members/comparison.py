@@ -43,6 +43,11 @@ PLAYS = {
 OF_PROCESS = re.compile(
     r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
 )
+USE_PORT = {
+    "aether_app_http_port": "firewalls, load balancers and clients",
+    "aether_management_port": "firewalls and scripts, and the exporter with the play monitoring",
+    "aether_cluster_port": "firewalls, also for the gossip port that is 100 higher",
+}
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
 
 
@@ -118,6 +123,7 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     seen, node = host["seen"], host["id"]
     overriding = list(of_drop_ins(host))
     yield from overriding
+    yield from (Finding("left_behind", text, node=node) for text in left_behind(host))
     if not host["retired"]:  # no play starts its node again
         yield from of_release(host, hosts)
     if not (seen["active"] and seen["command"] and seen["peers"]):
@@ -151,6 +157,20 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
             " aether_app_access is public, set it to api_key."
         )
         yield Finding("api_open", text, node=node)
+
+
+def left_behind(host: Host) -> Iterator[str]:
+    """What depends on a folder, user or port that the inventory changes."""
+    seen, wanted = host["seen"], host.get("wanted") or {}
+    yield from seen.get("left_behind", ())
+    for name, port in wanted.get("ports", {}).items():
+        previous = seen.get("configured_ports", {}).get(name, port)
+        if previous != port:
+            yield port_change(name, previous, port)
+
+
+def port_change(variable: str, previous: int, port: int) -> str:
+    return "%s changes from %d to %d. Update %s." % (variable, previous, port, USE_PORT[variable])
 
 
 def of_drop_ins(host: Host) -> Iterator[Finding]:

@@ -15,7 +15,7 @@ import os
 import sys
 
 # What may be in a folder that no keeper has used yet.
-HARMLESS = {"full-restart", "lost+found", "uninstalled"}
+HARMLESS = {"full-restart", "lost+found", "of-jobs", "uninstalled"}
 MARK = "confirmed.json"  # each keeper writes it
 
 

@@ -1,0 +1,75 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What stays behind when the inventory gives an installed node another folder, user or port."""
+
+from __future__ import annotations
+
+import os
+import pwd
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from typing import Any
+
+from .installation import named_in, read_json
+from .machine import read_text
+from .ownership import OF_NODE, entries, inside, is_own, owner_of
+from .running import ENVIRONMENT_FILES, UNIT
+from .shared_file import with_lines
+
+CONTENTS = {
+    "data_dir": "the JARs of slices and the node's files",
+    "config_dir": "the previous configuration and its secrets",
+    "install_dir": "the installed releases",
+    "keeper_dir": "the saved states",
+}
+# Where the collection writes the ports, in the unit or in aether.toml.
+PORTS = {
+    "aether_cluster_port": r" --port=(\d+)",
+    "aether_management_port": r" --management-port=(\d+)",
+    "aether_app_http_port": r"\[app-http\]\n(?:\w.*\n)*?port = (\d+)",
+}
+MOVED = "aether_%s changes, and %s stay in %s. Copy what is still needed to %s."
+
+
+def left_behind(given: Mapping[str, Any]) -> Iterator[str]:
+    """Sentences for the plan. ``given``: the options of aether_host_info."""
+    unit = UNIT % given["service"]
+    if not is_own(unit):
+        return
+    keeper = read_json("/etc/%s/keeper.json" % given["keeper_service_name"])
+    old = {**named_in(read_text(unit)), "keeper_dir": keeper.get("folder", "")}
+    new = {**given, "keeper_dir": given["state_dir"]}
+    for name, contents in CONTENTS.items():
+        if old.get(name) and os.path.realpath(old[name]) != os.path.realpath(new[name]):
+            yield MOVED % (name, contents, old[name], new[name])
+    for path in inside(old.get("config_dir", new["config_dir"]), *ENVIRONMENT_FILES):
+        successor = os.path.join(new["config_dir"], os.path.basename(path))
+        if _lines_of_others(path) - _lines_of_others(successor):
+            yield "the node loses the lines that others wrote into %s." % path
+    if old.get("user", new["user"]) != new["user"]:
+        yield from _of_user({**new, **old})
+
+
+def configured_ports(service: str) -> dict[str, int]:
+    """Variable -> the port that the node's files have now."""
+    unit = read_text(UNIT % service)
+    text = unit + read_text(named_in(unit).get("config_dir", "") + "/aether.toml")
+    found = {name: re.search(pattern, text) for name, pattern in PORTS.items()}
+    return {name: int(match[1]) for name, match in found.items() if match}
+
+
+def _lines_of_others(path: str) -> set[str]:
+    return set(filter(None, with_lines(read_text(path), "").splitlines()))
+
+
+def _of_user(old: Mapping[str, str]) -> Iterator[str]:
+    paths = {*entries(old["data_dir"]), *entries(old["config_dir"])}
+    paths -= {*inside(old["data_dir"], *OF_NODE), old["config_dir"] + "/aether.toml"}
+    with suppress(KeyError):
+        number = pwd.getpwnam(old["user"]).pw_uid
+        owned = [path for path in sorted(paths) if owner_of(path) == number]
+        text = "aether_user changes. %s stays, and keeps %s. Give the new user what the node needs."
+        yield text % (old["user"], ", ".join([*owned, "its files in other folders"]))
