@@ -65,8 +65,8 @@ options:
     version_added: 0.3.0
   check_path:
     description:
-      - With O(trial_seconds), a path of your application that is asked on every member as well, such as V(/shop/health).
-      - The member must answer it without an error.
+      - A path of your application, such as V(/shop/health). It is asked on the other members during the change, see RV(probes).
+      - With O(trial_seconds), the member must answer it without an error.
     type: str
     version_added: 0.3.0
   check_headers:
@@ -206,6 +206,11 @@ seconds:
   description: How long it took, all starts included.
   returned: when it was started, restarted or stopped
   type: float
+probes:
+  description: How many C(requests) to O(check_path) the other members got meanwhile, and how many C(failed).
+  returned: with O(check_path), when it was started, restarted or stopped
+  type: dict
+  version_added: 0.6.0
 history:
   description:
     - What the task saw meanwhile, with times in seconds since 1970. C(cluster) has an entry for each difference, with C(can_lose), how many members the

@@ -17,6 +17,7 @@ from typing import Any
 from ansible.plugins.loader import lookup_loader
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.host.maintenance import MARK
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import plain_value
 from ..module_utils.host.written_files import pack
@@ -89,6 +90,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),
         "jar": of("install_dir") + "/current/aether-node.jar",
+        "maintenance": "%s/%s" % (of("install_dir"), MARK),
         "lock": of("lock_path"),
         "node_run": "/run/systemd/units/invocation:%s.service" % node,
         "start_environment": "/run/%s/start.env" % node,

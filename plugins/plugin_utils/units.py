@@ -69,7 +69,10 @@ systemctl start --no-block \\"$$2\\"" restart-node {aether_keeper_dir} {aether_s
 TimeoutStopSec=90
 # It also ends when its files have changed, and must start again with the new ones.
 Restart=always
-RestartSec=2
+RestartSec=1
+# Its port stays open meanwhile, for health checks.
+FileDescriptorStoreMax=1
+NotifyAccess=main
 SyslogIdentifier={aether_keeper_service_name}
 Nice=10
 MemoryMax=512M

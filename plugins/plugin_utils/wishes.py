@@ -17,6 +17,7 @@ RESTARTS = ("full_restart", "recover")
 # On 1.0.0-rc4 each of them may form the cluster anew.
 OF_MEMBERS = (
     *("remove_node", "add_node", "replace_node", "rolling_restart", "upgrade", "site", "adopt"),
+    "rolling_reboot",
     *RESTARTS,
 )
 # They write to the cluster through its API, for all members at once.
@@ -44,7 +45,7 @@ WISHES: Mapping[str, tuple[str, ...]] = {
         "remove_states": ("uninstall",),
         "replace": ("replace_node", *OF_MEMBERS),
         "restart_hook": RESTARTS,
-        "since": ("rolling_restart",),
+        "since": ("rolling_restart", "rolling_reboot"),
         "state_host": ("restore_state",),
         "state_path": ("restore_state", "save_state"),
         "thresholds": ("thresholds",),

@@ -65,7 +65,6 @@ def restart(cluster: Cluster, what: str, said: str, variables: dict, stops: bool
         "seconds": round(result.seconds, 1),
         "requests": requests.sent,
         "failed_requests": requests.failed,
-        "retried_requests": requests.retried,
     }
     cluster.keep(record["what"] + time.strftime(" %H%M%S"), result.output, record)
     cluster.settings.report(record)

@@ -50,7 +50,6 @@ def bad_version(cluster: Cluster) -> None:
         "seconds": round(result.seconds, 1),
         "requests": requests.sent,
         "failed_requests": requests.failed,
-        "retried_requests": requests.retried,
     }
     cluster.keep(WHAT, result.output, record, *requests.failures)
     cluster.settings.report(record)

@@ -23,12 +23,14 @@ CANNOT_START = "Factory.class"  # the class that makes the instances of a slice
 class Application:
     """``file``: its blueprint, or the JAR of that. ``folders``: of its slices and libraries.
 
-    ``route``: a path that answers a plain GET; empty if it has none.
+    ``route``: a path that answers a plain GET; empty if it has none. ``post``: the path and the
+    JSON body of a request that makes its slices call each other, if that is another one.
     """
 
     file: Path
     folders: tuple[Path, ...]
     route: str
+    post: tuple[str, ...] = ()
 
     @property
     def blueprint(self) -> dict:

@@ -33,11 +33,15 @@ SMALL = {
 LONGEST_NOTICE = 150  # seconds until members notice a loss; docs/product.md 2 has 117 at most
 WARNING = "Warning: each slice has its minimum"
 # What results.py reads of a measurement, besides what was done.
-MEASURED = ("starts_out_of_sync", "longest_write_gap", "requests", "failed_requests", "retried_requests")
+MEASURED = ("starts_out_of_sync", "longest_write_gap", "requests", "failed_requests")
 
 
 class ScenarioFailed(AssertionError):
     """The rest of the scenario cannot be measured. The class Lab raises AssertionError, too."""
+
+
+class TargetMissed(ScenarioFailed):
+    """A figure is not good enough. The next scenario can use the cluster."""
 
 
 @dataclass(frozen=True)
@@ -77,6 +81,7 @@ class Settings:
     folder: Path
     report: Callable[[dict], None]
     application: Optional[Application] = None
+    config: Optional[dict] = None  # the variables in play_options that the application needs
 
 
 class Cluster:
@@ -216,7 +221,6 @@ class Cluster:
             "longest_write_gap": round(writes.longest_gap, 1) if writes else None,
             "requests": requests.sent if requests else None,
             "failed_requests": requests.failed if requests else None,
-            "retried_requests": requests.retried if requests else None,
         }
         failures = requests.failures if requests else []
         name = what + time.strftime(" failed %H%M%S") if faults else what

@@ -59,7 +59,6 @@ class Rc4Cluster(Cluster):
         record.update(seconds=round(result.seconds, 1))
         if requests:
             record.update(requests=requests.sent, failed_requests=requests.failed)
-            record.update(retried_requests=requests.retried)
         self.keep(what, result.output, record)
         self.members = {} if faults else dict(after)
         self.settings.report(record)

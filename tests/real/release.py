@@ -13,7 +13,7 @@ from client import Requests
 from cluster import APPLICATION_PORT, BLUEPRINT, MEASURED, Cluster, ScenarioFailed, Slice
 from slice_versions import ANSWERS_404, CANNOT_START, next_version
 
-MOST_FAILED = 10  # requests, of 20 a second
+MOST_FAILED = 5  # requests, of 10 a second
 LONGEST_OUTAGE = 10.0  # seconds
 SETTLED_WITHIN = 25  # seconds; members show old states of removed instances meanwhile
 
@@ -47,8 +47,8 @@ def releases(cluster: Cluster, first: Slice) -> None:
 def release_well(cluster: Cluster, version: Slice, what: str = "a good version") -> None:
     requests = measured(cluster, version, what)
     cluster.slice = version
-    if requests.failed + requests.retried > MOST_FAILED:
-        raise ScenarioFailed("%d requests failed" % (requests.failed + requests.retried))
+    if requests.failed > MOST_FAILED:
+        raise ScenarioFailed("%d requests failed" % requests.failed)
 
 
 def measured(cluster: Cluster, version: Slice, what: str, code: str = "") -> Requests:
@@ -76,7 +76,6 @@ def measured(cluster: Cluster, version: Slice, what: str, code: str = "") -> Req
         "seconds": round(result.seconds, 1),
         "requests": requests.sent,
         "failed_requests": requests.failed,
-        "retried_requests": requests.retried,
     }
     cluster.keep(record["what"], result.output, record, *requests.failures)
     cluster.settings.report(record)

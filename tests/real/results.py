@@ -29,8 +29,11 @@ The play `rehearse` tries its JAR in minutes.
 * *ended well*: the play succeeded. Every member has the right peer list, the blueprint, the
   threshold and the artifact that were there before, and runs the slices that it shows.
 * *seconds*: of the play. Without a play, those until the cluster is whole again.
-* *failed requests*: a client sent 20 requests a second to a slice. They failed when every member
-  failed them. In brackets: requests that one member failed and another one answered.
+* *failed requests*: of all runs together. A client sent 10 requests a second through
+  [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. To the product's example
+  `pricing-engine`, whose slices call each other, they are POSTs.
+* *with retries*: these rows had a client that sent 20 requests a second and tried every member.
+  **It hides most failures.** In brackets: requests that one member failed and another one answered.
 * *outage*: the failed requests of an average run, as seconds. A dash: no client asked.
 
 `.dev/real/results.jsonl` has each run, also with its starts out of sync and its longest gap in writes.
@@ -85,14 +88,14 @@ def row(records: Sequence[Mapping[str, object]]) -> List[str]:
     ended += ["%d x with a warning, as an instance stayed away" % warned] if warned else []
     seconds = [record["seconds"] for record in records]
     asked = [record for record in records if record["failed_requests"] is not None]
-    failed, sent, retried = (
+    failed, sent = (
         sum(record[name] for record in asked)
-        for name in ("failed_requests", "requests", "retried_requests")
+        for name in ("failed_requests", "requests")
     )
     return [
         "; ".join(ended),
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
         "%.0f" % (failed / REQUESTS_PER_SECOND / len(asked)) if asked else "-",
-        "%d of %d (%d)" % (failed, sent, retried) if asked else "-",
+        "%d of %d" % (failed, sent) if asked else "-",
         str(records[-1]["at"]).partition("T")[0],
     ]

@@ -25,7 +25,7 @@ import large  # noqa: E402
 import rc4  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
 from built import Application  # noqa: E402
-from cluster import Cluster, Settings, Slice, ids  # noqa: E402
+from cluster import Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
 from results import Results  # noqa: E402
@@ -74,6 +74,13 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         help="its slices and libraries, such as ~/.m2/repository; by default beside the blueprint",
     )
     add("--application-route", default="", metavar="PATH", help="a path of it for GET requests")
+    add(
+        "--application-post",
+        nargs=2,
+        default=(),
+        metavar=("PATH", "JSON"),
+        help="what clients POST to it in the scenarios 'graceful-...'; by default they GET its route",
+    )
     add("--config", type=Path, metavar="PATH", help="TOML with sections that it needs, such as topics")
     add("--runs", type=int, default=1, help="how many times to run the scenarios")
     add(
@@ -118,7 +125,7 @@ def application_of(options: argparse.Namespace) -> Application | None:
         return None
     file = options.application.resolve()
     folders = tuple(folder.resolve() for folder in options.application_jars or [file.parent])
-    return Application(file, folders, options.application_route)
+    return Application(file, folders, options.application_route, tuple(options.application_post))
 
 
 def main(arguments: List[str]) -> int:
@@ -153,7 +160,7 @@ def main(arguments: List[str]) -> int:
         config.update(database.section if database else {})
         if config:
             play_options += ["-e", json.dumps({"aether_config": config})]
-        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options))
+        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), {"aether_config": config})
         kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
         cluster = kind(lab, Slice.read(options.slice, options.route), settings, database)
         for run in range(1, options.runs + 1):
@@ -163,7 +170,8 @@ def main(arguments: List[str]) -> int:
                     SCENARIOS[name](cluster)
                 except AssertionError as failure:
                     failed += 1
-                    cluster.members = {}
+                    if not isinstance(failure, TargetMissed):
+                        cluster.members = {}
                     print("    FAILED: %s" % failure, flush=True)
     count = options.runs * len(chosen)
     print("\n%d of %d scenarios ended well; see %s" % (count - failed, count, options.table))

@@ -16,6 +16,7 @@ import time
 from typing import List
 
 import applications
+import graceful
 import judge
 import large
 import several_slices
@@ -334,6 +335,7 @@ SCENARIOS = {
         recover,
         *applications.SCENARIOS,
         *several_slices.SCENARIOS,
+        *graceful.SCENARIOS,
         *large.SCENARIOS,
     )
 }

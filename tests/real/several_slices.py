@@ -119,7 +119,6 @@ def deploy(
     }
     if requests:
         record.update(requests=requests.sent, failed_requests=requests.failed)
-        record.update(retried_requests=requests.retried)
     cluster.keep(record["what"], result.output, record, *(requests.failures if requests else ()))
     cluster.settings.report(record)
     if found:

@@ -18,6 +18,7 @@
     state: "{{ 'started' if aether__keeper_wanted else 'stopped' }}"
     enabled: "{{ aether__keeper_wanted }}"
     files: "{{ aether__keeper_files if aether__keeper_wanted else [] }}"
+    absent: "{{ [aether__stale_mark] if aether__keeper_wanted and aether__earlier.is_planned else [] }}"
     purge: "{{ aether__keeper_leaves }}"
     management_port: "{{ aether_keeper_port }}"
     timeout: 10

@@ -16,6 +16,8 @@ aether__shows_state: "{{ [aether_api | default('auto'), aether__earlier.plan.api
 aether__keeper_wanted: "{{ aether_keeper | bool and aether__keeper_here | length > 0 and aether__shows_state }}"
 # The saved states stay.
 aether__keeper_leaves: "{{ aether__keeper_here | length == 0 and aether_purge | default(false) | bool }}"
+# Of a play that has died. A play with a plan has the lock, so no other one uses the mark now.
+aether__stale_mark: "{{ aether_install_dir | default('/opt/aether') }}/maintenance"
 aether__keeper_id: "{{ aether__keeper_here[0].id }}"
 aether__keeper_files: "{{ aether__settings | pragmatica.aether.keeper_files(aether__keeper_members, aether__keeper_id) }}"
 aether__settings: "{{ aether__keeper_given | combine(aether__keeper_found) }}"

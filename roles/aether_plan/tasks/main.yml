@@ -27,6 +27,10 @@
   ansible.builtin.include_tasks: adopt.yml
   when: aether_change == 'adopt'
 
+- name: Check the hooks and the maintenance
+  ansible.builtin.include_tasks: own_tasks.yml
+  when: aether__task_files | length > 0 or aether__reboots | default(false)
+
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:
     state: settled
@@ -107,6 +111,15 @@
     name: pragmatica.aether.aether_lock
     tasks_from: begin.yml
   when: not aether__plan.plan.done
+
+# A keeper of an earlier version ignores the maintenance mark, and may have a key that is about to go.
+- name: Update the keepers before the first member stops
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_keeper
+    tasks_from: update.yml
+  when:
+    - aether_graceful | default(false) | bool or aether_api_keys | default([]) is truthy
+    - aether__rolls and aether__host.active | default(false)
 
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:

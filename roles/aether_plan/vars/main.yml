@@ -21,3 +21,9 @@ aether__copied_release: "{{ aether__own_steps | selectattr('release_from') | fir
 aether__needs_files: "{{ aether__copied_release | length > 0 or aether_tls | default(false) | bool }}"
 aether__release_folder: "{{ aether_install_dir }}/releases/{{ aether__copied_release.release }}"
 aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ aether__copied_release.release }}"
+aether__task_files: "{{ query('ansible.builtin.vars', *aether__task_variables, default='') | select | list }}"
+aether__task_variables: "{{ ['aether_before_member', 'aether_after_member'] + aether__of_reboots }}"
+aether__of_reboots: "{{ ['aether_maintenance_tasks'] if aether__reboots | default(false) else [] }}"
+# Members that the collection has installed stop one at a time.
+aether__rolls: "{{ aether__stops | length > 0 and not aether__plan.plan.anew and aether_change != 'adopt' }}"
+aether__stops: "{{ aether__plan.plan.steps | selectattr('action', 'in', ['restart', 'stop']) }}"

@@ -4,6 +4,10 @@
 ---
 # Described in meta/argument_specs.yml.
 aether_config_dir: /etc/aether
+aether_graceful: false
+aether_balancer_delay: 4
+aether_before_member: ""
+aether_after_member: ""
 aether_drain: never
 aether_make_room: false
 aether_drain_allow: []

@@ -118,12 +118,32 @@ argument_specs:
         type: int
         default: 15
         description: Seconds that a node may take to stop.
+      aether_graceful:
+        type: bool
+        default: false
+        description: >-
+          Take each member out of the load balancer and drain it before it stops, and put it back when it serves. A slice that runs on every
+          member has one instance less until the play ends.
+      aether_balancer_delay:
+        type: int
+        default: 4
+        description: Seconds that the load balancer needs to notice a failing health check, and that its open requests need to end.
+      aether_before_member:
+        type: path
+        default: ""
+        description: >-
+          A file of tasks on the controller. They run on each host before its member changes, and know C(aether_member) and C(aether_action).
+      aether_after_member:
+        type: path
+        default: ""
+        description: The same after the change has succeeded, before the member returns to the load balancer.
       aether_drain:
         type: str
         choices: [never, when_possible, always]
         default: never
         description: >-
           Drain members before they stop. This keeps a slice with a single instance running. With V(always) the play fails if a drain fails.
+          O(aether_graceful) drains without this.
       aether_make_room:
         type: bool
         default: false
@@ -136,7 +156,7 @@ argument_specs:
         description: Refusals of a drain to override. V(unsound) is the former name of V(unhealthy).
       aether_drain_timeout:
         type: float
-        description: Seconds for each step of a drain; by default 10, and 5 for each slice.
+        description: Seconds for each step of a drain; by default 30, and 5 for each slice.
       aether_sync_attempts:
         type: int
         default: 8

@@ -33,20 +33,3 @@
   pragmatica.aether.aether_scratch:
     step: "{{ member_step }}"
   when: aether__tries
-
-# If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
-- name: Drain the member
-  pragmatica.aether.aether_drain:
-    name: "{{ member_step.node }}"
-    members: "{{ member_step.running }}"  # not those that have left already
-    hold: false
-  vars:
-    aether__options: [aether_make_room, aether_drain_allow, aether_drain_timeout]
-  register: aether__drained
-  failed_when: aether__drained is failed and aether_drain == 'always'
-  when: aether__drains
-
-- name: Show why the drain was refused
-  ansible.builtin.debug:
-    msg: "{{ aether__drained.msg }} The member restarts without a drain."
-  when: aether__drains and aether__drained.failure is defined

@@ -5,17 +5,15 @@
 # One host's step of a plan.
 - name: Wait, try the configuration, or drain the member
   ansible.builtin.include_tasks: before.yml
-  when: aether__waits or aether__renews_lock or aether__tries or aether__drains
+  when: aether__waits or aether__renews_lock or aether__tries
 
-# aether_node makes the node's files from the inventory. Directly before the stop, it checks that the cluster survives it, and
-# that this run still has the cluster's lock.
-- name: Change the member and wait for sync
-  pragmatica.aether.aether_node:
-    name: "{{ member_step.node }}"
-    state: "{{ {'join': 'started', 'stop': 'stopped'}[member_step.action] | default('restarted') }}"
-    step: "{{ member_step | combine({'lost': ansible_play_hosts_all | difference(ansible_play_hosts)}) }}"
-  vars:
-    aether__options: [aether_sync_attempts, aether_check_path, aether_check_headers, aether_ready_timeout]
+- name: Change the member
+  ansible.builtin.import_tasks: change.yml
+  when: aether__is_plain
+
+- name: Change the member with hooks, a drain or a reboot
+  ansible.builtin.include_tasks: sequence.yml
+  when: not aether__is_plain
 
 - name: Remove the note that a restart goes on with this member
   ansible.builtin.file:

@@ -36,6 +36,7 @@ from ...operations.session import Session, common_result
 from ...operations.through import ask, key_refusals, write_through
 from .host_notes import HostNotes
 from .intents import Intents
+from .missing_instances import align_blueprints
 
 OFF_DUTY = {DRAINING, DECOMMISSIONED}
 
@@ -63,11 +64,7 @@ def run(params: Options, session: Session) -> Data:
         raise AetherError("bad_input", text % (", ".join(session.members), name))
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
         raise AetherError("cannot", CANNOT % (dialect.NAME, name))
-    urls = [endpoint.url for endpoint in session.endpoints]
-    hosts = session.disks and HostNotes(
-        session.disks, lambda: [v.id for v in session.last.answering]
-    )
-    intents = Intents(params["intent_path"], urls, params["intents"], hosts)
+    intents = intents_of(session, params["intent_path"], params["intents"])
     with intents.locked(name) if name and not session.check_mode else nullcontext():
         drain = Drain(name, params, session, intents)
         try:
@@ -78,6 +75,14 @@ def run(params: Options, session: Session) -> Data:
         except AetherError as error:
             error.data = {"node": name, "result": drain.result(""), **error.data}
             raise
+
+
+def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
+    urls = [endpoint.url for endpoint in session.endpoints]
+    hosts = session.disks and HostNotes(
+        session.disks, lambda: [v.id for v in session.last.answering]
+    )
+    return Intents(path, urls, found, hosts)
 
 
 class Drain:
@@ -261,6 +266,9 @@ class Drain:
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
             self._scale(wanted)
+            minimums = {a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts}
+            if minimums and not self.check_mode:
+                align_blueprints(self.session, minimums)
         else:
             text = CANNOT % (self.dialect.NAME, node)
         if not self.check_mode:

@@ -19,7 +19,7 @@ from ...cluster.look import Look
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ...cluster.succession import former_versions
 from ...operations.applications.races import keep_from_removal
-from ...operations.applications.released import former_blueprint, read_documents
+from ...operations.applications.released import former_blueprint, kept_file, read_documents
 from ...operations.session import Session
 from ...operations.through import write_through
 
@@ -48,6 +48,22 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
 
 
+def align_blueprints(session: Session, minimums: Mapping[str, int]) -> None:
+    """Write the wanted numbers into their blueprints, with these minimums. No instance moves.
+
+    Otherwise the next leader may go by the blueprint, and unload instances (docs/product.md 6).
+    """
+    now, reasons = wanted_numbers(session.last), {}
+    numbers = {a: [n, min(n, minimums.get(a, least))] for a, (n, least) in now.items()}
+    for document in read_documents(session):
+        listed = {a: [n, now[a][1]] for a, n in document.slices.items() if a in now}
+        differing = [a for a in listed if listed[a] != numbers[a]]
+        kept = kept_file(session, document) if differing else None
+        if not (kept and kept.more):  # such a file is only applied as it is
+            reasons.update({a: "%s has %d instances." % (a, numbers[a][0]) for a in differing})
+    apply_again(session, numbers, reasons)
+
+
 def downgraded(session: Session) -> dict[str, str]:
     """Slices in whose place the autoscaler has started a former version -> a sentence."""
     running = session.last.layout.targets
@@ -70,8 +86,7 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
                 whole, *scaled = former_blueprint(session, document, numbers).steps
                 why = " ".join(said)
                 write_through(session, dialect.apply(whole["content"]), why, lambda: False)
-                if len(document.slices) > 1:  # they may call each other
-                    keep_from_removal(session, whole["content"])
+                keep_from_removal(session, whole["content"])
                 for step in scaled:
                     write_through(session, dialect.scale(**step), why, lambda: False)
             done += [sentence + " Its blueprint is applied again." for sentence in said]

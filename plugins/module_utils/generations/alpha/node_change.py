@@ -12,12 +12,14 @@ from __future__ import annotations
 
 import time
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 from ...basics.errors import AetherError, Data, Options, explain
 from ...basics.findings import Finding
+from ...basics.options import with_defaults
 from ...basics.waiting import SOON, Polled
-from ...cluster.placement import Numbers, given_up, only_on, replaced, wanted_numbers
+from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
 from ...operations.applications.slice_jars import provide
@@ -31,14 +33,18 @@ from ...operations.members.arrival import (
     wait_for_sync,
     wait_until_gone,
 )
+from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
 from ...operations.members.hosts import migrating
 from ...operations.members.quorum_check import make_whole
 from ...operations.members.start import verify_start
+from ...operations.members.traffic import Mark
 from ...operations.members.trial import application_of, try_out
 from ...operations.session import Session, common_result
 from ...operations.through import write_through
+from . import drain
 from .api import v1
 from .changes import check_step
+from .eviction import Eviction
 from .missing_instances import undo_autoscaling
 from .steps import Step
 
@@ -56,6 +62,7 @@ SETTLE_TIMEOUT = 30.0
 
 ACTIONS = {"started": "join", "restarted": "restart", "stopped": "stop"}
 NO_LEADER = "%s No member has a leader. The end of this run restarts members until one leads."
+NOT_DRAINED = "%s stops without a complete drain, so some requests may fail. %s"
 ADVICE = (
     "%s has its former configuration and release again (%s), and is in sync. To continue, correct"
     " the inventory and run the same play again, without aether_since. To go back, run upgrade.yml"
@@ -78,6 +85,7 @@ class NodeChange:
         self.params, self.session, self.name = params, session, params["name"]
         self.run_on_host, self.began, self.starts = session.on_host, time.monotonic(), 0
         self.had_leader = True  # any member knew one before the change
+        self.not_drained = ""  # why a graceful step could not move its slices
         action = given.get("action") or ACTIONS[self.state]
         self.step = Step.from_data({**given, "node": self.name, "action": action})
         self.wanted = {**(given.get("wanted") or {}), "peers": self.step.entries}
@@ -90,11 +98,16 @@ class NodeChange:
         session, step, node, state = self.session, self.step, self.name, self.state
         session.disk_lists, arrival = dict(step.disk_lists), Arrival()
         starts = state != "stopped" and not session.check_mode
-        if starts or state != "stopped" and not step.count:  # else the plan has checked the JARs
-            self.prepare()
-        leads = self.check() and not session.check_mode
+        leads = self.may_go_ahead() and not session.check_mode
         numbers = step.numbers if step.count else wanted_numbers(session.last)
-        done = self.restart_leader() if leads and state == "restarted" else self.on_host()
+        if step.reboot == "before":
+            return self.stop_for_reboot(leads)
+        if step.reboot == "after":
+            done = self.start_after_reboot()
+        elif state == "restarted" and (leads or self.not_drained):
+            done = self.stop_then_start(leads)
+        else:
+            done = self.on_host()
         if session.disk_lists:
             session.disk_lists[node] = list(step.peers)
         text = "%s %s %s." % (node, "would be" if session.check_mode else "is", state)
@@ -128,8 +141,9 @@ class NodeChange:
         arguments = {**self.service, "node_id": self.name, "state": self.state, **options}
         # A node that this run has stopped must start again, whoever has the lock then.
         self.service.pop("lock", None)
-        self.starts += arguments["state"] != "stopped"
-        if self.session.history and not self.session.check_mode and arguments["state"] != "started":
+        self.starts += arguments["state"] in ("started", "restarted")
+        stops = arguments["state"] in ("stopped", "restarted")
+        if self.session.history and not self.session.check_mode and stops:
             self.session.history.stops(self.name)
         done = self.run_on_host("aether_service", arguments)
         if done.get("failed") or done.get("unreachable"):
@@ -142,6 +156,33 @@ class NodeChange:
         return self.on_host(state=state, files=[], absent=[], release="", **options)
 
     # --- before
+
+    def may_go_ahead(self) -> bool:
+        """Prepare, drain, and check the step. True if the node leads."""
+        session, step = self.session, self.step
+        if step.reboot == "after":  # it is down, so a start can only help
+            return False
+        # In check mode, a plan has checked the JARs.
+        if step.action != "stop" and not (session.check_mode and step.count):
+            self.prepare()
+        leads = self.check()
+        if not (step.drain and self.eviction and session.last.witness.targets):
+            return leads
+        self.not_drained = self.eviction.run()
+        if self.not_drained:
+            session.say(NOT_DRAINED % (self.name, self.not_drained))
+        if leads:
+            self.eviction.before_leader_stops()
+        return self.check()
+
+    @cached_property
+    def eviction(self) -> Eviction | None:
+        """None unless the step is graceful."""
+        session, step = self.session, self.step
+        if not (step.graceful and session.dialect.CAN_APPLY) or session.check_mode:
+            return None
+        mark, timeout = Mark(session, step.graceful["mark"]), float(step.graceful["timeout"])
+        return Eviction(session, self.name, mark, len(step.peers), timeout)
 
     def prepare(self) -> None:
         """Provide the JARs, and start instances that the product has given up.
@@ -171,6 +212,7 @@ class NodeChange:
             self.had_leader = step.action != "form"
             return False  # in check mode the earlier steps did not happen
         refusals: list[Finding] = []
+        began = time.monotonic()
 
         def poll() -> Polled:
             nonlocal refusals
@@ -181,7 +223,7 @@ class NodeChange:
             if step.action != "join":  # a member that is down may start at any time
                 refusals += migrating(session)
             last = only_on(look, node)
-            if last and not refusals and time.monotonic() - self.began < SLICES_TIMEOUT:
+            if last and not refusals and time.monotonic() - began < SLICES_TIMEOUT:
                 text = "%s runs the only instance of %s: another one must start first"
                 return session.check_mode, text % (node, ", ".join(last))
             return not refusals, " ".join(refusal.sentence for refusal in refusals)
@@ -199,11 +241,32 @@ class NodeChange:
         result = common_result(self.session, self.session.last)
         return AetherError("refused", text, refusals=data, result=result)
 
+    def stop(self, leads: bool) -> Data:
+        """For a member that starts again."""
+        done = self.as_it_is("stopped")
+        if leads:
+            self.wait_for_another_leader()
+        if self.not_drained and self.eviction and self.step.number < self.step.count:
+            if wait_until_gone(self.session, self.name, HANDOVER_TIMEOUT).succeeded:
+                self.eviction.keep_free()
+        return done
+
+    def stop_for_reboot(self, leads: bool) -> Data:
+        """The service stays enabled: a host that is back late rejoins by itself."""
+        changed = self.stop(leads)["changed"]
+        text = "%s is stopped for maintenance." % self.name
+        return common_result(self.session, None, msg=text, changed=changed, unfinished=True)
+
+    def start_after_reboot(self) -> Data:
+        """The boot has started the node with its previous files, which are needed for a rollback."""
+        written = self.on_host(state=None, report=False)
+        started = self.as_it_is("restarted" if written["changed_files"] else "started")
+        return {**started, **written, "changed": True}
+
     @finished_first()
-    def restart_leader(self) -> Data:
-        """It stops first. If its new files cannot be written, it starts again all the same."""
-        self.as_it_is("stopped")
-        self.wait_for_another_leader()
+    def stop_then_start(self, leads: bool) -> Data:
+        """If its new files cannot be written, it starts again all the same."""
+        self.stop(leads)
         try:
             return self.on_host()
         except AetherError as error:
@@ -251,6 +314,8 @@ class NodeChange:
             if arrival.look and arrival.succeeded:  # else no member has a leader
                 upload_again(session, self.name)
             if seconds and self.step.action == "restart":
+                if self.eviction and self.eviction.lowered:  # on trial it has to run its slices
+                    drain.run(with_defaults(DRAIN_OPTIONS, state="settled"), session)
                 try_out(session, self.name, seconds, *application_of(self.params))
             return arrival
         except AetherError as error:
@@ -261,7 +326,12 @@ class NodeChange:
         session = self.session
         if self.state == "stopped":
             session.observe()
-        said = undo_autoscaling(session, numbers, len(self.step.peers or session.last.ids))
+        room = len(self.step.peers or session.last.ids)
+        if autoscaled(numbers, session.last, room) and self.eviction:
+            now, lowered = wanted_numbers(session.last), self.eviction.lowered
+            own = {a: now[a] for a in now if a in lowered and now[a][0] == lowered[a]["to"]}
+            numbers = {**numbers, **own}
+        said = undo_autoscaling(session, numbers, room)
         if said:
             session.say(" ".join([*said, make_whole(session, SETTLE_TIMEOUT)]))
 

@@ -21,10 +21,15 @@ class Step(plans.Step):
     """``disk_lists``: the peer list of each member before this step, for an API that shows none.
 
     ``numbers``: wanted instances and minimum of each slice before the first step.
+
+    Role aether_step adds ``graceful``, with the path of the ``mark`` and the ``timeout`` of a drain,
+    and ``reboot``: a step with one has two tasks, ``before`` and ``after`` it.
     """
 
     disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
     numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
+    graceful: Mapping[str, str] = field(default_factory=dict, hash=False)
+    reboot: str = ""
 
 
 def with_peer_lists(

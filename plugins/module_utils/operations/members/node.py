@@ -23,7 +23,8 @@ from .arrival import (
     wait_until_gone,
 )
 from .quorum_check import refuse_strangers
-from .trial import after_trial, application_of
+from .traffic import with_traffic
+from .trial import after_trial
 
 STATES = ("present", "absent", "connected", "started", "restarted", "stopped")
 ARGUMENT_SPEC = {
@@ -40,17 +41,17 @@ FAILURES = {"present": "not_present", "absent": "still_present", "connected": "n
 
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``not_present``, ``out_of_sync``, ``still_present``, ``not_connected``,
-    ``refused``, ``bad_start``, ``worse``, ``not_changed``.
+    ``refused``, ``bad_start``, ``worse``, ``not_changed``, ``not_serving``.
     """
     node, state = params["name"] or "", params["state"]
     refuse_strangers(session, node, *params["earlier"])
     session.sought = node
     if state not in TIMEOUTS:
-        application_of(params)  # refuses them before the member is touched
-        return with_history(
-            session,
-            lambda: session.generation.members.change(after_trial(params, session), session),
-        )
+
+        def change() -> Data:
+            return session.generation.members.change(after_trial(params, session), session)
+
+        return with_history(session, lambda: with_traffic(params, session, change))
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]
     if state == "connected":
         arrival = wait_for_peers(session, node, params["earlier"], timeout)

@@ -57,7 +57,7 @@ def try_out(
     health = session.dialect.HEALTH
     asked = {health: Requests(session.client, members, health, {})}
     if path:
-        asked[path] = Requests(session.client, _applications(session), path, headers or {})
+        asked[path] = Requests(session.client, applications(session), path, headers or {})
     troubled = Lasting()
 
     def trouble(look: Look, now: float) -> str:
@@ -115,7 +115,7 @@ def _worse(node: str, why: str) -> AetherError:
     return AetherError("worse", "The trial has failed: %s." % why, node=node)
 
 
-def _applications(session: Session) -> list[Endpoint]:
+def applications(session: Session) -> list[Endpoint]:
     """Where the application is asked: on each member that tells its port."""
     told, troubles = ask_members(session, able(session), session.dialect.member_settings)
     for entry in troubles.items():

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import json
-import socket
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any
 
@@ -15,6 +14,8 @@ from aether.host.machine import read_text
 from aether.saving.keepers import MOST
 
 from .host import Host
+from .listener import listen
+from .readiness import Readiness
 
 
 def report(host: Host) -> dict[str, Any]:
@@ -38,14 +39,10 @@ def report(host: Host) -> dict[str, Any]:
 
 class Server(ThreadingHTTPServer):
     def __init__(self, host: Host):
-        listen, port = host.config.listen, host.config.port
-        is_for_all = listen == "0.0.0.0" and socket.has_dualstack_ipv6()
-        family = socket.AF_INET6 if is_for_all or ":" in listen else socket.AF_INET
-        address = ("" if is_for_all else listen, port)
-        super().__init__(address, Handler, bind_and_activate=False)
+        super().__init__(("", 0), Handler, bind_and_activate=False)
         self.socket.close()
-        self.socket = socket.create_server(address, family=family, dualstack_ipv6=is_for_all)
-        self.host = host
+        self.socket = listen(host.config.listen, host.config.port)
+        self.host, self.readiness = host, Readiness(host)
 
     def handle_error(self, request: Any, client_address: Any) -> None:
         """Ignore clients that close the connection."""
@@ -56,12 +53,22 @@ class Handler(BaseHTTPRequestHandler):
     timeout = 10  # seconds that a client may take to ask
 
     def do_GET(self) -> None:
-        text = json.dumps(report(self.server.host)).encode()
-        self.send_response(200)
+        if self.path.partition("?")[0].rstrip("/") == "/ready":
+            why = self.server.readiness.why_not()
+            self._answer(503 if why else 200, {"ready": not why, "reason": why})
+        else:
+            self._answer(200, report(self.server.host))
+
+    do_HEAD = do_OPTIONS = do_GET  # the default methods of some health checks
+
+    def _answer(self, status: int, document: dict[str, Any]) -> None:
+        text = json.dumps(document).encode()
+        self.send_response(status)
         self.send_header("Content-Type", "application/json")
         self.send_header("Content-Length", str(len(text)))
         self.end_headers()
-        self.wfile.write(text)
+        if self.command != "HEAD":
+            self.wfile.write(text)
 
     def log_message(self, format: str, *args: Any) -> None:
         """Do not log each request."""

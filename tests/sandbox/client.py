@@ -2,13 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A client of the cluster that tries the next member when one fails. It counts what its user would notice.
+"""Clients of the cluster, which count what their users would notice.
 
-    with Writes(["10.0.0.11:8080", ...], every=0.25) as writes, Requests(["10.0.0.11:8070", ...], "/ping") as requests:
-        ...
-    print(writes.longest_gap, requests.failed, "of", requests.sent)
-
-It shares no code with the collection, because it judges the collection.
+This shares no code with the collection, because it judges the collection.
 """
 
 from __future__ import annotations
@@ -19,26 +15,29 @@ import json
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from typing import Dict, Optional, Sequence
+from contextlib import ExitStack
+from typing import Optional, Sequence
+
+from balancer import haproxy
 
 WRITE_TIMEOUT = (
     1.0  # seconds that one member gets; it answers within milliseconds when it can write at all
 )
-REQUEST_TIMEOUT = 5.0  # seconds that one member gets
-REQUESTS_PER_SECOND = 20
+REQUEST_TIMEOUT = 10.0  # seconds
+REQUESTS_PER_SECOND = 10
 THRESHOLD = {"metric": "real.writes", "warning": 0.5, "critical": 0.9}
 
 
 def failure(
     member: str, method: str, path: str, body: str = "", timeout: float = REQUEST_TIMEOUT
 ) -> Optional[str]:
-    """Ask ``member`` (HOST:PORT) over a new connection. None when it answers with 2xx, else the status or the kind of error."""
+    """Ask HOST:PORT over a new connection. None for 2xx, else the answer or the kind of error."""
     connection = http.client.HTTPConnection(member, timeout=timeout)
     try:
-        connection.request(method, path, body or None)
+        connection.request(method, path, body or None, {"Content-Type": "application/json"})
         answer = connection.getresponse()
-        answer.read()
-        return None if 200 <= answer.status < 300 else str(answer.status)
+        text = answer.read().decode(errors="replace")
+        return None if 200 <= answer.status < 300 else "%d %s" % (answer.status, text[:250])
     except (OSError, http.client.HTTPException) as error:
         return type(error).__name__
     finally:
@@ -99,42 +98,38 @@ class Writes(Repeated):
 
 
 class Requests(Repeated):
-    """A steady stream of GETs to a slice, each to the next member in turn.
+    """Requests at a fixed rate through HAProxy, without retries. With a ``body`` they are POSTs.
 
-    ``sent``: requests. ``retried``: those that a member failed and another one answered. ``failed``: those that every
-    member failed. ``failures``: (seconds since the start, {member: why it failed}) of each of both kinds.
+    ``failures``: (seconds since the start, why) of each that failed.
     """
 
-    def __init__(self, members: Sequence[str], path: str):
+    def __init__(self, members: Sequence[str], path: str, body: str = ""):
         super().__init__(members, 1 / REQUESTS_PER_SECOND)
-        self.path = path
-        self.sent = self.retried = self.failed = 0
-        self.failures: list[tuple[float, Dict[str, str]]] = []
+        self.path, self.body, self.sent = path, body, 0
+        self.failures: list[tuple[float, str]] = []
+        self._stack = ExitStack()
+
+    @property
+    def failed(self) -> int:
+        return len(self.failures)
+
+    def __enter__(self):
+        self._balancer = self._stack.enter_context(haproxy(self.members))
+        # A request that hangs must not slow down the others.
+        self._workers = self._stack.enter_context(ThreadPoolExecutor(max_workers=120))
         self._began = time.monotonic()
-        self._workers = ThreadPoolExecutor(
-            max_workers=100
-        )  # a member that hangs must not slow down the stream
-        self._lock = threading.Lock()
+        return super().__enter__()
 
     def __exit__(self, *unused: object) -> None:
         super().__exit__()
-        self._workers.shutdown()
+        self._stack.close()
 
     def once(self) -> None:
-        first = self.sent % len(self.members)
         self.sent += 1
-        self._workers.submit(self._request, self.members[first:] + self.members[:first])
+        self._workers.submit(self._request)
 
-    def _request(self, members: Sequence[str]) -> None:
-        began = round(time.monotonic() - self._began, 2)
-        reasons: Dict[str, str] = {}
-        for member in members:
-            reason = failure(member, "GET", self.path)
-            if reason is None:
-                break
-            reasons[member] = reason
-        if reasons:
-            with self._lock:
-                self.failures.append((began, reasons))
-                self.failed += len(reasons) == len(members)
-                self.retried += len(reasons) < len(members)
+    def _request(self) -> None:
+        began, clock = round(time.monotonic() - self._began, 2), time.strftime("%H:%M:%S")
+        reason = failure(self._balancer, "POST" if self.body else "GET", self.path, self.body)
+        if reason:
+            self.failures.append((began, "%s %s" % (clock, reason)))

@@ -1,0 +1,47 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Can a member answer the requests of applications?
+
+A load balancer acts on the answer, so only evidence about the member itself counts against it. A
+rejected key or a silent peer must not take all members out at once.
+"""
+
+from __future__ import annotations
+
+from ...api.client import EndpointTrouble
+from ...api.deadlines import within
+from ..session import Session
+from ..through import ask_members
+
+QUESTION_TIMEOUT = 1.0  # seconds; a health check waits for the answer
+HANGS = "the node does not answer"
+
+
+def why_not_serving(session: Session, node: str) -> str:
+    """Empty if the member should get traffic."""
+    endpoint = session.endpoint_of(node)
+    try:
+        with within(QUESTION_TIMEOUT):
+            ready = session.client.read(endpoint, "/health/ready", accept=(200, 503), retries=0)
+    except EndpointTrouble as error:
+        return {"down": "the node is not running", "hanging": HANGS}.get(error.trouble.kind, "")
+    if ready.status != 200:
+        return "the node is not ready"
+    try:
+        with within(QUESTION_TIMEOUT):
+            return "the node has no routes" if _lacks_routes(session, node) else ""
+    except EndpointTrouble:
+        return ""
+
+
+def _lacks_routes(session: Session, node: str) -> bool:
+    """A node that is out of sync is ready, and answers 404 (docs/product.md 5)."""
+    api = session.dialect
+    if session.ask(node, api.served_routes):
+        return False
+    if session.ask(node, api.read_view).loaded:  # it serves its own slices without listing them
+        return False
+    others = [e.name for e in session.endpoints if e.name and e.name != node]
+    return any(ask_members(session, others, api.served_routes)[0].values())

@@ -1,0 +1,70 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The clients' side of a member's step: its place in the load balancer, and probes."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+
+from ...api.application import Requests
+from ...basics.errors import AetherError, Data, Options
+from ...basics.waiting import SOON, Polled
+from ...cluster.answers import measure
+from ...host.maintenance import EXPIRES_AFTER
+from ..session import Session
+from .serving import why_not_serving
+from .trial import application_of, applications
+
+SERVES_WITHIN = 30.0  # seconds after the member is in sync
+
+
+class Mark:
+    """The maintenance mark on the host of the task, which role aether_step has just touched."""
+
+    def __init__(self, session: Session, path: str):
+        self._session, self._path, self._touched = session, path, time.monotonic()
+
+    def renew(self) -> None:
+        if self._session.on_host and time.monotonic() - self._touched > EXPIRES_AFTER / 3:
+            self._session.on_host("ansible.builtin.file", {"path": self._path, "state": "touch"})
+            self._touched = time.monotonic()
+
+
+def with_traffic(params: Options, session: Session, change: Callable[[], Data]) -> Data:
+    """Run ``change`` while the other members are probed. A graceful step ends when its member serves.
+
+    Raises AetherError (``not_serving``).
+    """
+    node, step = params["name"], params["step"]
+    path, headers = application_of(params)
+    if session.check_mode or step.get("action") == "form":
+        return change()
+    members = applications(session) if path and session.observe().reliable else []
+    others = [endpoint for endpoint in members if endpoint.name != node]
+    with Requests(session.client, others, path, headers) as probes:
+        result = change()
+        if step.get("graceful") and params["state"] != "stopped" and session.last.leader:
+            # A path that fails everywhere, as with a database that is down, is not its fault.
+            works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))
+            _wait_until_serving(session, node, path if works else "", headers)
+    return {**result, "probes": measure(probes.between(0.0)).as_data()} if others else result
+
+
+def _wait_until_serving(session: Session, node: str, path: str, headers: dict[str, str]) -> None:
+    own = [endpoint for endpoint in applications(session) if endpoint.name == node] if path else []
+
+    def poll() -> Polled:
+        why = why_not_serving(session, node) if session.dialect.CAN_APPLY else ""
+        problems = [answer.problem for answer in probes.between(0.0)] or ["nothing yet"]
+        if own and problems[-1] and not why:
+            why = "%s answers %s" % (path, problems[-1])
+        return not why, "%s does not serve the application: %s." % (node, why)
+
+    with Requests(session.client, own, path, headers) as probes:
+        waited = session.wait(poll, SERVES_WITHIN, longest_pause=SOON)
+    if not waited.met:
+        text = "%s No further member is changed. Check its journal, and run the play again."
+        raise AetherError("not_serving", text % waited.last, node=node)

@@ -1,0 +1,58 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The health check for load balancers: should this member get traffic?"""
+
+from __future__ import annotations
+
+import threading
+import time
+
+from aether.basics.errors import AetherError
+from aether.basics.waiting import Lasting
+from aether.host.maintenance import is_marked
+from aether.operations.members.serving import HANGS, why_not_serving
+from aether.operations.session import Session
+from aether.operations.state.upkeep import RENEWAL
+
+from .host import Host
+
+CACHED_FOR = 0.5  # seconds; many balancers may ask
+HANGS_AFTER = 10.0  # seconds; a peak of load slows down all members at once
+
+
+class Readiness:
+    """It has a session of its own, because the keeper's loop may wait for minutes."""
+
+    def __init__(self, host: Host):
+        self._host, self._lock, self._hanging = host, threading.Lock(), Lasting()
+        self._session: Session | None = None
+        self._opened = self._asked = float("-inf")
+        self._why = self._run = ""
+
+    def why_not(self) -> str:
+        """Empty if the member should get traffic."""
+        config = self._host.config
+        if is_marked(config.maintenance, config.node_run):
+            return "the member is in maintenance"
+        with self._lock:
+            if time.monotonic() - self._asked > CACHED_FOR:
+                why = self._ask()
+                if self._hanging.has_lasted(why == HANGS, HANGS_AFTER) or why != HANGS:
+                    self._why = why
+                self._asked = time.monotonic()
+            return self._why
+
+    def _ask(self) -> str:
+        run = self._host.run_of_node()  # after a start, the node may have another API
+        try:
+            if not self._session or run != self._run or time.monotonic() - self._opened > RENEWAL:
+                previous, self._session = self._session, self._host.connect(check_mode=True)
+                self._opened, self._run = time.monotonic(), run
+                if previous:
+                    previous.client.close()
+            return why_not_serving(self._session, self._host.me)
+        except AetherError:  # the keeper's own trouble, which its loop reports
+            self._opened = float("-inf")
+            return "" if run else "the node is not running"

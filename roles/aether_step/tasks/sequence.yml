@@ -1,0 +1,58 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Take the member out of service, change it, and bring it back
+  block:
+    - name: Take the member out of the load balancer
+      ansible.builtin.import_tasks: mark.yml
+
+    - name: Run the tasks of aether_before_member
+      ansible.builtin.include_tasks: "{{ aether_before_member | expanduser | realpath }}"
+      when: aether__has_before_hook
+
+    # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
+    - name: Drain the member
+      pragmatica.aether.aether_drain:
+        name: "{{ member_step.node }}"
+        members: "{{ member_step.running }}"  # not those that have left already
+        hold: false
+      vars:
+        aether__options: [aether_make_room, aether_drain_allow, aether_drain_timeout]
+      register: aether__drained
+      failed_when: aether__drained is failed and aether_drain == 'always'
+      when: aether__drains
+
+    - name: Show why the drain was refused
+      ansible.builtin.debug:
+        msg: "{{ aether__drained.msg }} The member restarts without a drain."
+      when: aether__drains and aether__drained.failure is defined
+
+    # The mark may have expired meanwhile, and a balancer that a hook has told needs time, too.
+    - name: Keep the member out of the load balancer
+      ansible.builtin.import_tasks: mark.yml
+      when: aether__has_before_hook or aether__drains
+
+    - name: Change the member, or reboot its host
+      ansible.builtin.include_tasks: "{{ 'reboot' if aether_action == 'reboot' else 'change' }}.yml"
+
+    - name: Run the tasks of aether_after_member
+      ansible.builtin.include_tasks: "{{ aether_after_member | expanduser | realpath }}"
+      when: aether__has_after_hook
+
+    - name: Note that the step has succeeded
+      ansible.builtin.set_fact:
+        aether__finished: "{{ aether__step_id }}"
+  always:
+    # After the last step, verify.yml does this.
+    - name: Undo the drains of a change that has failed
+      pragmatica.aether.aether_drain:
+        state: settled
+      failed_when: false  # the first error counts, and the next play tries again
+      when: aether__is_graceful and aether__finished | default('') != aether__step_id
+
+    - name: Put the member back into the load balancer
+      ansible.builtin.file:
+        path: "{{ aether__mark }}"
+        state: absent
+      when: aether__is_graceful
