@@ -168,7 +168,7 @@ deploy:
     type: str
     description: >-
       A path of the application, such as C(/notes/count), that is asked on every member before and after the change. Without it, a new version that answers
-      with errors is not noticed.
+      with errors is not noticed. Plays that change members probe it, too, and end with the number of failures.
   aether_check_headers:
     type: dict
     description: Headers for these requests, such as C(Authorization), from a vault.

@@ -56,7 +56,7 @@
     - name: Check that every slice is active
       ansible.builtin.assert:
         that: not aether__lacks_some or aether__has_enough
-        success_msg: "{{ aether__status.table + aether__earlier.plan.notes + aether__warnings }}"
+        success_msg: "{{ aether__status.table + aether__notes + aether__warnings }}"
         fail_msg: |-
           Not every slice is active:
           {% for sentence in aether__status.unsettled %}
@@ -64,6 +64,7 @@
           {% endfor %}
           The play status shows which play helps. [not_settled]
       vars:
+        aether__notes: "{{ aether__earlier.plan.notes + aether__earlier.closing_notes }}"
         aether__lacks_some: "{{ not (aether__status.settled or ansible_check_mode) }}"
         # A change is done although the product withholds an instance. The table names it, and what helps.
         aether__has_enough: "{{ aether__earlier.is_planned and aether__status.has_minimum }}"

@@ -206,6 +206,11 @@ seconds:
   description: How long it took, all starts included.
   returned: when it was started, restarted or stopped
   type: float
+unfinished:
+  description: The member has stopped for a reboot, and a second task of its O(step) starts it.
+  returned: in the play C(rolling_reboot)
+  type: bool
+  version_added: 0.6.0
 probes:
   description: How many C(requests) to O(check_path) the other members got meanwhile, and how many C(failed).
   returned: with O(check_path), when it was started, restarted or stopped

@@ -34,6 +34,7 @@ READ = (
     "quorum",
     "starts",
     "table",
+    "unfinished",
 )
 # What a report adds to a step of the plan.
 STEP: Data = {
@@ -104,12 +105,13 @@ class Report:
 
     def begin(self, host: str, module: str) -> None:
         self._begun[host] = now = self._now()
-        if module == CHANGES_A_MEMBER:
+        if module == CHANGES_A_MEMBER and not self._step(host, "running"):
             self._step(host, "left").update(outcome="running", at=now)
 
     def skip(self, host: str) -> None:
-        self._begun.pop(host, None)
-        self._step(host, "running").update(outcome="left", at=None)
+        step = self._step(host, "running")
+        if self._begun.pop(host, None) == step.get("at"):  # else it is in the middle of a reboot
+            step.update(outcome="left", at=None)
 
     def end(
         self,
@@ -135,14 +137,14 @@ class Report:
         if left:
             data["left"] = left["msg"]
         if module == CHANGES_A_MEMBER:
-            self._step(host, "running").update(
+            step = self._step(host, "running")
+            waits = [{**w, "at": self._since(w["at"]), "what": w["for"]} for w in history["waits"]]
+            step.update(
                 {name: result[name] for name in STEP if name in result},
-                outcome="failed" if problem else "done",
-                seconds=seconds,
+                outcome="failed" if problem else "running" if "unfinished" in result else "done",
+                seconds=round(now - step.get("at", at), 2),
                 said=result.get("msg", ""),
-                waits=[
-                    {**w, "at": self._since(w["at"]), "what": w["for"]} for w in history["waits"]
-                ],
+                waits=[*step.get("waits", ()), *waits],
             )
         elif self.play and seconds >= SHORTEST and not problem:
             work = {"host": host, "play": self.play, "task": task, "at": at, "seconds": seconds}

@@ -16,6 +16,7 @@ from functools import cache
 from typing import Any
 
 from ..module_utils.generations.nodes import api_of
+from .closing_notes import closing_notes
 from .once_per_task import once_per_task
 from .steps_left import NO_PLAN, is_open, plan_of, steps_left
 
@@ -63,6 +64,7 @@ def results_of(
         plan = {**plan, "notes": [*plan["notes"], WATCH]}
     return {
         "plan": plan,
+        "closing_notes": closing_notes(hostvars, host, plan),
         "is_planned": is_planned,
         "changes_members": changes,
         "require": "majority" if left else "complete",

@@ -26,6 +26,7 @@ from ..module_utils.operations.members.hosts import UPGRADES
 from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
 from . import generations
 from .inventory import Inventory, member_of, members_of, wrong_members
+from .key_rotation import changes_keys, lockout
 from .node_files import NodeFiles, node_findings
 from .plain import plain
 from .variables import HostVariables, as_list, of_nodes, refusing, value_of, wrong_variables
@@ -115,13 +116,30 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             .get(member["host"]),
             retired=False,
             errors=errors,
+            graceful=not errors and value_of("aether_graceful", variables),
+            has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
         )
+        if inventory.variable("aether__reboots") and "aether__maintenance" in variables:
+            member["maintenance"] = maintenance_in_words(variables["aether__maintenance"])
         if check and not errors and "digests" in seen:
             member["wanted"] = wanted_node(variables, member["id"], seen)
+            if changes_keys(seen, member["wanted"]):
+                member["lockout"] = lockout(inventory, variables)
     for member in retired:
         member.update(in_play=False, seen={}, installed=False, retired=True, errors=[])
         member.update(wanted_release="", wanted_jar={}, wanted_generation="")
     return found + retired
+
+
+def maintenance_in_words(needs: Mapping[str, Any]) -> str:
+    """``needs``: as role aether_reboot has noted them. Empty if the host needs nothing."""
+    chosen = {"upgrade packages": needs["packages"], "run your tasks": needs["tasks"]}
+    work = [words for words, is_chosen in chosen.items() if is_chosen]
+    if needs["reboot_is_due"]:
+        work.append("reboot")
+    elif work and needs["reboot"] == "if_required":
+        work.append("reboot if required")
+    return ", ".join(work)
 
 
 def former_size(looks: Sequence[Mapping[str, Any]]) -> int:

@@ -17,6 +17,7 @@ from .former_names import name_in_use
 from .inventory import Inventory
 from .wishes import plays_for
 
+HOOKS = ("aether_before_member", "aether_after_member")
 WRITTEN = ("aether_release_file", "aether_capacity_file")
 
 
@@ -30,6 +31,7 @@ def wrong_files(
     here = inventory.here
     own = inventory.hostvars.raw_get(here.host)
     blueprint = name_in_use("aether_blueprint", here.data)
+    yield from missing_task_files(inventory)
     for name in (blueprint, *WRITTEN):
         is_used = {*plays_for(name)} & {*plays} if plays else given(name) or name not in own
         path = os.path.expanduser(here.get(name) or "") if is_used else ""
@@ -44,6 +46,19 @@ def wrong_files(
         elif path and why_not_written(path):
             text = "No changes were made. %s is %s, and the controller cannot write that file: %s"
             yield with_code(text % (name, path, why_not_written(path)), "bad_input")
+
+
+def missing_task_files(inventory: Inventory) -> Iterator[str]:
+    """Each host may have its own."""
+    change = inventory.variable("aether_change")
+    names = list(HOOKS) if change else []
+    if change == "full_restart" or inventory.variable("aether__reboots"):
+        names.append("aether_maintenance_tasks")
+    for name in names:
+        for path in (node.get(name) for node in inventory.nodes):
+            if path and not os.path.isfile(os.path.expanduser(path)):
+                text = "No changes were made. The controller has no file %s. Correct %s."
+                yield with_code(text % (path, name), "no_hook")
 
 
 def why_not_written(path: str) -> str:

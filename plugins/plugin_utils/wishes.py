@@ -36,6 +36,7 @@ WISHES: Mapping[str, tuple[str, ...]] = {
         "confirm_dead": ("replace_node", *OF_MEMBERS, "uninstall"),
         "keep_lists remove_dead": OF_MEMBERS,
         "pause report_dir trial_seconds window": ("rolling_restart", *OF_MEMBERS),
+        "maintenance_tasks reboot upgrade_packages": ("rolling_reboot", *RESTARTS),
         "migration_baseline migration_retry migration_version": ("migrations",),
         "old_host": ("replace_node",),
         "prune": ("deploy", "scale_slices"),

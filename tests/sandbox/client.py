@@ -14,9 +14,9 @@ import itertools
 import json
 import threading
 import time
+from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from typing import Optional, Sequence
 
 from balancer import haproxy
 
@@ -30,7 +30,7 @@ THRESHOLD = {"metric": "real.writes", "warning": 0.5, "critical": 0.9}
 
 def failure(
     member: str, method: str, path: str, body: str = "", timeout: float = REQUEST_TIMEOUT
-) -> Optional[str]:
+) -> str | None:
     """Ask HOST:PORT over a new connection. None for 2xx, else the answer or the kind of error."""
     connection = http.client.HTTPConnection(member, timeout=timeout)
     try:
@@ -71,7 +71,7 @@ class Repeated:
 
 
 class Writes(Repeated):
-    """One small write at a time, to the members in turn. ``longest_gap``: seconds between two successes."""
+    """Small writes, to the members in turn. ``longest_gap``: seconds between two successes."""
 
     def __init__(self, members: Sequence[str], every: float):
         super().__init__(members, every)

@@ -87,6 +87,7 @@ class Hosts:
             "jars": str(self.folder / (node + "-jars")),
             "restore": True,
             "jar": str(self.folder / (node + ".jar")),
+            "maintenance": str(self.folder / (node + ".maintenance")),
             "lock": str(self.folder / "lock"),
             "node_run": str(self.folder / (node + ".run")),
             "start_environment": str(self.folder / node / "start.env"),

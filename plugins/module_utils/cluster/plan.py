@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from typing import Any, TypeVar
 
 from ..basics.errors import Data
@@ -88,6 +88,7 @@ class Want:
     ``last_ids``: the id that each host has started with last, where hosts note it. ``listed_ids``:
     all in the peer lists of the hosts. ``crosses``: the nodes start with another generation of
     Aether than the members run.
+    ``maintenance``: for rolling_reboot, member -> what happens on its host; empty if nothing does.
     """
 
     change: str
@@ -112,6 +113,7 @@ class Want:
     last_ids: Sequence[str] = ()
     listed_ids: Sequence[str] = ()
     crosses: bool = False
+    maintenance: Mapping[str, str] = field(default_factory=dict, hash=False)
 
 
 @dataclass(frozen=True)

@@ -128,6 +128,11 @@ OPTIONS = {
     "dead": "aether_remove_dead",
     "starting": "allow_starting: true",
 }
+ROTATION = (
+    "Rotate a key in two steps. First add the new key to aether_api_keys, and run rolling_restart."
+    " Then set aether_api_key to it, run monitoring if you have an exporter, remove the old key,"
+    " and run rolling_restart again."
+)
 
 
 class Refused(Exception):
@@ -173,10 +178,18 @@ def wrong_nodes(
     """
     unknown = sorted(cluster.not_in_inventory.difference(gone))
     strangers = cluster.connected.difference(cluster.look.ids, unknown, gone)
-    reported = [r for r in cluster.look.reasons if r.code in codes]
+    reported = _one_for_the_key([r for r in cluster.look.reasons if r.code in codes])
     return reported + found(
         not_in_inventory=unknown, connected_stranger=sorted(strangers), still_alive=sorted(alive)
     )
+
+
+def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
+    """All members that reject the key in one refusal, with the way to a new key."""
+    others = [finding for finding in findings if finding.code != "unauthorized"]
+    nodes = ", ".join(str(finding.node) for finding in findings if finding not in others)
+    text = "The API key is missing or wrong for %s. Set aether_api_key to a current key. %s"
+    return [Finding("unauthorized", text % (nodes, ROTATION)), *others] if nodes else others
 
 
 def wrong_size(cluster: Situation) -> list[Finding]:

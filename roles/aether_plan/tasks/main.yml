@@ -31,6 +31,19 @@
   ansible.builtin.include_tasks: own_tasks.yml
   when: aether__task_files | length > 0 or aether__reboots | default(false)
 
+# The plan refuses to remove a key that one of them uses.
+- name: Read the API keys of the exporters
+  ansible.builtin.slurp:
+    src: "{{ hostvars[item].aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/secrets.env"
+  delegate_to: "{{ item }}"
+  loop: "{{ aether__exporters if aether_api_keys | default([]) is truthy else [] }}"
+  run_once: true
+  register: aether__exporter_secrets
+  no_log: true
+  failed_when: false  # it may not be installed yet
+  ignore_errors: true
+  ignore_unreachable: true
+
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:
     state: settled

@@ -88,6 +88,8 @@ def _change(cluster: Situation) -> list[Step]:
 
     chosen = {"restart": want.only or staying, "upgrade": want.outdated, "replace": want.misled}
     chosen["adopt"] = want.only
+    if want.maintenance:
+        chosen["restart"] = [i for i in chosen["restart"] if want.maintenance.get(i) != ""]
     change = Change(
         cluster.peers,
         restart=tuple(i for i in chosen.get(want.change, ()) if i not in cluster.restarted),
@@ -127,6 +129,9 @@ def _reason(cluster: Situation, step: Step, leader: str, steps: Sequence[Step]) 
     peers = "the peer list " + ", ".join(step.peers)
     if step.action == "stop":
         return "%s stops: it leaves the cluster." % node
+    if cluster.want.maintenance.get(node):
+        role = ", the leader" if node == leader else ""
+        return "%s%s: stop, %s, start." % (node, role, cluster.want.maintenance[node])
     if step.action == "join":
         return "%s starts with %s, and joins." % (node, peers)
     if node == leader and any(s.action == "join" and s.node not in listed for s in steps):

@@ -266,7 +266,9 @@ class Drain:
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
             self._scale(wanted)
-            minimums = {a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts}
+            minimums = {
+                a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts
+            }
             if minimums and not self.check_mode:
                 align_blueprints(self.session, minimums)
         else:

@@ -81,7 +81,7 @@ class Eviction:
             return str(error)
 
     def before_leader_stops(self) -> None:
-        """A new leader activates each entry that is LOADED, and may go by the blueprints' counts."""
+        """A new leader activates each LOADED entry, and may go by the blueprints' counts."""
 
         def all_are_activated(view: View) -> bool:
             return not any(i.state == LOADED and i.node != self.node for i in view.instances)
@@ -94,7 +94,10 @@ class Eviction:
     def keep_free(self) -> None:
         """While the member is stopped, lower counts unload nothing, and make room for the next."""
         with suppress(AetherError):
+            self._until(lambda view: all(i.node != self.node for i in view.instances))
             seen = self.session.observe().layout
+            if seen.on(self.node):
+                return
             others = len(seen.on_duty - {self.node})
             counts = {a: others for a, count in seen.targets.items() if count > others > 0}
             self._allow(counts)

@@ -247,8 +247,7 @@ class NodeChange:
         if leads:
             self.wait_for_another_leader()
         if self.not_drained and self.eviction and self.step.number < self.step.count:
-            if wait_until_gone(self.session, self.name, HANDOVER_TIMEOUT).succeeded:
-                self.eviction.keep_free()
+            self.eviction.keep_free()
         return done
 
     def stop_for_reboot(self, leads: bool) -> Data:
@@ -258,7 +257,7 @@ class NodeChange:
         return common_result(self.session, None, msg=text, changed=changed, unfinished=True)
 
     def start_after_reboot(self) -> Data:
-        """The boot has started the node with its previous files, which are needed for a rollback."""
+        """New files are written only now: the copies for a rollback do not survive a reboot."""
         written = self.on_host(state=None, report=False)
         started = self.as_it_is("restarted" if written["changed_files"] else "started")
         return {**started, **written, "changed": True}

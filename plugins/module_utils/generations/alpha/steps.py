@@ -22,7 +22,7 @@ class Step(plans.Step):
 
     ``numbers``: wanted instances and minimum of each slice before the first step.
 
-    Role aether_step adds ``graceful``, with the path of the ``mark`` and the ``timeout`` of a drain,
+    Role aether_step adds ``graceful``, with the ``mark`` and the ``timeout`` of a drain,
     and ``reboot``: a step with one has two tasks, ``before`` and ``after`` it.
     """
 

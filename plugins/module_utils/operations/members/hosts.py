@@ -52,6 +52,7 @@ def wanted(params: Options) -> Want:
     return Want(
         **{field.name: params[field.name] for field in fields(Want) if field.name in params},
         only=in_play,
+        maintenance={h["id"]: h["maintenance"] for h in hosts if "maintenance" in h},
         outdated=[h["id"] for h in reached if is_outdated(h)],
         unreachable=unreachable,
         limited=[i for i in unreachable if i not in in_play],
@@ -148,6 +149,8 @@ def obstacles(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
         for obstacle in host["seen"].get("obstacles") or ():
             text = "%s: %s" % (host["id"], obstacle["message"])
             refusals.append(Finding(obstacle["code"], text))
+    lockouts = dict.fromkeys(host["lockout"] for host in starting if host.get("lockout"))
+    refusals += [Finding("key_lockout", sentence) for sentence in lockouts]
     errors = dict.fromkeys(error for h in starting for error in h.get("errors") or ())
     return refusals + [Finding("configuration", error) for error in errors]
 

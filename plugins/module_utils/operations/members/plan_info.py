@@ -45,6 +45,7 @@ from .hosts import (
     with_hosts,
 )
 from .other_releases import later_releases, other_releases
+from .traffic import effect_on_clients
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
 ARGUMENT_SPEC: Data = {
@@ -64,6 +65,10 @@ ARGUMENT_SPEC: Data = {
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
 PASSING |= {"in_between", "replacing"}
 PATIENCE = 30.0
+NO_ROLLING_REBOOT = (
+    "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
+    " full_restart -e aether_reboot=always, which has a downtime."
+)
 
 
 class Planned(NamedTuple):
@@ -104,6 +109,7 @@ def run(params: Options, session: Session) -> Data:
     if refusals:
         plan = replace(plan, refusals=tuple(refusals), steps=())
     data = {**_as_data(want, plan, look, began or utc()), **compared}
+    data["summary"] += effect_on_clients(plan, hosts)
     data["generation"] = generation.name
     data["everyone"] = [h["host"] for h in hosts if h["seen"]]
     text = refused(refusals).message if refusals else " ".join(data["summary"])
@@ -126,6 +132,8 @@ def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Pl
         within = seconds_since(began) if want.change == "restart" else 0
         look, generation = _to_start(session, look, hosts, want.change)
         crosses = generation is not session.generation
+        if want.maintenance and not generation.node.RETURNS:
+            raise refused([Finding("no_rolling_reboot", NO_ROLLING_REBOOT)])
         plan = generation.members.plan(
             look, replace(want, restarted_within=within, crosses=crosses)
         )

@@ -7,14 +7,16 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from ...api.application import Requests
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled
 from ...cluster.answers import measure
+from ...cluster.plan import Plan
 from ...host.maintenance import EXPIRES_AFTER
 from ..session import Session
+from .hosts import Host
 from .serving import why_not_serving
 from .trial import application_of, applications
 
@@ -33,8 +35,24 @@ class Mark:
             self._touched = time.monotonic()
 
 
+def effect_on_clients(plan: Plan, hosts: Sequence[Host]) -> list[str]:
+    """Lines for a plan in which members stop one at a time."""
+    stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
+    stopping = [host for host in hosts if host["id"] in stops]
+    if plan.anew or not stopping:
+        return []
+    if not all(host.get("graceful") for host in stopping):
+        return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
+    if all(host["has_keeper"] for host in stopping):
+        return ["Each member leaves the load balancer and is drained before it stops."]
+    return [
+        "Each member is drained before it stops.",
+        "Without keepers there is no /ready for load balancers. Use keepers, or hooks.",
+    ]
+
+
 def with_traffic(params: Options, session: Session, change: Callable[[], Data]) -> Data:
-    """Run ``change`` while the other members are probed. A graceful step ends when its member serves.
+    """Probe the other members during ``change``. A graceful step ends when its member serves.
 
     Raises AetherError (``not_serving``).
     """

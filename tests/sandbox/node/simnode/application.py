@@ -17,6 +17,7 @@ import zipfile
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from .calls import Calls
 from .http import Request, Response
 
 MIGRATES_FOR = 0.8  # seconds
@@ -39,7 +40,24 @@ class Route(NamedTuple):
 
 class Application:
     def __init__(self, node):
-        self.node = node
+        self.node, self.calls = node, Calls(node)
+        self._forgotten: set[tuple[str, str]] = set()  # (artifact, node)
+
+    def placed(self, artifact: str, host: str, instance: dict[str, Any] | None) -> None:
+        """When a slice with routes leaves a node, all routes of that node are forgotten."""
+        if instance:
+            self._forgotten.discard((artifact, host))
+        elif self.node.switches.forgets_routes and ROUTE.search(self._manifest(artifact)):
+            self._forgotten |= {(other, host) for other, _ in self.node.store.items("target/")}
+
+    def _known(self, route: Route, hosts: list[str]) -> list[str]:
+        return [host for host in hosts if (route.artifact, host) not in self._forgotten]
+
+    def _called_by(self, artifact: str) -> list[str]:
+        """The wanted version of each slice that it calls."""
+        text = self._manifest(artifact, "META-INF/dependencies/").partition("[slices]")[2]
+        names = {line.rsplit(":", 1)[0] for line in text.split()}
+        return [a for a, _ in self.node.store.items("target/") if a.rsplit(":", 1)[0] in names]
 
     def routes(self) -> Iterator[tuple[Route, list[str]]]:
         """Each route with the nodes that serve it."""
@@ -56,8 +74,13 @@ class Application:
         """The application's port."""
         if (request.method, request.path) == ("GET", "/health"):
             return Response(200, {"status": "UP", "nodeId": self.node.id})
-        for route, _ in self.routes():
-            if route.matches(request):
+        for route, hosts in self.routes():
+            if route.matches(request) and (self.node.id in hosts or self._known(route, hosts)):
+                if self.node.leaving:
+                    return _problem(500, "Internal Server Error", "Local router not found")
+                for called in self._called_by(route.artifact):
+                    if not await self.calls.succeeds(called):
+                        return _problem(500, "Internal Server Error", "Target node departed")
                 fails = self.node.switches.app_errors
                 if fails and fails in route.artifact:
                     return _problem(500, "Internal Server Error", "it broke (simulated)")
@@ -71,10 +94,11 @@ class Application:
             {
                 "method": route.method,
                 "path": route.path.partition("{")[0].rstrip("/") + "/",
-                "nodes": nodes,
+                "nodes": self._known(route, nodes),
                 "security": route.security.upper(),
             }
             for route, nodes in self.routes()
+            if self._known(route, nodes)
         ]
         return {"routes": shown} if shown else {}
 
@@ -107,10 +131,10 @@ class Application:
             failed = bad and bad in entry["lastMigration"]
             await write({key: dict(entry, status="FAILED" if failed else "COMPLETED")})
 
-    def _manifest(self, artifact: str) -> str:
+    def _manifest(self, artifact: str, folder: str = "META-INF/slice/") -> str:
         try:
             with self._jar(artifact) as jar:
-                names = [n for n in jar.namelist() if n.startswith("META-INF/slice/")]
+                names = [n for n in jar.namelist() if n.startswith(folder)]
                 return "\n".join(jar.read(name).decode() for name in names)
         except KeyError:
             return ""

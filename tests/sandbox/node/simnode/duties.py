@@ -167,8 +167,10 @@ class Duties:
                 self.slices.failing.applied(name, [entry["artifact"] for entry in value["slices"]])
             elif kind == "target":
                 self.slices.believed.pop(name, None)
-            elif kind == "instance" and value is not None:
-                self._tell_instance(*name.rsplit("/", 1), value)
+            elif kind == "instance":
+                self.node.application.placed(*name.rsplit("/", 1), value)
+                if value is not None:
+                    self._tell_instance(*name.rsplit("/", 1), value)
 
     def _tell_instance(self, artifact, host, instance):
         details = {"artifact": artifact, "nodeId": host}

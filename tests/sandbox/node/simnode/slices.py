@@ -113,7 +113,8 @@ class SliceEngine:
         missing = max(0, target["instances"] - len(staying)) if self.failing.may_start(artifact) else 0
         for host in sorted(free, key=lambda h: (self._load(h, changes), h))[:missing]:
             changes["instance/%s/%s" % (artifact, host)] = {"state": "ACTIVATING", "at": node.store.phase}
-        for host in sorted(staying)[target["instances"]:]:
+        first = dict(pair.split("=") for pair in node.switches.unloads.split()).get(artifact.split(":")[1])
+        for host in sorted(staying, key=lambda h: (h == first, h))[target["instances"]:]:
             changes["instance/%s/%s" % (artifact, host)] = {"state": "UNLOADING", "at": node.store.phase}
 
     def rejected(self) -> Dict[str, Any]:

@@ -1,0 +1,163 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A graceful step on simulated nodes whose slices call each other, while a client asks."""
+
+import contextlib
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import eviction
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
+    node,
+    traffic,
+)
+from client import Repeated, failure
+from fakes import run
+from simnode.testing import SimCluster, with_application
+from slice_jars import slice_jar
+from test_node import Host
+
+THREE = ["n1", "n2", "n3"]
+CART, NEWS, TAX = ("org.example:%s:1.0.0" % name for name in ("cart", "news", "tax"))
+PATHS = {CART: "/cart", NEWS: "/news"}
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch, tmp_path):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+    monkeypatch.setattr(eviction, "STUCK_AFTER", 1.0)
+    monkeypatch.setattr(eviction, "INSTANCE_TIMEOUT", 2.0)
+
+
+@contextlib.contextmanager
+def shop(folder, paths=PATHS, **switches):
+    """Three members that each run every slice."""
+    with SimCluster(3, time_factor=0.04, forgets_routes=True, **switches) as made:
+        made.start_all(toml=with_application)
+        text = 'id = "org.example:shop:1.0.0"\n'
+        for artifact in (CART, NEWS, TAX):
+            name, calls = artifact.split(":")[1], [TAX] if artifact == CART else []
+            routes = [("GET", paths[artifact], "public")] if artifact in paths else []
+            jar = slice_jar(folder / name, artifact, routes=routes, calls=calls).read_bytes()
+            path = "/repository/org/example/%s/1.0.0/%s-1.0.0.jar" % (name, name)
+            made.request("PUT", "n1", path, jar)
+            text += '[[slices]]\nartifact = "%s"\ninstances = 3\n' % artifact
+        made.post("n1", "/api/blueprint", text)
+        made.wait(lambda: counts(made) == [(3, 3, 2)] * 3, "all instances")
+        yield made
+
+
+def counts(made):
+    """(active, wanted, minimum) of each slice."""
+    found = []
+    for entry in sorted(made.get("n3", "/api/slices")["slices"], key=lambda s: s["artifact"]):
+        active = [i for i in entry["instances"] if i["state"] == "ACTIVE"]
+        found.append((len(active), entry["targetInstances"], entry["minInstances"]))
+    return found
+
+
+class Client(Repeated):
+    """Asks every route on the members that stay in the balancer."""
+
+    def __init__(self, made, without):
+        ports = [made.nodes[i].settings.app_port for i in THREE if i != without]
+        super().__init__(["127.0.0.1:%d" % port for port in ports], every=0.02)
+        self.answers = []
+
+    def once(self):
+        self.answers += [failure(m, "GET", path) for m in self.members for path in PATHS.values()]
+
+
+def restart(made, name, graceful=True, timeout=0, say=None, **options):
+    """Returns the failures that a client has seen, and the result."""
+    step = {"action": "restart", "peers": THREE, "drain": True, "number": 1, "count": 3}
+    step["numbers"] = dict.fromkeys((CART, NEWS, TAX), (3, 2))
+    step["graceful"] = {"mark": "/mark", "timeout": timeout} if graceful else {}
+    options.update(on_host=Host(made, name, toml=with_application), progress=say)
+    with Client(made, name) as client:
+        result = run(node, made, name=name, state="restarted", step=step, **options)
+    assert client.answers
+    return list(filter(None, client.answers)), result
+
+
+def settled(made):
+    run(drain, made, state="settled")
+    return counts(made)
+
+
+def test_without_a_drain_calls_fail_on_the_other_members(tmp_path):
+    with shop(tmp_path) as made:
+        failures, _result = restart(made, "n2", graceful=False)
+    assert "Target node departed" in failures[0]
+
+
+def test_no_request_fails_and_the_counts_come_back(tmp_path):
+    with shop(tmp_path, forgets_scaling=True) as made:
+        for name in ("n2", "n1"):
+            failures, result = restart(made, name, check_path="/cart")
+            assert failures == []
+            assert result["probes"]["requests"] > result["probes"]["failed"] == 0
+        assert counts(made) == [(2, 2, 2)] * 3
+        assert settled(made) == [(3, 3, 2)] * 3
+        blueprint = made.get("n3", "/api/blueprint/org.example:shop:1.0.0")
+        assert [entry["instances"] for entry in blueprint["slices"]] == [3] * 3
+
+
+def test_routes_that_only_the_member_is_known_to_have_move_first(tmp_path):
+    with shop(tmp_path, unloads="cart=n1 news=n3") as made:
+        failures, result = restart(made, "n2")
+    drained = [a["path"][-2:] for a in result["actions"] if "/drain/" in a["path"]]
+    assert (failures, drained) == ([], ["n1", "n3", "n2"])
+
+
+def test_a_drain_that_would_lose_routes_is_left_out_once(tmp_path):
+    said = []
+    with shop(tmp_path, {**PATHS, TAX: "/tax"}, unloads="cart=n1 news=n2 tax=n3") as made:
+        restart(made, "n2", say=said.append)
+        assert any(eviction.LOSES_ROUTES in line for line in said)
+        assert counts(made) == [(2, 2, 2)] * 3  # so the next member has room
+        assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
+    make_room, calls = eviction.Eviction._make_room, []
+
+    def interfering(self, wanted):
+        make_room(self, wanted)
+        calls.append(sorted(wanted))
+        if len(calls) == 1:
+            made.autoscale("n1", TAX, 3)  # which raises the minimum, too
+
+    monkeypatch.setattr(eviction.Eviction, "_make_room", interfering)
+    with shop(tmp_path) as made:
+        assert restart(made, "n2")[0] == []
+        assert calls[1:] == [[TAX]]
+        assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_stale_entries_do_not_hold_it_up(tmp_path):
+    with shop(tmp_path, ghosts=True) as made:
+        said = []
+        assert restart(made, "n2", timeout=10, say=said.append)[0] == []
+    assert not any("without a complete drain" in line for line in said)
+
+
+def test_a_drain_that_never_ends_is_given_up(tmp_path):
+    with shop(tmp_path, stuck_drain=True) as made:
+        said = []
+        assert restart(made, "n2", timeout=0.5, say=said.append)[1]["node"]["healthy"]
+        assert any("n2 stops without a complete drain" in line for line in said)
+        assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_a_member_that_does_not_serve_stops_the_play(tmp_path, monkeypatch):
+    monkeypatch.setattr(traffic, "SERVES_WITHIN", 0.5)
+    with shop(tmp_path) as made, pytest.raises(AetherError, match="/cart answers 500") as caught:
+        made.defaults["app_errors"] = "cart"  # from the next start on
+        restart(made, "n2", check_path="/cart")
+    assert caught.value.kind == "not_serving"
