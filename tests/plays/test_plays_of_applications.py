@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 import json
+import re
 import sys
 
 import pytest
 import test_adopt
 import test_plays_of_members
 import test_recover
+from client import Requests
 from lab import Lab
 from readme import CART, commands
 from slice_jars import slice_jar
@@ -49,6 +51,17 @@ def test_deploy(lab, play):
 def test_scale_slices(lab, play):
     play.works(MEMBERS)
     assert lab.active("n1") == 3
+
+
+def test_rolling_reboot(lab, play):
+    """Gracefully, behind HAProxy. tests/faults/test_maintenance.py reboots all hosts."""
+    play.options += ["--limit", "n1"]
+    graceful = {"aether_graceful": True, "aether_check_path": "/notes/count"}
+    before = lab.pool.init_pid("n1")
+    with Requests([lab.ips[host] + ":8070" for host in MEMBERS], "/notes/count") as requests:
+        text = play.works(MEMBERS, **graceful)
+    assert requests.failures == [] and lab.pool.init_pid("n1") != before
+    assert lab.active("n2") == 3 and re.search(r"\b0 of \d+ probes of /notes/count failed", text)
 
 
 def test_slices(play):

@@ -132,7 +132,8 @@ argument_specs:
         type: path
         default: ""
         description: >-
-          A file of tasks on the controller. They run on each host before its member changes, and know C(aether_member) and C(aether_action).
+          A file of tasks on the controller. They run on each host before its member changes, and know C(aether_member),
+          C(aether_action) and C(aether_hook).
       aether_after_member:
         type: path
         default: ""

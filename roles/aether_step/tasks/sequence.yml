@@ -9,6 +9,7 @@
 
     - name: Run the tasks of aether_before_member
       ansible.builtin.include_tasks: "{{ aether_before_member | expanduser | realpath }}"
+      vars: {aether_hook: before}
       when: aether__has_before_hook
 
     # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
@@ -38,6 +39,7 @@
 
     - name: Run the tasks of aether_after_member
       ansible.builtin.include_tasks: "{{ aether_after_member | expanduser | realpath }}"
+      vars: {aether_hook: after}
       when: aether__has_after_hook
 
     - name: Note that the step has succeeded
