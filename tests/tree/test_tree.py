@@ -71,6 +71,7 @@ def test_every_role_has_a_readme_and_an_argument_spec_that_names_its_defaults():
 
 # Given from one play to another, which no user does.
 BETWEEN_PLAYS = {"aether_play"}
+FOR_HOOKS = {"aether_action", "aether_hook", "aether_member"}
 
 
 def test_every_variable_is_described_and_every_description_is_of_one_that_is_read():
@@ -87,7 +88,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     not_only_variables |= {p.name.partition(".")[0] for p in (ROOT / "roles").glob("*/[ft]*/*") if p.parent.name in ("files", "templates")}
     metrics = (ROOT / "roles" / "aether_monitoring" / "files" / "exporter" / "metrics.py").read_text(encoding="utf-8")
     not_only_variables |= set(re.findall(r'^ +"(aether_[a-z_]+)": ', metrics, re.M))
-    read, described = set(), set(of_roles) | set(of_plays) | BETWEEN_PLAYS
+    read, described = set(), set(of_roles) | set(of_plays) | BETWEEN_PLAYS | FOR_HOOKS
     for path in tracked():
         place = path.relative_to(ROOT).parts
         if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2") or path.name == "former_names.py":

@@ -21,10 +21,11 @@
   when: aether_upgrade_packages | bool and aether__uses_dnf and not ansible_check_mode
 
 - name: Run the tasks of aether_maintenance_tasks
-  ansible.builtin.include_tasks: "{{ aether_maintenance_tasks | expanduser | realpath }}"
+  ansible.builtin.include_tasks:
+    file: "{{ aether_maintenance_tasks | expanduser | realpath }}"
   when: aether_maintenance_tasks | default('', true) | length > 0
 
-- name: Ask the system whether it requires a reboot
+- name: Ask the system whether a reboot is required
   ansible.builtin.import_tasks: required.yml
   when: aether_reboot == 'if_required'
 

@@ -7,7 +7,7 @@
   ansible.builtin.import_tasks: system.yml
   when: aether_upgrade_packages | bool or aether_reboot == 'if_required'
 
-- name: Ask the system whether it requires a reboot
+- name: Ask the system whether a reboot is required
   ansible.builtin.import_tasks: required.yml
   when: aether_reboot == 'if_required'
 

@@ -2,13 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Take the member out of service, change it, and bring it back
+- name: Change the member while out of service
   block:
     - name: Take the member out of the load balancer
       ansible.builtin.import_tasks: mark.yml
 
     - name: Run the tasks of aether_before_member
-      ansible.builtin.include_tasks: "{{ aether_before_member | expanduser | realpath }}"
+      ansible.builtin.include_tasks:
+        file: "{{ aether_before_member | expanduser | realpath }}"
       vars: {aether_hook: before}
       when: aether__has_before_hook
 
@@ -35,10 +36,12 @@
       when: aether__has_before_hook or aether__drains
 
     - name: Change the member, or reboot its host
-      ansible.builtin.include_tasks: "{{ 'reboot' if aether_action == 'reboot' else 'change' }}.yml"
+      ansible.builtin.include_tasks:
+        file: "{{ 'reboot' if aether_action == 'reboot' else 'change' }}.yml"
 
     - name: Run the tasks of aether_after_member
-      ansible.builtin.include_tasks: "{{ aether_after_member | expanduser | realpath }}"
+      ansible.builtin.include_tasks:
+        file: "{{ aether_after_member | expanduser | realpath }}"
       vars: {aether_hook: after}
       when: aether__has_after_hook
 

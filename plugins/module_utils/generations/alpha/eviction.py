@@ -198,9 +198,12 @@ class Eviction:
             is_over = empty.has_lasted(not left, EMPTY_AFTER)
             if not left:
                 return is_over or view.lifecycle.get(member) == DECOMMISSIONED, ""
-            is_stuck = bool(without_room(view, member)) or not is_off_duty(view)
+            crowded = without_room(view, member).keys()
+            is_stuck = bool(crowded) or not is_off_duty(view)
+            # The leader takes a stale entry for an instance, and moves nothing else before it.
+            patience = EMPTY_AFTER if crowded - left else STUCK_AFTER
             text = "%s still runs %s." % (member, some([short(a) for a in sorted(left)]))
-            return is_stuck and time.monotonic() - moved > STUCK_AFTER, text
+            return is_stuck and time.monotonic() - moved > patience, text
 
         if not is_off_duty(self._view()):
             self._write(v1.drain(member), "drain %s" % member, is_off_duty)
