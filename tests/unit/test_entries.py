@@ -120,3 +120,11 @@ def test_an_entry_for_a_node_that_shows_none_of_its_own(monkeypatch, shown_by, u
         monkeypatch.setattr(entries, "time", SimpleNamespace(monotonic=lambda now=second: now))
         seen = known.corrected(views)
     assert bool(seen[2].instances) == stays
+
+
+@pytest.mark.parametrize(("peers", "is_kept"), [("n1 n2 n3", False), ("n1 n2 n3 n4", True)])
+def test_one_member_alone_shows_an_instance_on_a_node_that_has_left(monkeypatch, peers, is_kept):
+    monkeypatch.setattr(entries, "PROVEN_AFTER", 0.0)
+    shown = {"n1": (Instance(CART, "n4", "UNLOADING"),), "n2": (), "n3": ()}
+    views = [View(n, n, n, peers=frozenset(peers.split()), instances=i) for n, i in shown.items()]
+    assert bool(entries.Entries().corrected(views)[0].instances) == is_kept

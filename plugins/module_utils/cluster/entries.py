@@ -64,13 +64,15 @@ class Entries:
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         # Only a member that shows an instance of its own is asked what it has loaded.
         idle = {v.id for v in views if _shows_none_of_its_own(v)}
+        connected = {peer for view in views for peer in view.peers}
+        departed = {e.node for e in told if connected and e.node not in connected}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
             runs, age = entry.artifact in loaded.get(entry.node, ()), now - self._since[entry]
             is_stray = 2 * count <= answering or entry.artifact in self.unwanted
-            is_told = entry.node in loaded or entry.node in idle and is_stray
+            is_told = entry.node in loaded or entry.node in idle | departed and is_stray
             # Such an entry may come and go, or change its state, so its own age says nothing.
             is_overdue = now - self._unwanted_since.get(entry.artifact, now) >= OLD_AFTER
             if is_overdue and is_told and (state in LEAVING or not runs):
@@ -84,7 +86,7 @@ class Entries:
                 continue
             if state == ACTIVE and 2 * count > answering:
                 self.missing[place] = age
-            is_gone = state == ACTIVE or entry.artifact in self.unwanted
+            is_gone = state == ACTIVE or entry.artifact in self.unwanted or entry.node in departed
             is_proven = place in self.started if runs else is_gone
             if age >= OLD_AFTER or is_proven and age >= PROVEN_AFTER:
                 true[entry] = [replace(entry, state=ACTIVE)] if runs else []

@@ -21,7 +21,7 @@ from .machine import read_text
 from .running import ENVIRONMENT_FILES, MARK, UNIT, USED_IDS
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
-PROGRAMS = ("current", "booting.py", "note-id.sh")  # beside the releases
+PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance")  # beside the releases
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 NOTES = ("drains", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)

@@ -32,6 +32,7 @@ from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY
 from ...cluster.placement import unsettled
+from ...cluster.report import short
 from ...operations.session import Session, common_result
 from ...operations.through import ask, key_refusals, write_through
 from .host_notes import HostNotes
@@ -265,7 +266,8 @@ class Drain:
                 if now == counts["to"] != before:  # else something has changed it since
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
-            self._scale(wanted)
+            for artifact, count in wanted.items():  # many starts at once leave stale entries
+                self._scale({artifact: count})
             minimums = {
                 a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts
             }
@@ -342,7 +344,9 @@ class Drain:
             self._write(request, why, partial(self._shows, {artifact: instances}))
 
         def lacks() -> list[str]:
-            return unsettled(self.look, wanted) if self._shows(wanted) else ["a member is late"]
+            late = [a for a in wanted if unsettled(self.look, [a])]
+            moving = ["%s goes to %d instances" % (short(a), wanted[a]) for a in late]
+            return moving if self._shows(wanted) else ["a member is late"]
 
         if wanted and not self.check_mode:
             waited = self._until(lacks, PATIENCE)

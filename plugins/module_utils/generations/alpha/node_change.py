@@ -145,6 +145,8 @@ class NodeChange:
         stops = arguments["state"] in ("stopped", "restarted")
         if self.session.history and not self.session.check_mode and stops:
             self.session.history.stops(self.name)
+        if arguments["state"] is None:  # only its files change
+            del arguments["state"]
         done = self.run_on_host("aether_service", arguments)
         if done.get("failed") or done.get("unreachable"):
             text = "%s: %s" % (self.name, str(done.get("msg", "the host does not answer")).strip())
