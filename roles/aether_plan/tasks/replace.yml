@@ -72,13 +72,15 @@
   run_once: true
   when: aether__old.last_id | default('') | length > 0
 
-- name: Check that the plan accepts the successor
-  pragmatica.aether.aether_plan_info:
-    change: replace
-    to_fence: true
-    confirmed_dead: "{{ aether__gone }}"
+- name: Refuse a successor with another cluster secret
+  ansible.builtin.assert:
+    that: aether__old.secret_digest in ['', aether_cluster_secret | default('') | string | trim(aether__file_ends) | hash('sha256')]
+    fail_msg: >-
+      No changes were made. {{ aether_replace }} runs with another aether_cluster_secret than the inventory has, so its
+      successor could not connect. Put the previous secret back. Only full_restart changes it. [other_secret]
+    quiet: true
   vars:
-    aether__options: [aether_replace, aether_allow_overload]
+    aether__file_ends: "\uFEFF\r\n"  # the node gets the secret without them
   run_once: true
   when: aether__old.last_id | default('') | length > 0
 
