@@ -120,7 +120,7 @@ def test_releases_are_downloaded_verified_and_upgraded_to(lab, served, tmp_path)
     assert state_of(lab) == before and not list((tmp_path / "downloads").glob("*.jar"))
 
     for host in THREE:
-        lab.pool.exec(host, "mkdir", "-p", "/opt/aether/releases/zero")
+        lab.pool.exec(host, "mkdir", "-p", "/opt/aether/releases/000000000000")
     with lab.witness() as witness:
         lab.play("upgrade", THREE, **given("two", aether_keep_releases=2))
     lab.judge(witness)

@@ -86,6 +86,8 @@ def test_the_unit_says_where_the_files_are_and_all_of_them_go(host, api):
     host.install(api=api)
     host.write("aether.former")
     host.write("lib/aether/.rolling")  # of the first release
+    (host.root / "lib/aether/.m2").mkdir()
+    (host.root / "lib/aether/.m2/repository").symlink_to(host.root / "lib/aether/repository")
     host.write("elsewhere/repository/other.jar")
     part = host.node(data_dir=str(host.root / "elsewhere"))
     assert part.facts["fresh_ids"] is (api == "rc4")

@@ -29,7 +29,16 @@ from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
 from .belonging import has_fresh_ids, node_id_of, peers_of
 from .foreign_node import COPIES, RECORD
 from .machine import read_text
-from .ownership import CERTIFICATES, FOLDERS, OF_NODE, PROGRAMS, RELEASE, entries, inside, is_own
+from .ownership import (
+    CERTIFICATES,
+    FOLDERS,
+    PROGRAMS,
+    RELEASE,
+    entries,
+    files_of_node,
+    inside,
+    is_own,
+)
 from .running import ENVIRONMENT_FILES, FENCE, UNIT, foreign
 from .shared_file import with_lines
 
@@ -116,7 +125,7 @@ class Installation:
         releases = inside(install, "releases/" + RELEASE)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
             return Part(service, has_unit=False, facts=part.facts)
-        own = set(inside(data, *OF_NODE)).difference(_before_adopt(service))
+        own = set(files_of_node(data)).difference(_before_adopt(service))
         if os.path.exists(COPIES % service):  # the user is older than the collection's files
             part.stays += [COPIES % service, "the user " + named["user"]]
             part.files += filter(os.path.exists, [RECORD % service])

@@ -27,7 +27,7 @@ STORES = ("repository", "storage")  # others may have folders with these names, 
 NOTES = ("drains", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)
 OF_NODE = (*STORES, *NOTES, "hs_err_pid*.log", "java_pid*.hprof")
 CERTIFICATES = ("ca.pem", "node.pem", "node.key")
-OWN = (*OF_NODE, *PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
+OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
 
 
 def is_own(path: str) -> bool:
@@ -42,6 +42,15 @@ def inside(folder: str, *patterns: str) -> list[str]:
 
 def entries(folder: str) -> list[str]:
     return inside(folder, "*", ".*")
+
+
+def files_of_node(folder: str) -> list[str]:
+    """In its data folder. ``.m2`` counts if it has only the link that jar_folder.py makes."""
+    maven = os.path.join(folder, ".m2")
+    link = Path(maven, "repository")
+    is_linked = link.is_symlink() and link.readlink() == Path(folder, "repository")
+    is_ours = is_linked and len(entries(maven)) == 1
+    return inside(folder, *OF_NODE) + ([maven] if is_ours else [])
 
 
 def owner_of(path: str) -> int:
@@ -61,7 +70,7 @@ def files_of_others(folder: str, given: Mapping[str, Any]) -> list[str]:
 
     In a dedicated folder, files of root and of the folder's owner were put there for the node.
     """
-    own = set(inside(folder, *OWN, "lost+found"))
+    own = {*files_of_node(folder), *inside(folder, *OWN, "lost+found")}
     if not os.path.exists(UNIT % given["service"]):
         own -= set(inside(folder, *STORES))
     places = [Path(given[name]) for name in (*FOLDERS, "state_dir") if name in given]

@@ -15,7 +15,7 @@ from typing import Any
 
 from .installation import named_in, read_json
 from .machine import read_text
-from .ownership import OF_NODE, entries, inside, is_own, owner_of
+from .ownership import entries, files_of_node, inside, is_own, owner_of
 from .running import ENVIRONMENT_FILES, UNIT
 from .shared_file import with_lines
 
@@ -67,7 +67,7 @@ def _lines_of_others(path: str) -> set[str]:
 
 def _of_user(old: Mapping[str, str]) -> Iterator[str]:
     paths = {*entries(old["data_dir"]), *entries(old["config_dir"])}
-    paths -= {*inside(old["data_dir"], *OF_NODE), old["config_dir"] + "/aether.toml"}
+    paths -= {*files_of_node(old["data_dir"]), old["config_dir"] + "/aether.toml"}
     with suppress(KeyError):
         number = pwd.getpwnam(old["user"]).pw_uid
         owned = [path for path in sorted(paths) if owner_of(path) == number]

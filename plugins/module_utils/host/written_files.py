@@ -24,7 +24,7 @@ from ..basics.errors import with_code
 from ..basics.options import options, required
 from .machine import read_text
 from .obstacles import is_seen
-from .ownership import OF_NODE, change_owner, inside, owner_of
+from .ownership import change_owner, files_of_node, owner_of
 from .shared_file import with_lines
 from .writable import why_no_file
 
@@ -98,7 +98,7 @@ def _follow_user(repository: File) -> None:
     path = repository["path"]
     user, group = pwd.getpwnam(repository["owner"]).pw_uid, grp.getgrnam(repository["group"]).gr_gid
     if owner_of(path) != user:
-        change_owner(inside(os.path.dirname(path), *OF_NODE), owner_of(path), user, group)
+        change_owner(files_of_node(os.path.dirname(path)), owner_of(path), user, group)
 
 
 class WrittenFiles:
