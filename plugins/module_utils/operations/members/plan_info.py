@@ -108,8 +108,7 @@ def run(params: Options, session: Session) -> Data:
         more["warnings"] = warnings
     if refusals:
         plan = replace(plan, refusals=tuple(refusals), steps=())
-    data = {**_as_data(want, plan, look, began or utc()), **compared}
-    data["summary"] += effect_on_clients(plan, hosts)
+    data = {**_as_data(want, plan, look, hosts, began or utc()), **compared}
     data["generation"] = generation.name
     data["everyone"] = [h["host"] for h in hosts if h["seen"]]
     text = refused(refusals).message if refusals else " ".join(data["summary"])
@@ -190,9 +189,9 @@ def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
     return [Finding("no_place", sentence % (a, n, left, a, left)) for a, n in crowded]
 
 
-def _as_data(want: Want, plan: Plan, look: Look, began: str) -> Data:
+def _as_data(want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: str) -> Data:
     """The plan as roles and filters read it."""
-    summary = plan.summary()
+    summary = plan.summary() + effect_on_clients(plan, hosts)
     if plan.steps and want.change == "restart":
         text = (
             "This restart began at %s, and members that have started since then are left out. If"
