@@ -13,9 +13,11 @@ from __future__ import annotations
 from typing import Any
 
 from ansible import context
-from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.callback import CallbackBase
-from ansible.utils.vars import load_extra_vars
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.variables import (
+    extra_variables,
+    variables_in_play,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory_check import own_variables
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
     NAMES,
@@ -40,10 +42,8 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         play.vars.update(corrected({n: play.vars[n] for n in NAMES if n in play.vars}))
-        given = load_extra_vars(DataLoader())  # the dictionary that Ansible itself uses
-        hostvars = (
-            play.get_variable_manager().get_vars(play=play).get("hostvars") if given else None
-        )
+        given = extra_variables()  # the dictionary that Ansible itself uses
+        hostvars = variables_in_play(play).data.get("hostvars") if given else None
         if hostvars:  # not in a play without hosts
             names = own_variables(context.CLIARGS.get("args", ()))
             correct_answers(given, names, hostvars)

@@ -23,6 +23,9 @@ from ansible import context
 from ansible.release import __version__
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import Redactor
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import change_report
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.results import (
+    parts_of,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.known_secrets import known_secrets
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
@@ -32,7 +35,6 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results imp
     TaskResults,
     module_of,
     name_of,
-    parts_of,
 )
 
 PAUSE = 3.0  # seconds between two writes without news

@@ -12,15 +12,12 @@ from __future__ import annotations
 
 import atexit
 import os
-import shlex
 import signal
 import sys
 import threading
 import time
 import traceback
-from collections.abc import Mapping
 from contextlib import suppress
-from types import SimpleNamespace
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -29,10 +26,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.endin
     SIGNALS,
     end_with_parent,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.other_hosts import (
-    connect,
-    run_script,
-    use_become,
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.remote_host import (
+    action_for,
+    other_host,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.results import (
+    parts_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.variables import (
+    Rendered,
+    rendered_in_task,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import (
     has_tasks,
@@ -41,12 +44,9 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import (
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import (
     TaskResults,
-    parts_of,
 )
 
 PATIENCE = 10.0  # seconds for all hosts together
-# Everybody can read the file, and only root can remove it.
-COMMAND = '! grep -qsF \'"run": "%s"\' %s || rm -f %s'
 LEFT = "%s cannot be reached. If the lock of this run is left there, it expires by itself."
 
 WAITS = "The lock is returned when the last task has ended. It may have to start a member again."
@@ -137,14 +137,15 @@ class CallbackModule(TaskResults):
         time.sleep(pause)
         if not self._is_last():
             return
-        action = SimpleNamespace(_task=self._task, _play_context=self._context)
-        self._task = None
+        action = action_for(self._task, self._context)
+        task, self._task = self._task, None
         known, template = self.variables()
         hosts = known["groups"].get(template(known.get("aether_group", "aether_nodes")), ())
+        variables = {host: rendered_in_task(known["hostvars"], host, task) for host in hosts}
         deadline = time.monotonic() + PATIENCE
 
         def ask(host: str) -> bool:
-            return has_returned(action, host, known["hostvars"][host])
+            return has_returned(action, host, variables[host])
 
         try:  # a host that has died may hang for minutes
             returned = ask_at_once(ask, hosts, PATIENCE)
@@ -155,15 +156,12 @@ class CallbackModule(TaskResults):
             self._warn(LEFT % ", ".join(left))
 
 
-def has_returned(action: Any, host: str, variables: Mapping[str, Any]) -> bool:
+def has_returned(action: Any, host: str, variables: Rendered) -> bool:
     """Whether the host does not have the lock of this run any more."""
-    path = shlex.quote(str(variables.get("aether_lock_path", "/run/aether.lock")))
-    script = COMMAND % (name_of(os.getpid()), path, path)
     try:
-        connection = connect(action, host, variables)
-        if run_script(connection, script)[0] == 0:
-            return True
-        use_become(action, connection, variables)
-        return bool(run_script(connection, script)[0] == 0)
+        path = str(variables.get("aether_lock_path", "/run/aether.lock"))
+        options = {"state": "freed", "path": path, "run": name_of(os.getpid())}
+        result = other_host(action, host, variables).run("pragmatica.aether.aether_lock", options)
+        return not result.get("failed")
     except (AnsibleError, OSError):
         return False

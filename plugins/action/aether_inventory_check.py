@@ -14,12 +14,12 @@ from typing import Any
 from ansible import context
 from ansible.errors import AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
-from ansible.parsing.dataloader import DataLoader
 from ansible.plugins.action import ActionBase
-from ansible.utils.vars import load_extra_vars
 
 from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils import inventory_check as check
+from ..plugin_utils.ansible_compat.support import lacking
+from ..plugin_utils.ansible_compat.variables import extra_variables, raw_variables
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
 from ..plugin_utils.command import Command
@@ -57,8 +57,9 @@ class ActionModule(ActionBase):
         tags = (self._variables.get(name) or () for name in names)
         playbooks = context.CLIARGS.get("args", ())
         only_command = boolean(self._task.args.get("only_command") or False)
-        if too_old():
-            yield too_old()
+        unsupported = too_old() or lacking(self, self._variables.get("hostvars"))
+        if unsupported:
+            yield unsupported
         elif check.leaves_out_everything(self._task.tags, *tags):
             # A larger playbook may leave out the cluster on purpose.
             if set(self._task.tags) <= {"always"} and check.only_this_collection(playbooks):
@@ -79,7 +80,7 @@ class ActionModule(ActionBase):
                     "no_hosts",
                 )
                 return
-            given = load_extra_vars(DataLoader())
+            given = extra_variables()
             command = Command(context.CLIARGS, sys.argv, given, self._inventory, self._hosts)
             yield from command.refusals()
             self._warnings += command.warnings
@@ -117,7 +118,7 @@ class ActionModule(ActionBase):
         names = set()
         former = {n: m for n, m in VARIABLES.items() if CHANGE_OF.get(n) in (None, self._change)}
         for host in dict.fromkeys([*self._hosts, *others]):
-            given, variables = inventory.hostvars.raw_get(host), inventory.variables_of(host)
+            given, variables = raw_variables(inventory.hostvars, host), inventory.variables_of(host)
             names |= set(given)
             found, group = present(former, variables), variables.get("aether_group") or ""
             if cluster_group(group, groups, host, "aether_user_group" in given) != (group or GROUP):

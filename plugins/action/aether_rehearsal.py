@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 import tempfile
@@ -16,18 +15,21 @@ from typing import Any
 
 from ansible.plugins.action import ActionBase
 
+from ..module_utils.basics.checksums import checksum_of
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.times import stamp
 from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host.node_jar import of_jar
+from ..plugin_utils.ansible_compat.connections import use_pipelining
+from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.change_report import why_not_writable
 from ..plugin_utils.inventory import Inventory
 from ..plugin_utils.jobs import job_of
-from ..plugin_utils.other_hosts import needs_terminal, run_script, use_pipelining
 from ..plugin_utils.plain import plain
+from ..plugin_utils.reasons import reason
 from ..plugin_utils.rehearsal import Rehearsal
-from ..plugin_utils.runs import belong_to_run
+from ..plugin_utils.runs import part_of_run
 from ..plugin_utils.variables import Variables, refusing, value_of
 
 NO_FOLDER = (
@@ -38,9 +40,9 @@ NO_FOLDER = (
 class ActionModule(ActionBase):
     _supports_check_mode = False
 
+    @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        belong_to_run()
         variables = Inventory(task_vars, self._templar.template).here
         try:
             return self._rehearse(plain(self._task.args), variables, task_vars)
@@ -56,19 +58,22 @@ class ActionModule(ActionBase):
         if wrong:
             text = "The controller cannot write to %s: %s. Set aether_bundle_dir."
             raise AetherError("bad_input", text % (folder, wrong))
-        rehearsal, content = Rehearsal(variables, api), Path(jar).read_bytes()
-        options, sha256 = refusing(rehearsal.options)(), hashlib.sha256(content).hexdigest()
+        rehearsal, host = Rehearsal(variables, api), RemoteHost(self, task_vars)
+        options, sha256 = refusing(rehearsal.options)(), checksum_of(jar, "sha256")
         options["nodes"] = json.dumps(options["nodes"])  # one value, which no log shows
         use_pipelining(self)  # else a kill would leave the module on the host
-        self._task.environment = [*(self._task.environment or ()), {"TMPDIR": rehearsal.folder}]
+        environment = self._task.environment
         try:
-            sent = self._send(rehearsal.receiving(), content)
-            if sha256 not in sent["stdout"]:
-                why = sent["stderr"].strip() or "it has not arrived whole."
-                raise AetherError("no_scratch", NO_FOLDER % (variables.host, why))
+            sent = _send(host, Path(jar), rehearsal)
+            if sent.get("failed"):
+                raise AetherError(
+                    "no_scratch", NO_FOLDER % (variables.host, " ".join(reason(sent)))
+                )
+            self._task.environment = [*(environment or ()), {"TMPDIR": rehearsal.folder}]
             result: Data = self._execute_module(None, options, task_vars=task_vars)
         finally:
-            self._low_level_execute_command("systemctl stop " + rehearsal.name)
+            self._task.environment = environment
+            host.run("ansible.builtin.command", {"argv": ["systemctl", "stop", rehearsal.name]})
         result.pop("invocation", None)
         if "rows" not in result:
             return result
@@ -77,11 +82,19 @@ class ActionModule(ActionBase):
         result["warnings"] = [*result.get("warnings", ()), *job.warnings(path, "aether_bundle_dir")]
         return {**result, "release": name, "path": path, "msg": _verdict(name, result, path)}
 
-    def _send(self, script: str, data: bytes) -> Data:
-        if not needs_terminal(self._connection):
-            return dict(self._low_level_execute_command(script, in_data=data))
-        _code, *said = run_script(self._connection, script, in_data=data)
-        return dict(zip(("stdout", "stderr"), (text.decode(errors="replace") for text in said)))
+
+def _send(host: RemoteHost, jar: Path, rehearsal: Rehearsal) -> Data:
+    """Make the folder of the rehearsal, with the JAR. Returns the result of the last module."""
+    with host.temporary_folder() as folder:
+        source = os.path.join(folder, "node.jar")
+        host.put(jar, source)
+        command = {"argv": rehearsal.holding(), "expand_argument_vars": False}
+        held = host.run("ansible.builtin.command", command)
+        if held.get("failed"):
+            return held
+        target = rehearsal.folder + "/current/aether-node.jar"
+        copy = {"src": source, "dest": target, "mode": "0644", "checksum": checksum_of(jar, "sha1")}
+        return host.run("ansible.builtin.copy", copy)
 
 
 def _release_of(jar: str, variables: Variables) -> tuple[str, str]:

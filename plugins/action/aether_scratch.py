@@ -12,8 +12,8 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, explain, with_code
 from ..module_utils.host.scratch import last_words
+from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.inventory import Inventory
-from ..plugin_utils.other_hosts import use_pipelining
 from ..plugin_utils.plain import plain
 from ..plugin_utils.reasons import reason
 from ..plugin_utils.scratch_node import ScratchNode

@@ -34,9 +34,10 @@ from ansible import constants as C
 from ansible import context
 from ansible.plugins.callback.default import CallbackModule as Default
 
+from ..plugin_utils.ansible_compat.results import parts_of
 from ..plugin_utils.plain import plain
 from ..plugin_utils.reasons import reason
-from ..plugin_utils.task_results import module_of, name_of, parts_of
+from ..plugin_utils.task_results import module_of, name_of
 
 try:
     from rich.console import Console

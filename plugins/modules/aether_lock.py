@@ -136,12 +136,11 @@ ARGUMENT_SPEC = {
     **options(doing="", boot="", run="", owner=""),
     **options("path", path="/run/aether.lock"),
 }
-ALWAYS = {"changed": False, "expiring": []}
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    module.exit_json(**ALWAYS, **change_lock(module, **module.params))
+    module.exit_json(changed=False, expiring=[], **change_lock(module, **module.params))
 
 
 if __name__ == "__main__":

@@ -9,36 +9,40 @@ The module reaches only the members' API from there. The controller reaches the 
 
 from __future__ import annotations
 
-import base64
 import json
-from collections.abc import Callable
+import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
 
-from ..module_utils.basics.errors import AetherError, Data
-from ..module_utils.host.jar_folder import checksums_in, path_of
+from ansible import constants as C
+
+from ..module_utils.basics.errors import AetherError
 from ..module_utils.operations.applications.jars import sha1_of
 from ..module_utils.saving import saved
-from .host_disks import HostDisks
+from .ansible_compat.remote_host import RemoteHost
+from .host_disks import HostDisks, fetch_file
 
 
 class CarriedJars:
-    """``slurp``: path -> the result of the module of that name, on the host of the task."""
+    """``host``: that of the task."""
 
-    def __init__(self, disks: HostDisks, slurp: Callable[[str], Data], check_mode: bool):
-        self._disks, self._slurp, self._check_mode = disks, slurp, check_mode
+    def __init__(self, disks: HostDisks, host: RemoteHost, check_mode: bool):
+        self._disks, self._host, self._check_mode = disks, host, check_mode
         self.changed = False
 
     def of_state(self, path: str) -> None:
         """Those of a saved state that a host lacks. The module says if the state is damaged."""
         try:
-            artifacts = json.loads(self._read("%s/%s" % (path, saved.STATE)))["artifacts"]
+            with self._fetched("%s/%s" % (path, saved.STATE)) as file:
+                artifacts = json.loads(file.read_bytes())["artifacts"]
             wanted = {name: entry["sha1"] for name, entry in artifacts.items()}
-        except (ValueError, LookupError, TypeError, AttributeError):
+        except (OSError, ValueError, LookupError, TypeError, AttributeError):
             return
         for artifact, known in self._checksums(list(wanted)).items():
             nodes = [node for node, sha1 in known.items() if not sha1]
-            data = self._read(str(saved.jar_in(path, artifact))) if nodes else b""
-            if sha1_of(data) == wanted[artifact]:
-                self._store(artifact, data, nodes)
+            if nodes:
+                self._carry(artifact, str(saved.jar_in(path, artifact)), wanted[artifact], nodes)
 
     def of_file(self, artifact: str, path: str, sha1: str, overwrite: bool) -> bool:
         """Returns whether the host of every member has it. Raises AetherError."""
@@ -50,30 +54,39 @@ class CarriedJars:
                 " overwrite: true."
             )
             raise AetherError("other_content", text % artifact)
-        if nodes:
-            data = self._read(path)
-            if sha1_of(data) != sha1:
-                return False
-            self._store(artifact, data, nodes)
+        if nodes and not self._carry(artifact, path, sha1, nodes):
+            return False
         return set(known) == set(self._disks.folders)
 
-    def _read(self, path: str) -> bytes:
-        return base64.b64decode(self._slurp(path).get("content", ""))
+    @contextmanager
+    def _fetched(self, path: str) -> Iterator[Path]:
+        with tempfile.TemporaryDirectory(dir=C.DEFAULT_LOCAL_TMP) as folder:
+            file = Path(folder, "fetched")
+            fetch_file(self._host, path, file)
+            yield file
 
     def _checksums(self, artifacts: list[str]) -> dict[str, dict[str, str]]:
         """Artifact -> node -> SHA-1, empty where it is missing. Without hosts out of reach."""
-        folders = self._disks.folders if artifacts else {}
-        done = self._disks.run({n: folder.checksums(artifacts) for n, folder in folders.items()})
-        told = {n: checksums_in(output) for n, (code, output) in done.items() if code == 0}
-        return {a: {n: lines.get(path_of(a), "") for n, lines in told.items()} for a in artifacts}
+        nodes = self._disks.folders if artifacts else {}
+        told = self._disks.ask(nodes, "inspect_jars", artifacts=artifacts).values
+        return {
+            name: {node: jars[name]["sha1"] if name in jars else "" for node, jars in told.items()}
+            for name in artifacts
+        }
 
-    def _store(self, artifact: str, data: bytes, nodes: list[str]) -> None:
+    def _carry(self, artifact: str, path: str, sha1: str, nodes: list[str]) -> bool:
+        """False if the host of the task has no such file with this content."""
+        with suppress(OSError), self._fetched(path) as file:
+            if sha1_of(file) == sha1:
+                self._store(artifact, file, sha1, nodes)
+                return True
+        return False
+
+    def _store(self, artifact: str, file: Path, sha1: str, nodes: list[str]) -> None:
         self.changed = True
         if self._check_mode:
             return
-        scripts = {n: self._disks.folders[n].store(artifact, sha1_of(data)) for n in nodes}
-        for node, (code, output) in self._disks.run(scripts, data).items():
-            if code != 0:
-                text = "%s cannot be copied to the host of %s: %s"
-                reason = output.decode("utf-8", "replace").strip()
-                raise AetherError("jar_disk", text % (artifact, node, reason), node=node)
+        done = self._disks.send(nodes, "store_jars", {artifact: file}, checksums={artifact: sha1})
+        for node, reason in done.errors.items():
+            text = "%s cannot be copied to the host of %s: %s"
+            raise AetherError("jar_disk", text % (artifact, node, reason), node=node)

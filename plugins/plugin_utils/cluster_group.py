@@ -14,11 +14,9 @@ from collections.abc import Collection, Iterable, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.parsing.dataloader import DataLoader
-from ansible.utils.vars import load_extra_vars
 
 from ..module_utils.basics.errors import with_code
-from .other_hosts import inventory_value
+from .ansible_compat.variables import extra_variables, inventory_value
 
 GROUP = "aether_nodes"
 UNIX_GROUP = "aether"
@@ -33,7 +31,7 @@ UNCLEAR = (
 
 def given_by_command(name: str = "aether_group") -> Any:
     """What -e sets the variable to. Plays need aether_group there to choose the cluster."""
-    known: Mapping[str, Any] = load_extra_vars(DataLoader())
+    known: Mapping[str, Any] = extra_variables()
     return known.get(name)
 
 

@@ -21,9 +21,10 @@ from ansible.parsing.splitter import parse_kv
 
 from ..module_utils.basics.errors import Data, with_code
 from . import inventory_check as check
+from .ansible_compat.connections import LOCAL
+from .ansible_compat.variables import raw_variables
 from .former_names import VARIABLES
 from .inventory import LOOPBACK, Inventory, member_of
-from .other_hosts import LOCAL
 from .variables import EMPTY, NAMES, HostVariables, options, value_of
 from .wishes import OF_CLUSTER, OF_MEMBERS, plays_for, wishes_of
 
@@ -157,13 +158,13 @@ class Command:
     @cached_property
     def _templates(self) -> str:
         files = [Path(name) for name in self.playbooks if os.path.isfile(name)]
-        of_hosts = (self.inventory.hostvars.raw_get(host) for host in self.hosts)
+        of_hosts = (raw_variables(self.inventory.hostvars, host) for host in self.hosts)
         texts = [text for variables in of_hosts for text in check.texts_in(variables)]
         return "\n".join([*texts, *(file.read_text(encoding="utf-8") for file in files)])
 
     def _on_some_hosts(self) -> Iterator[str]:
         """A task that runs once reads the variables of the first host alone."""
-        nodes = [self.inventory.hostvars.raw_get(host) for host in self.hosts]
+        nodes = [raw_variables(self.inventory.hostvars, host) for host in self.hosts]
         for name in wishes_of(set(self.plays) - {*OF_MEMBERS, *OF_SINGLE_HOSTS, "status"}):
             hosts = [host for host, node in zip(self.hosts, nodes) if name in node]
             if hosts and name not in nodes[0]:

@@ -2,32 +2,36 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs scripts as root on the members' hosts, for JARs, notes and saved states there."""
+"""Sends the requests of host/disk.py to the members' hosts, with the files that they need."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping, Sequence
-from functools import cached_property
+import base64
+import posixpath
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextvars import copy_context
+from dataclasses import asdict
+from functools import cached_property, partial
+from pathlib import Path
+from secrets import token_hex
 from typing import Any
 
 from ansible import context
-from ansible.errors import AnsibleError
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
 
 from ..module_utils.host.booting import ask_at_once
-from ..module_utils.host.jar_folder import JarFolder
+from ..module_utils.host.disk import Answers, Disk
+from .ansible_compat.connections import LOCAL, kind_of, variables_to_connect
+from .ansible_compat.remote_host import RemoteHost, other_host
 from .command import one_machine
 from .inventory import Inventory, members_of
-from .other_hosts import LOCAL, connect_as_root, kind_of, run_script, variables_to_connect
+from .plain import plain
+from .reasons import reason
 from .variables import Variables, value_of
 
-SLOWEST = 2**20  # bytes in a second
-PATIENCE = 30.0  # seconds for a script without data
-UNREACHABLE = 255
-# With su, root keeps the PATH of the user, which lacks runuser.
-WITH_SBIN = "PATH=$PATH:/usr/sbin:/sbin; "
-# Some connections leave this line in the output, such as a local one of ansible-core 2.18.
-BECOME = re.compile(rb"\A\s*BECOME-SUCCESS-\w+\r?\n")
+SLOWEST = 2**17  # bytes in a second, for each host
+PATIENCE = 60.0  # seconds for a request without files
+NO_NODE = Disk(path="", user="", saved="")  # for requests that name their files
 OWN_FOLDER = "-Dmaven.repo.local="
 
 
@@ -40,25 +44,20 @@ def jar_folder_of(variables: Variables) -> str:
 
 
 class HostDisks:
-    """``folders``: id of each node of the inventory -> the folder of its JARs.
+    """``folders``: id of each node of the inventory -> its disk.
 
-    ``service``: the systemd unit of the nodes. ``application_ports``, ``data_folders``: by the id
-    of each node.
+    ``is_whole_cluster``: whether the task takes the inventory for the list of all members.
     """
 
     def __init__(self, action: Any, inventory: Inventory, is_whole_cluster: bool = True):
         self.is_whole_cluster = is_whole_cluster
         self._action, self._inventory = action, inventory
-        self._connections: dict[str, Any] = {}
-        self._silent: dict[str, tuple[int, bytes]] = {}  # hosts that are not asked again
+        self._connected: dict[str, RemoteHost] = {}
+        self._silent: dict[str, str] = {}  # why a host is not asked again
 
     @cached_property
     def _hosts(self) -> dict[str, str]:
         return {member["id"]: member["host"] for member in members_of(self._inventory.nodes)}
-
-    @cached_property
-    def service(self) -> str:
-        return str(value_of("aether_service_name", self._inventory.nodes[0]))
 
     @cached_property
     def application_ports(self) -> dict[str, int]:
@@ -66,60 +65,120 @@ class HostDisks:
         return dict(zip(self._hosts, ports))
 
     @cached_property
-    def data_folders(self) -> dict[str, str]:
-        folders = (value_of("aether_data_dir", variables) for variables in self._inventory.nodes)
-        return dict(zip(self._hosts, folders))
-
-    @cached_property
-    def folders(self) -> dict[str, JarFolder]:
+    def folders(self) -> dict[str, Disk]:
         return {
-            node: JarFolder(
-                jar_folder_of(variables),
-                value_of("aether_user", variables),
-                value_of("aether_keeper_dir", variables),
+            node: Disk(
+                path=jar_folder_of(variables),
+                user=value_of("aether_user", variables),
+                saved=value_of("aether_keeper_dir", variables),
+                data=value_of("aether_data_dir", variables),
+                config=value_of("aether_config_dir", variables),
+                service=value_of("aether_service_name", variables),
             )
             for node, variables in zip(self._hosts, self._inventory.nodes)
         }
 
-    def run(
-        self, scripts: Mapping[str, str], data: bytes = b"", patience: float = PATIENCE
-    ) -> dict[str, tuple[int, bytes]]:
-        """Run a script on the host of each node, at the same time. ``data``: what all of them read.
+    def ask(
+        self, nodes: Iterable[str], request: str, patience: float = PATIENCE, **arguments: Any
+    ) -> Answers:
+        """Ask the hosts of these nodes at the same time, as root. ``patience``: in seconds."""
+        return self._visit(nodes, partial(ask, request=request, **arguments), patience)
 
-        ``patience``: seconds for all that is not ``data``. Returns (exit code, output) of each
-        node. An error has its reason as the output.
-        """
-        for node in set(scripts) - set(self._connections):  # here, because it reads variables
-            self._connections[node] = self._connect(self._hosts[node])
+    def send(
+        self, nodes: Iterable[str], request: str, files: Mapping[str, Path], **arguments: Any
+    ) -> Answers:
+        """A request that reads ``files`` of the controller."""
+        size = sum(file.stat().st_size for file in files.values())
+        work = partial(_send, request=request, files=files, **arguments)
+        return self._visit(nodes, work, PATIENCE + len(files) + size / SLOWEST)
 
-        def run(node: str) -> tuple[int, bytes]:
-            if node in self._silent:
-                return self._silent[node]
+    def fetch(self, node: str, request: str, files: Mapping[str, Path], size: int) -> Answers:
+        """A request that writes ``files`` on the controller, of ``size`` bytes together."""
+        work = partial(_fetch, request=request, files=files)
+        return self._visit([node], work, PATIENCE + len(files) + size / SLOWEST)
+
+    def _visit(
+        self, nodes: Iterable[str], work: Callable[[RemoteHost, Disk], Any], seconds: float
+    ) -> Answers:
+        disks = {node: self.folders[node] for node in nodes}
+        for node in disks.keys() - self._connected.keys() - self._silent.keys():
+            self._connect(node)  # not in a thread, because it reads variables
+        of_task = copy_context()
+
+        def attempt(node: str) -> tuple[Any, Exception | None]:
             try:
-                code, output, errors = run_script(
-                    self._connections[node], WITH_SBIN + scripts[node], in_data=data or b"\n"
-                )
-            except (AnsibleError, OSError) as error:
-                text = "the host cannot be reached (%s)" % " ".join(str(error).split())
-                return UNREACHABLE, text.encode()
-            output = BECOME.sub(b"", output)
-            return code, output if code == 0 else errors.strip()[-300:] or output[-300:]
+                return of_task.copy().run(work, self._connected[node], disks[node]), None
+            except Exception as error:  # for the thread that waits
+                return None, error
 
-        seconds = patience + len(data) * len(scripts) / SLOWEST
-        late = UNREACHABLE, b"the host does not answer"
-        answers = ask_at_once(run, list(scripts), seconds)
-        done = {node: answer or late for node, answer in zip(scripts, answers)}
-        self._silent.update({n: answer for n, answer in done.items() if answer[0] == UNREACHABLE})
-        return done
+        asked, found = [node for node in disks if node not in self._silent], Answers({}, {})
+        for node, outcome in zip(asked, ask_at_once(attempt, asked, seconds)):
+            value, error = outcome or (None, None)
+            why = " ".join(str(error).split())
+            if outcome is None:
+                self._silent[node] = "the host does not answer"
+            elif error is None:
+                found.values[node] = value
+            elif isinstance(error, AnsibleConnectionFailure):
+                self._silent[node] = "the host cannot be reached (%s)" % why
+            elif isinstance(error, (AnsibleError, OSError)):
+                found.errors[node] = why
+            else:
+                raise error
+        found.errors.update({node: self._silent[node] for node in disks if node in self._silent})
+        return found
 
-    def _connect(self, host: str) -> Any:
-        variables = variables_to_connect(self._action, self._inventory, host)
+    def _connect(self, node: str) -> None:
+        variables = variables_to_connect(self._action, self._inventory, self._hosts[node])
         why = one_machine(self._inventory.nodes, context.CLIARGS.get("connection"))
         if why and kind_of(variables) in LOCAL:
-            node = next(node for node, known in self._hosts.items() if known == host)
-            self._silent[node] = UNREACHABLE, why.encode()
-            return None
-        return connect_as_root(self._action, host, variables)
+            self._silent[node] = why
+        else:
+            self._connected[node] = other_host(self._action, self._hosts[node], variables)
+
+
+def ask(host: RemoteHost, disk: Disk, request: str, **arguments: Any) -> Any:
+    """The answer of one host. Raises AnsibleError and OSError."""
+    options = {"disk": asdict(disk), "request": request, "arguments": arguments}
+    result = host.run("pragmatica.aether._aether_disk", options)
+    if result.get("failed"):
+        raise OSError(" ".join(reason(result)))
+    return plain(result["answer"])
+
+
+def _send(
+    host: RemoteHost, disk: Disk, request: str, files: Mapping[str, Path], **arguments: Any
+) -> Any:
+    with host.temporary_folder() as folder:
+        there = _paths_in(folder, files)
+        for name, file in files.items():
+            host.put(file, there[name])
+        return ask(host, disk, request, files=there, **arguments)
+
+
+def _fetch(host: RemoteHost, disk: Disk, request: str, files: Mapping[str, Path]) -> None:
+    with host.temporary_folder() as folder:
+        there = _paths_in(folder, files)
+        ask(host, disk, request, files=there, may_link=True)
+        for name, file in files.items():
+            host.fetch(there[name], file)
+
+
+def _paths_in(folder: str, names: Iterable[str]) -> dict[str, str]:
+    return {name: posixpath.join(folder, token_hex(8)) for name in names}
+
+
+def fetch_file(host: RemoteHost, path: str, target: Path) -> None:
+    """Get a file that the user of the task can read there. Raises OSError."""
+    try:
+        _fetch(host, NO_NODE, "export_files", {path: target})
+    except AnsibleError as error:
+        raise OSError(" ".join(str(error).split())) from error
+    except OSError:  # a become_user other than root cannot write to the temporary folder
+        result = host.run("ansible.builtin.slurp", {"src": path})
+        if result.get("failed"):
+            raise
+        target.write_bytes(base64.b64decode(result["content"]))
 
 
 def disks_behind(action: Any, inventory: Inventory, endpoints: Sequence[str]) -> HostDisks | None:
@@ -138,5 +197,4 @@ def disks_behind(action: Any, inventory: Inventory, endpoints: Sequence[str]) ->
     if not endpoints or not known.issuperset(map(socket_of, endpoints)):
         return None
     disks = HostDisks(action, inventory, is_whole_cluster=False)
-    answers = disks.run(dict.fromkeys(disks.folders, "true"))
-    return disks if any(code == 0 for code, _output in answers.values()) else None
+    return disks if disks.ask(disks.folders, "inspect_jars", artifacts=[]).values else None

@@ -15,8 +15,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any
 
-from ansible.executor.process.worker import WorkerProcess
-
+from .ansible_compat.variables import is_from_ansible
 from .plain import plain
 
 
@@ -30,8 +29,8 @@ def once_per_task(function: Callable[..., Any]) -> Callable[..., Any]:
 
     @wraps(function)
     def call(hostvars: Any, *given: Any, **named: Any) -> Any:
-        is_task = isinstance(multiprocessing.current_process(), WorkerProcess)
-        if not (is_task and hasattr(hostvars, "raw_get")):
+        is_task = multiprocessing.parent_process() is not None
+        if not (is_task and is_from_ansible(hostvars)):
             return function(hostvars, *given, **named)
         question = repr(plain([given, named]))
         if question not in found:

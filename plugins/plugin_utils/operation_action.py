@@ -33,19 +33,22 @@ from ..module_utils.api.redaction import HIDDEN, replaced
 from ..module_utils.api.way import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.run_operation import failure, needs_cluster, run_operation
+from .ansible_compat.connections import delegate, environment_of, runs_on_host, use_pipelining
+from .ansible_compat.remote_host import RemoteHost
+from .ansible_compat.results import secrets_in
+from .ansible_compat.support import lacking
 from .carried_jars import CarriedJars
 from .core_version import too_old
 from .former_names import tolerated, with_present_options
-from .host_disks import HostDisks, disks_behind
+from .host_disks import HostDisks, disks_behind, fetch_file
 from .host_facts import HOSTS_FOR, options_for
 from .inventory import SERVICE_OPTIONS, Inventory, members_of
 from .jobs import job_of
 from .option_names import for_reader
-from .other_hosts import delegate, environment_of, runs_on_host, use_pipelining
 from .plain import plain
 from .reasons import reason
 from .relay_hosts import are_of_members, way_of
-from .runs import belong_to_run
+from .runs import part_of_run
 from .state_copies import from_hosts, kept_for_later
 from .task_results import module_of
 from .variables import as_list
@@ -57,11 +60,12 @@ SHORTEST_SECRET = 6  # as the value of a header
 class OperationAction(ActionBase):
     _supports_async = True
 
+    @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         result: Data = super().run(tmp, task_vars)
-        if too_old():
-            raise AnsibleActionFail(too_old())
-        belong_to_run()
+        unsupported = too_old() or lacking(self, (task_vars or {}).get("hostvars"))
+        if unsupported:
+            raise AnsibleActionFail(unsupported)
         module, task_vars = module_of(self._task), task_vars or {}
         name = module.partition("_")[2]
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)
@@ -163,14 +167,9 @@ class OperationAction(ActionBase):
             done = self._execute_module(module_args=arguments, task_vars=task_vars, wrap_async=wrap)
             return dict(done)
 
-        def slurp(path: str) -> Data:
-            return dict(
-                self._execute_module("ansible.builtin.slurp", {"src": path}, task_vars=task_vars)
-            )
-
         if self._disks is None or not moves_jars(name, arguments):
             return run()
-        jars = CarriedJars(self._disks, slurp, self._task.check_mode)
+        jars = CarriedJars(self._disks, RemoteHost(self, task_vars), self._task.check_mode)
         try:
             if name == "state" and arguments.get("state", "restored") == "restored":
                 jars.of_state(str(arguments.get("path")))
@@ -194,7 +193,7 @@ class OperationAction(ActionBase):
         # The value of a header is often an ordinary word or number, which names have, too.
         headers = map(str, (options.get("check_headers") or {}).values())
         words = {value for value in headers if len(value) < SHORTEST_SECRET}
-        secrets = checked._no_log_values - words
+        secrets = secrets_in(checked) - words
         if checked.error_messages:
             text = scrubbed("; ".join(checked.error_messages), secrets)
             raise AnsibleActionFail(with_code(text, "bad_input"))
@@ -221,6 +220,7 @@ class OperationAction(ActionBase):
                 check_mode=self._task.check_mode,
                 progress=self._progress,
                 on_host=on_host,
+                from_host=partial(fetch_file, RemoteHost(self, task_vars)),
                 folder=C.DEFAULT_LOCAL_TMP,
                 disks=self._disks,
             )

@@ -13,6 +13,7 @@ from typing import Any
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.host.writable import why_no_file
+from .ansible_compat.variables import raw_variables
 from .former_names import name_in_use
 from .inventory import Inventory
 from .wishes import plays_for
@@ -29,7 +30,7 @@ def wrong_files(
     A variable of the inventory counts only for the plays that use it.
     """
     here = inventory.here
-    own = inventory.hostvars.raw_get(here.host)
+    own = raw_variables(inventory.hostvars, here.host)
     blueprint = name_in_use("aether_blueprint", here.data)
     yield from missing_task_files(inventory)
     for name in (blueprint, *WRITTEN):

@@ -21,10 +21,10 @@ from ..module_utils.host.maintenance import MARK
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import plain_value
 from ..module_utils.host.written_files import pack
+from .ansible_compat.variables import loader_of
 from .host_disks import jar_folder_of
 from .inventory import Inventory, Member, members
 from .node_files import secret_file, secrets
-from .other_hosts import loader_of
 from .units import EXPORTER as EXPORTER_UNIT
 from .units import KEEPER as KEEPER_UNIT
 from .units import UNIT, unit

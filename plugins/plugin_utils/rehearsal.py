@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import shlex
 from secrets import token_hex
 
 from ..module_utils.basics.errors import Data
@@ -18,25 +17,13 @@ USER = "nobody"  # a new host has no user for Aether
 QUICK = "-XX:TieredStopAtLevel=1"  # the nodes live too briefly to gain by more compiling
 # The nodes have a network of their own, in which every port is free.
 FIRST_PORTS = {"cluster": FIRST_PORT, "management": 22000, "app_http": 23000}
-# Holds the folder while the JAR arrives, then until the module ends that writes the file "user".
-# Without such a module, as after a kill, it ends after 2 minutes.
+# The unit holds the folder until the module ends that writes the file "user". Without such a
+# module, as after a kill, it ends after 2 minutes.
 HOLD = """\
-wait_for() { tail --pid="$1" --sleep-interval=0.2 -f /dev/null; }
-wait_for "$1"
 for unused in $(seq 600); do
-    if [ -s user ]; then wait_for "$(cat user)"; exit; fi
+    if [ -s user ]; then exec tail --pid="$(cat user)" --sleep-interval=0.2 -f /dev/null; fi
     sleep 0.2
 done
-"""
-RECEIVE = """\
-set -e
-umask 022
-systemd-run --quiet --collect --service-type=exec --unit={name} \
---property=RuntimeDirectory={name} --property=WorkingDirectory=/run/{name} \
-/bin/sh -c {hold} hold $$
-mkdir /run/{name}/current
-cat > /run/{name}/current/aether-node.jar
-sha256sum /run/{name}/current/aether-node.jar
 """
 
 
@@ -49,9 +36,14 @@ class Rehearsal:
         self.folder = "/run/" + self.name
         self.api_key, self.secret = token_hex(16), token_hex(24)
 
-    def receiving(self) -> str:
-        """A script that reads the JAR from its input, and prints its checksum."""
-        return RECEIVE.format(name=self.name, hold=shlex.quote(HOLD.replace("$", "$$")))
+    def holding(self) -> list[str]:
+        """The command that starts the unit, which makes the folder."""
+        return [
+            *("systemd-run", "--quiet", "--collect", "--service-type=exec", "--unit=" + self.name),
+            "--property=RuntimeDirectory=%s %s/current" % (self.name, self.name),
+            "--property=WorkingDirectory=" + self.folder,
+            *("/bin/sh", "-c", HOLD.replace("$", "$$")),
+        ]
 
     def options(self) -> Data:
         """Of aether_rehearsal."""

@@ -19,8 +19,15 @@ from urllib.parse import quote, urlsplit
 from ansible import constants as C
 from ansible.errors import AnsibleError
 
+from .ansible_compat.connections import (
+    LOCAL,
+    SSH,
+    connect,
+    kind_of,
+    ssh_command,
+    variables_to_connect,
+)
 from .inventory import LOOPBACK, Inventory, Member, members_of
-from .other_hosts import LOCAL, SSH, connect, kind_of, ssh_command, variables_to_connect
 from .relay import Relay, script_for
 from .way import Notes, Way
 

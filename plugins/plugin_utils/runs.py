@@ -9,12 +9,17 @@ A run is over when its process has gone, and none of its tasks changes the clust
 
 from __future__ import annotations
 
+import fcntl
+import hashlib
 import multiprocessing
 import os
 import socket
+import tempfile
 import uuid
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from functools import cache
+from pathlib import Path
 
 from ..module_utils.basics.waiting import wait_until
 from ..module_utils.host.machine import read_text
@@ -22,6 +27,8 @@ from ..module_utils.operations.ending import end_on_signals, end_with_parent
 
 # Seconds. A task may have to wait for another leader, and for the start of a member.
 LAST_TASK_ENDS_WITHIN = 120.0
+# For the files that show tasks at work. Not TMPDIR, which may differ between users and runs.
+SIGNS = "/tmp" if os.access("/tmp", os.W_OK) else tempfile.gettempdir()
 
 
 def controller() -> str:
@@ -62,27 +69,42 @@ def dead(run: str) -> bool:
     return name_of(int(process)) != run and tasks_have_ended(run)
 
 
-def belong_to_run() -> None:
-    """Let the task of this worker end with its run, and show until then that it is at work."""
+@contextmanager
+def part_of_run() -> Iterator[None]:
+    """Let the task of this worker end with its run, and show until then that it is at work.
+
+    The sign is a locked file. The system releases the lock with the process, however that ends.
+    """
     parent = multiprocessing.parent_process()
-    if parent is not None and parent.pid is not None:
-        _belong_to(parent.pid)
+    with ExitStack() as stack:
+        if parent is not None and parent.pid is not None:
+            with suppress(OSError):  # a full disk must not keep a play from repairing a cluster
+                prefix = _sign_of(name_of(parent.pid))
+                sign = stack.enter_context(tempfile.NamedTemporaryFile(prefix=prefix, dir=SIGNS))
+                fcntl.flock(sign, fcntl.LOCK_EX)
+                os.fchmod(sign.fileno(), 0o644)  # the next run may be another user's
+            _end_with(parent.pid)
+        yield
 
 
 @cache  # once, also for a task with a loop
-def _belong_to(parent: int) -> socket.socket:
-    # Linux shows the name of this socket to every user, and forgets it with the process.
-    sign = socket.socket(socket.AF_UNIX)
-    with suppress(OSError):
-        sign.bind("\0%s%d" % (_sign_of(name_of(parent)), os.getpid()))
+def _end_with(parent: int) -> None:
     end_with_parent(parent)
     end_on_signals()
-    return sign
 
 
 def has_tasks(run: str) -> bool:
-    """Whether a task of this run is at work on this controller."""
-    return _sign_of(run) in read_text("/proc/net/unix")
+    """Whether a task of this run is at work on this controller. Removes signs of killed ones."""
+    for path in Path(SIGNS).glob(_sign_of(run) + "*"):
+        try:
+            with open(os.open(path, os.O_RDONLY | os.O_NONBLOCK | os.O_NOFOLLOW), "rb") as sign:
+                fcntl.flock(sign, fcntl.LOCK_SH | fcntl.LOCK_NB)
+                path.unlink()
+        except BlockingIOError:
+            return True
+        except OSError:  # it has just ended, or is another user's
+            continue
+    return False
 
 
 def tasks_have_ended(run: str) -> bool:
@@ -91,5 +113,4 @@ def tasks_have_ended(run: str) -> bool:
 
 
 def _sign_of(run: str) -> str:
-    """Without the host name: the name of a socket is short."""
-    return "pragmatica.aether/%s/" % run.partition("/")[2]
+    return "pragmatica.aether-%s-" % hashlib.sha256(run.encode()).hexdigest()[:16]

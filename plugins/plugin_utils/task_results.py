@@ -9,7 +9,9 @@ from __future__ import annotations
 from typing import Any
 
 from ansible.plugins.callback import CallbackBase
-from ansible.template import Templar
+
+from .ansible_compat.results import parts_of
+from .ansible_compat.variables import variables_in_play
 
 # Modules that start or stop nodes.
 CHANGES_A_MEMBER = "aether_node"
@@ -43,8 +45,8 @@ class TaskResults(CallbackBase):
 
     def variables(self, **of: Any) -> tuple[dict[str, Any], Any]:
         """(the variables of the play, what renders their values). ``of``: host=HOST."""
-        variables = self._play.get_variable_manager().get_vars(play=self._play, **of)
-        return variables, Templar(loader=self._play.get_loader(), variables=variables).template
+        variables = variables_in_play(self._play, **of)
+        return variables.data, variables.templar.template
 
 
 def module_of(task: Any) -> str:
@@ -54,10 +56,3 @@ def module_of(task: Any) -> str:
 def name_of(task: Any) -> str:
     """Without the role that it comes from."""
     return str(task.get_name().rpartition(" : ")[2])
-
-
-def parts_of(result: Any) -> tuple[Any, Any, Any]:
-    """(task, host, what it returned)."""
-    if hasattr(result, "result"):
-        return result.task, result.host, result.result
-    return result._task, result._host, result._result

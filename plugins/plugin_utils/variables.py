@@ -31,8 +31,8 @@ from ..module_utils.host.configuration import values
 from ..module_utils.host.state_folder import unit_lines
 from ..module_utils.host.systemd import PLAIN, PLAIN_FORM
 from .additions import checksum, without_additions
+from .ansible_compat.variables import is_from_ansible, loader_of, raw_variables
 from .java_options import java_options
-from .other_hosts import loader_of
 from .plain import plain
 from .window import checked_pause, checked_window
 
@@ -155,7 +155,7 @@ def correct_answers(given: Data, names: Collection[str], hostvars: Any) -> None:
     """
     for name in set(given) & set(names):
         value = given.pop(name)  # else each host has this value
-        of_hosts = (hostvars.raw_get(host).get(name) for host in hostvars)
+        of_hosts = (raw_variables(hostvars, host).get(name) for host in hostvars)
         is_set = value not in EMPTY or (value == "" and name in MAY_BE_NONE)
         if is_set or any(own not in EMPTY for own in of_hosts):
             given[name] = _understood(name, value)
@@ -281,9 +281,9 @@ class HostVariables(UserDict[str, Any]):
     ):
         self.host, self._template = host, template
         self._typed: Data = {}
-        if hasattr(hostvars, "raw_get"):
+        if is_from_ansible(hostvars):
             # Templates see the variables of other hosts here, too, as they do in a task.
-            self.data = dict(hostvars.raw_get(host), hostvars=hostvars)
+            self.data = dict(raw_variables(hostvars, host), hostvars=hostvars)
             if not facts:
                 known = self.data.get("ansible_facts") or {}
                 for name in ("ansible_facts", *("ansible_" + fact for fact in known)):

@@ -9,7 +9,6 @@ Usually only the connections go through it (way.py).
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Callable
 from typing import Any
 
@@ -18,13 +17,19 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.basics.errors import Data, with_code
+from .ansible_compat.connections import (
+    LOCAL,
+    SSH,
+    kind_of,
+    variables_to_connect,
+)
+from .ansible_compat.remote_host import other_host
+from .host_disks import NO_NODE, ask
 from .inventory import Inventory
-from .other_hosts import LOCAL, SSH, connect, kind_of, run_script, variables_to_connect
 from .variables import as_list
 
 # Options that name what a task reads.
 FILES, LISTS = ("src", "ca_path", "client_cert", "client_key"), ("jars", "blueprint_files")
-NOTES = '"${XDG_STATE_HOME:-$HOME/.local/state}"/pragmatica.aether'  # as in intents.py
 
 
 def via_of(inventory: Inventory) -> str:
@@ -48,19 +53,13 @@ def can_only_ask_there(inventory: Inventory, host: str, arguments: Data) -> bool
 def has_notes_there(action: Any, inventory: Inventory, host: str, arguments: Data) -> bool:
     """Whether a drain has left its note on the host. The module has to run there to end it."""
     variables = variables_to_connect(action, inventory, host)
-    try:
-        connection = connect(action, host, variables)
-        code, _output, _errors = run_script(connection, find_notes(arguments.get("intent_path")))
-    except AnsibleError:  # the task says that itself
+    if kind_of(variables) not in SSH:
         return False
-    return kind_of(variables) in SSH and code == 0
-
-
-def find_notes(folder: str | None) -> str:
-    """A script that ends well if there are notes of drains. ``folder``: if not the usual one."""
-    home = "~/" if folder and folder.startswith("~/") else ""
-    place = home + shlex.quote(folder.removeprefix(home)) if folder else NOTES
-    return "ls %s/drain-*.json" % place
+    try:
+        there = other_host(action, host, variables, as_root=False)
+        return bool(ask(there, NO_NODE, "has_intents", folder=arguments.get("intent_path")))
+    except (AnsibleError, OSError):  # the task says that itself
+        return False
 
 
 def lacks_files(name: str, arguments: Data, is_here: Callable[[str], bool]) -> bool:

@@ -7,47 +7,42 @@
 from __future__ import annotations
 
 import getpass
-import subprocess
+from types import SimpleNamespace
+from unittest.mock import patch
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import JarFolder
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import disk
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk, OwnDisks
 from fakes import parameters
 from simnode.testing import with_application
 
-AS_ON_A_HOST = "PATH=/usr/bin:$PATH; "  # the system's Python starts in half the time
 
-
-class LocalDisks:
+class LocalDisks(OwnDisks):
     """As plugin_utils/host_disks.py. ``down``: nodes whose hosts are unreachable.
 
     ``journal``: what the nodes have logged.
     """
 
     is_whole_cluster = True
-    service, journal = "aether", b""
+    journal = b""
 
     def __init__(self, folder, nodes):
         self.folders, self.down, self.application_ports = {}, set(), {}
-        self.data_folders = {node: str(folder / "hosts" / node) for node in nodes}
         for node in nodes:
             data = folder / "hosts" / node
             data.mkdir(parents=True, exist_ok=True)
-            saved = str(data / "saved")
-            self.folders[node] = JarFolder(str(data / "repository"), getpass.getuser(), saved)
+            jars, saved = str(data / "repository"), str(data / "saved")
+            self.folders[node] = Disk(jars, getpass.getuser(), saved, str(data), str(data))
 
-    def run(self, scripts, data=b"", patience=0.0):
-        found = {}
-        for node, script in scripts.items():
-            if node in self.down:
-                found[node] = 255, b"the host cannot be reached"
-                continue
-            if script.startswith("journalctl"):
-                found[node] = 0, self.journal
-                continue
-            command = ["sh", "-c", AS_ON_A_HOST + script]
-            done = subprocess.run(command, input=data or b"\n", capture_output=True)
-            found[node] = done.returncode, done.stderr if done.returncode else done.stdout
+    def ask(self, nodes, request, patience=0.0, **arguments):
+        journalctl = SimpleNamespace(run=lambda *_a, **_k: SimpleNamespace(stdout=self.journal))
+        with patch.object(disk, "subprocess", journalctl):
+            found = super().ask([n for n in nodes if n not in self.down], request, **arguments)
+        found.errors.update({n: "the host cannot be reached" for n in nodes if n in self.down})
         return found
+
+    def fetch(self, node, request, files, size):
+        return self.ask([node], request, files=files)
 
 
 def run(task, cluster, disks, /, check_mode=False, folder=None, **given):

@@ -20,14 +20,14 @@ def parameters(task, /, **given):
     return {name: given.get(name, option.get("default")) for name, option in spec.items()}
 
 
-def run(task, cluster, /, check_mode=False, progress=None, ids=None, on_host=None, folder=None, **given):
+def run(task, cluster, /, check_mode=False, progress=None, ids=None, on_host=None, from_host=None, folder=None, **given):
     """The result of operation ``task`` for a SimCluster, with short timeouts: it runs at a fraction of the product's time.
 
     ``on_host``, ``folder``: see Session.
     """
     known = {"endpoints": cluster.endpoint_list(ids), "connect_timeout": 0.5, "read_timeout": 0.7}
     params = parameters(task, **dict(known, **given))
-    with Session(params, check_mode=check_mode, progress=progress, on_host=on_host, folder=folder) as session:
+    with Session(params, check_mode=check_mode, progress=progress, on_host=on_host, from_host=from_host, folder=folder) as session:
         return task.run(session.params, session)
 
 

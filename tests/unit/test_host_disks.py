@@ -2,47 +2,43 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a script on a host has printed, through any connection of Ansible."""
+"""Wherever Ansible's own modules work, the requests to the disks of hosts do."""
 
 from __future__ import annotations
 
-import time
+import threading
 from types import SimpleNamespace
 
-import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import HostDisks
+from ansible.errors import AnsibleConnectionFailure
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import NO_NODE, HostDisks
 from test_command import inventory_of
 
 
-@pytest.fixture
-def disks(monkeypatch):
-    """A function that runs a script on two hosts. ``answer``: what their connections return."""
+def test_a_host_that_is_lost_is_waited_for_once():
+    asked, hangs = [], threading.Event()
 
-    def run(answer, **options):
-        connection = SimpleNamespace(become=None, exec_command=lambda *_line, **_more: answer())
-        known = HostDisks(None, None)
-        known._hosts = {"n1": "one", "n2": "two"}
-        monkeypatch.setattr(known, "_connect", lambda _host: connection)
-        return known.run({"n1": "cat jar", "n2": "cat jar"}, **options)
+    def answer(node):
+        asked.append(node)
+        if node == "down":
+            raise AnsibleConnectionFailure("no route")
+        if node == "hangs":
+            hangs.wait()
+        return {"failed": True, "msg": "no space"} if node == "full" else {"answer": []}
 
-    return run
-
-
-def test_the_line_of_become_is_no_output(disks):
-    """A local connection of ansible-core 2.18 leaves it there."""
-    jar = b"PK\r\nBECOME-SUCCESS-x\n\0"
-    for line in (b"", b"BECOME-SUCCESS-abcdef\n"):
-        assert disks(lambda line=line: (0, line + jar, b"")) == {"n1": (0, jar), "n2": (0, jar)}
-
-
-def test_hosts_that_hang_cost_the_time_of_one(disks):
-    began = time.monotonic()
-    found = disks(lambda: (time.sleep(1), b"", b""), patience=0.3)
-    assert time.monotonic() - began < 0.55
-    assert found["n1"] == found["n2"] == (255, b"the host does not answer")
+    nodes, disks = ["hangs", "down", "full", "well"], HostDisks(None, None)
+    disks.folders = dict.fromkeys(nodes, NO_NODE)
+    disks._connected = {n: SimpleNamespace(run=lambda *_given, n=n: answer(n)) for n in nodes}
+    first, second = (disks.ask(nodes, "read_drains", patience=0.3) for _time in range(2))
+    hangs.set()
+    assert first == second and first.values == {"well": []}
+    assert first.errors == {
+        "hangs": "the host does not answer",
+        "down": "the host cannot be reached (no route)",
+        "full": "no space",
+    }
+    assert sorted(asked) == ["down", "full", "full", "hangs", "well", "well"]
 
 
 def test_a_task_of_the_user_copies_no_jar_to_one_machine_for_all_hosts():
     disks = HostDisks(None, inventory_of({"ansible_connection": "local"}))
-    code, why = disks.run({"n2": "true"})["n2"]
-    assert code == 255 and b"Leave out -c local" in why
+    assert "Leave out -c local" in disks.ask(["n2"], "read_drains").errors["n2"]

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import state_copies
@@ -97,11 +98,24 @@ def test_a_later_job_gets_the_newest_copy_of_a_name(disks, tmp_path):
 
 
 def test_nightly_jobs_do_not_fill_the_disks(disks, tmp_path):
-    for night in range(state_copies.MOST + 2):
+    for night in range(7):
         leave(disks, tmp_path / str(night), "state")
         os.utime(tmp_path / ("hosts/n1/saved/of-jobs/%d.zip" % night), (night, night))
     kept = sorted(path.stem for path in (tmp_path / "hosts/n1/saved/of-jobs").iterdir())
     assert kept == ["2", "3", "4", "5", "6"]
+
+
+def test_states_without_their_jars_push_out_no_complete_one(disks, tmp_path):
+    leave(disks, tmp_path / "0", "complete")
+    job = SimpleNamespace(name="job", warnings=lambda *_given: [])
+    for night in range(7):
+        folder = tmp_path / str(night)
+        folder.mkdir(exist_ok=True)
+        (folder / "state.json").write_text("no JARs")
+        saved = {"path": str(folder), "changed": True, "msg": "", "warnings": ["incomplete"]}
+        result = state_copies.kept_for_later(job, disks, {**saved, "missing_jars": ["a:b:1"]})
+    assert result["msg"].endswith("=6-incomplete") and result["warnings"] == ["incomplete"]
+    assert (fetched(disks, "0"), fetched(disks, "6-incomplete")) == ("complete", "no JARs")
 
 
 def test_it_is_said_if_no_host_takes_the_state(disks, tmp_path):

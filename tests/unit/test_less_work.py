@@ -6,72 +6,20 @@
 
 from __future__ import annotations
 
-import json
 import multiprocessing
-import subprocess
 from collections import UserDict
 from pathlib import Path
-from types import SimpleNamespace
 
 import pytest
-from ansible.executor.process.worker import WorkerProcess
-from ansible_collections.pragmatica.aether.plugins.action import aether_lock
 from ansible_collections.pragmatica.aether.plugins.filter.filters import lacks_folders
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.earlier_results import (
     NO_PLAN,
     results_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.once_per_task import once_per_task
-from disks import AS_ON_A_HOST
-from test_lock import module
 
 PLUGINS = Path(__file__).resolve().parents[2] / "plugins"
 KEEPER = {"/etc/systemd/system/aether-keeper.service": "file root:root 0644 0a1b"}
-
-
-def by_program(path, check=False, pipelining=True, **options):
-    """What the action gets from its program, with this machine as the host."""
-
-    def run(command, in_data):
-        done = subprocess.run(
-            AS_ON_A_HOST + command, shell=True, input=in_data, capture_output=True
-        )
-        return {"stdout": done.stdout.decode()}
-
-    action = SimpleNamespace(
-        _task=SimpleNamespace(check_mode=check),
-        _is_pipelining_enabled=lambda _style: pipelining,
-        _low_level_execute_command=run,
-    )
-    return aether_lock.ActionModule._by_program(action, {"path": str(path), **options})
-
-
-def test_the_program_and_the_module_have_one_lock(tmp_path):
-    path = tmp_path / "lock"
-    assert by_program(path, check=True, run="here/1/1")["held"] and not path.exists()
-    taken = by_program(path, run="here/1/1", owner="O'Neil@here", seconds="60")
-    refused = module(path, run="there/2/2")[1]
-    assert taken["held"] and not refused["held"]
-    assert refused["holder"]["owner"] == "O'Neil@here" and 0 < refused["holder"]["left"] <= 60
-    assert set(taken) == set(refused) - {"invocation"} and taken["boot"] == refused["boot"]
-    assert not by_program(path, run="there/2/2")["held"]
-    assert not by_program(path, run="here/1/1", state="freed")["held"] and not path.exists()
-
-
-@pytest.mark.parametrize(
-    "record, options",
-    [
-        ({"run": "there/2/2", "until": 1e12}, {"state": "kept"}),
-        ({"format": 2}, {}),
-        ({}, {"state": "stolen"}),
-        ({}, {"pipelining": False}),
-    ],
-)
-def test_the_program_leaves_the_rest_to_the_module(tmp_path, record, options):
-    path = tmp_path / "lock"
-    path.write_text(json.dumps(record))
-    assert by_program(path, run="here/1/1", **options) == {}
-    assert json.loads(path.read_text()) == record
 
 
 @pytest.mark.parametrize(
@@ -114,8 +62,7 @@ def test_a_result_is_kept_in_a_task_and_not_between_tasks(monkeypatch):
     hostvars, value_of = HostVars(n1=1, n2=2), once_per_task(HostVars.get)
     assert value_of(hostvars, "n1") == 1
     hostvars["n1"] = 3
-    worker = WorkerProcess.__new__(WorkerProcess)
-    monkeypatch.setattr(multiprocessing, "current_process", lambda: worker)
+    monkeypatch.setattr(multiprocessing, "parent_process", object)
     assert value_of(hostvars, "n1") == 3
     hostvars["n1"] = 4
     assert [value_of(hostvars, "n1"), value_of(hostvars, "n2")] == [3, 2]

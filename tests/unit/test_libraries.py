@@ -93,7 +93,7 @@ def test_a_version_stays_as_long_as_a_member_may_remember_it(cluster):
     assert hosts_with(cluster, first) == ["n1", "n2", "n3"]
     last_needed(hours=5)
     for uptime, stays in ((6 * 3600, True), (3600, False)):
-        cluster.disks.run({"n1": folder.clean([], uptime)})
+        folder.clean_jars([], uptime)
         assert ("n1" in hosts_with(cluster, first)) is stays
     assert "n1" in hosts_with(cluster, MONEY)
 

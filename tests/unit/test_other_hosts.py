@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import subprocess
 from types import SimpleNamespace
 
 import ansible.template
@@ -17,13 +16,12 @@ from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import (
+    delegate,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
     OperationAction,
-)
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.other_hosts import (
-    delegate,
-    run_script,
 )
 
 TRUSTED = getattr(ansible.template, "trust_as_template", str)  # core 2.18 trusts every text
@@ -62,21 +60,3 @@ def test_aether_via_signs_in_as_the_same_user_as_every_task(options, remote_user
     assert found.get("remote_user") == user
     assert found.get("host") == "10.0.0.11"
     assert found.task.delegate_to == "n1" and "n1" in found.delegated["ansible_delegated_vars"]
-
-
-@pytest.mark.parametrize(("name", "commands"), [("community.general.doas", 3), ("sudo", 1)])
-def test_bytes_pass_unchanged_where_root_needs_a_terminal(tmp_path, name, commands):
-    asked = []
-
-    def exec_command(command, in_data=None, sudoable=False):
-        asked.append(bool(sudoable and in_data))
-        options = {"input": in_data, "capture_output": True, "env": {"TMPDIR": str(tmp_path)}}
-        done = subprocess.run(command, shell=True, check=False, **options)
-        return done.returncode, done.stdout, done.stderr
-
-    become = SimpleNamespace(name=name, require_tty=False, option_definitions=["become_pass"])
-    become.get_option, become.build_become_command = str, lambda command, _shell: command
-    connection = SimpleNamespace(become=become, exec_command=exec_command, _shell=None)
-    found = run_script(connection, "cat; echo full >&2; exit 3", in_data=b"PK\r\n\0")
-    assert found == (3, b"PK\r\n\0", b"full\n") and list(tmp_path.iterdir()) == []
-    assert len(asked) == commands and any(asked) is (name == "sudo")

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import importlib.util
 import json
+import multiprocessing
 import os
 import signal
 import subprocess
@@ -18,9 +19,15 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import ending
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import SIGNALS
+from ansible_collections.pragmatica.aether.plugins.plugin_utils import runs
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.variables import (
+    Rendered,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import name_of
 
 CALLBACKS = Path(__file__).resolve().parents[2] / "playbooks" / "callback_plugins"
@@ -64,7 +71,9 @@ def lock(folder, run):
     """The file, and the variables of its host."""
     path = folder / "lock"
     path.write_text(json.dumps({"format": 1, "run": run, "until": 1e11}))
-    return path, {"ansible_connection": "local", "aether_lock_path": str(path)}
+    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
+    variables = {**local, "ansible_become": False, "aether_lock_path": str(path)}
+    return path, Rendered(variables, DataLoader())
 
 
 def action(password=None):
@@ -133,22 +142,11 @@ def test_only_the_lock_of_this_run_is_removed(callback, tmp_path):
 
 
 @pytest.mark.parametrize("password, removed", [("opensesame", True), ("wrong", False)])
-def test_sudo_gets_the_password_of_the_command(callback, tmp_path, monkeypatch, password, removed):
+def test_sudo_gets_the_password_of_the_command(callback, tmp_path, password, removed):
     path, variables = lock(tmp_path, name_of(os.getpid()))
     (tmp_path / "sudo").write_text(SUDO)
     (tmp_path / "sudo").chmod(0o755)
-    connect = callback.connect
-
-    def as_a_user(*given):
-        """Without sudo, a user cannot remove the file."""
-        connection = connect(*given)
-        run = connection.exec_command
-        connection.exec_command = lambda command, sudoable=True: (
-            run(command) if sudoable else (1, b"", b"")
-        )
-        return connection
-
-    monkeypatch.setattr(callback, "connect", as_a_user)
+    variables.update(ansible_become=True, ansible_become_user="another")
     variables["ansible_become_exe"] = str(tmp_path / "sudo")
     assert callback.has_returned(action(password), "n1", variables) is removed
     assert path.exists() is not removed
@@ -163,6 +161,7 @@ def run(callback, monkeypatch):
     made.asked, made.shown = [], []
     made._display = SimpleNamespace(warning=made.shown.append)
     monkeypatch.setattr(callback, "has_returned", lambda _action, host, _: made.asked.append(host))
+    monkeypatch.setattr(callback, "rendered_in_task", lambda *_given: {})
     made.variables = lambda: (known, str)
     return made
 
@@ -206,3 +205,25 @@ def test_every_play_that_takes_the_lock_returns_it_at_a_good_end():
     assert takes - ends == {"form_anew.yml"}
     assert "import_playbook: verify.yml" in plays["change_members.yml"]
     assert "import_playbook: change_members.yml" in plays["replace_node.yml"]
+
+
+def test_a_task_counts_until_it_ends_or_is_killed(tmp_path, monkeypatch):
+    def task():
+        with runs.part_of_run():
+            has_begun.set()
+            time.sleep(60)
+
+    monkeypatch.setattr(runs, "SIGNS", str(tmp_path))
+    forking, run = multiprocessing.get_context("fork"), name_of(os.getpid())
+    has_begun, worker = forking.Event(), forking.Process(target=task, daemon=True)
+    worker.start()
+    assert has_begun.wait(20) and runs.has_tasks(run) and not runs.has_tasks(run + "0")
+    worker.kill()
+    worker.join()
+    assert not runs.has_tasks(run) and not list(tmp_path.iterdir())
+
+
+def test_the_programs_of_a_task_are_found_without_proc(monkeypatch):
+    monkeypatch.setattr(ending, "glob", lambda _pattern: [])
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as program:
+        assert program.pid in ending._descendants(os.getpid())

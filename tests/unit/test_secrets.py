@@ -18,7 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_preflight
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.other_hosts import use_pipelining
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
 from fakes import parameters
 from hypothesis import given
 from hypothesis import strategies as st

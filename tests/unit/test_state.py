@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import base64
 import hashlib
 import json
 import os
@@ -221,12 +220,12 @@ def test_a_state_goes_to_another_controller_in_one_file(tmp_path):
     path, other = str(written(tmp_path / "one")), str(tmp_path / "container" / "one")
     assert saved.pack(path, str(tmp_path)) == str(tmp_path / "state.zip")
     assert stat.S_IMODE((tmp_path / "state.zip").stat().st_mode) == 0o600
-    saved.unpack((tmp_path / "state.zip").read_bytes(), other)
+    saved.unpack(tmp_path / "state.zip", other)
     found = saved.read(other)
     assert found.state == saved.read(path).state and found.text(SHOP) == saved.read(path).text(SHOP)
     assert stat.S_IMODE(os.stat(other).st_mode) == 0o700
     with pytest.raises(AetherError) as caught:
-        saved.unpack(b"half of it", other + "-2")
+        saved.unpack(Path(__file__), other + "-2")
     assert caught.value.kind == "incomplete" and os.listdir(tmp_path / "container") == ["one"]
 
 
@@ -464,17 +463,18 @@ def test_no_node_stops_when_the_cluster_has_changed_since_the_save(full, tmp_pat
     assert [e["phase"] for e in run(operation, full, state="noted", phase="stopping", path=path)["journal"]] == ["stopping"]
 
     # The controller is lost. Another one gets the state from a host.
-    def on_host(module, given):
-        assert (module, given) == ("ansible.builtin.slurp", {"src": "/there/state.zip"})
-        return {"content": base64.b64encode(Path(packed).read_bytes()).decode()}
+    def from_host(there, here):
+        if there != "/there/state.zip":
+            raise OSError("gone")
+        here.write_bytes(Path(packed).read_bytes())
 
     hosts = [dict(host(full, node), seen={"full_restart": "s"}) for node in full.ids]
     asked = dict(directory=str(tmp_path), temporary=True, folder=str(tmp_path / "other"), hosts=hosts)
     found = run(state_info, full, **asked)
     assert (found["path"], found["phase"], found["fetch_from"]) == (str(tmp_path / "other" / "s"), "stopping", "host-n1")
-    run(operation, full, state="fetched", path=found["path"], copy="/there/state.zip", on_host=on_host)
+    run(operation, full, state="fetched", path=found["path"], copy="/there/state.zip", from_host=from_host)
     assert run(state_info, full, path=found["path"])["equal"] and run(state_info, full, **asked)["fetch_from"] == ""
-    assert "cannot be fetched: gone" in failing(run, operation, full, state="fetched", path=path + "2", on_host=lambda *_: {"msg": "gone"}).message
+    assert "cannot be fetched: gone" in failing(run, operation, full, state="fetched", path=path + "2", from_host=from_host).message
     full.post("n1", "/api/thresholds", {"metric": "cpu.usage", "warning": 0.3, "critical": 0.4})
     assert "the cluster has newer state: threshold cpu.usage" in failing(run, state_info, full, path=found["path"], refuse_newer=True).message
 

@@ -148,7 +148,7 @@ def test_an_interrupted_full_restart_of_each_release_continues(cluster, tmp_path
     if not is_first:
         assert found["fetch_from"] == "host-n1"
         packed = saved.pack(str(path), str(tmp_path))
-        saved.unpack(Path(packed).read_bytes(), found["path"])
+        saved.unpack(Path(packed), found["path"])
     plan = run(plan_info, cluster, change="full_restart", phase=found["phase"], **options)["plan"]
     assert [step["action"] for step in plan["steps"]] == ["form"] * 3 and not plan["save"]
     cluster.start_all(toml=record.NODE)

@@ -6,10 +6,9 @@
 
 from __future__ import annotations
 
-import subprocess
-
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.via import find_notes, lacks_files
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import NO_NODE
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.via import lacks_files
 
 HERE = {"my shop.toml", "jars", "state"}
 
@@ -34,14 +33,12 @@ def test_which_files_a_task_reads(name, arguments, lacks):
     ("option", "folder"),
     [(None, ".local/state/pragmatica.aether"), ("~/my notes", "my notes"), ("notes", "notes")],
 )
-def test_notes_of_drains_are_found_on_the_host(tmp_path, option, folder):
-    def finds():
-        home = {"HOME": str(tmp_path), "PATH": "/usr/bin:/bin"}
-        done = subprocess.run(find_notes(option), shell=True, cwd=tmp_path, env=home, check=False)
-        return done.returncode == 0
-
+def test_notes_of_drains_are_found_on_the_host(tmp_path, monkeypatch, option, folder):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.delenv("XDG_STATE_HOME", raising=False)
+    monkeypatch.chdir(tmp_path)
     (tmp_path / folder).mkdir(parents=True)
     (tmp_path / folder / "drain-n3-0a1b2c3d.json.lock").touch()
-    assert not finds()
+    assert not NO_NODE.has_intents(option)
     (tmp_path / folder / "drain-n3-0a1b2c3d.json").touch()
-    assert finds()
+    assert NO_NODE.has_intents(option)

@@ -27,6 +27,7 @@ from typing import Any
 from ..basics.errors import Data
 from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
 from .belonging import has_fresh_ids, node_id_of, peers_of
+from .disk import OF_JOBS
 from .foreign_node import COPIES, RECORD
 from .machine import read_text
 from .ownership import (
@@ -53,7 +54,6 @@ IN_UNIT = {
 NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
 IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
 OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")
-OF_JOBS = "of-jobs"  # in the keeper's folder
 OF_EXPORTER = ("exporter.json", "secrets.env")
 EXPORTER_TLS = ("ca.pem", "client.pem", "client.key")  # ours if they belong to its user
 NO_LOGIN = "/usr/sbin/nologin"

@@ -4,65 +4,38 @@
 
 """The folder on a host in which its node looks for the JARs of slices: a Maven repository.
 
-Each method returns a script for /bin/sh, which runs as root. All that is in the folder belongs to
-the node's user, and is read and written as that user.
+All that is in the folder belongs to the node's user, and is read and written as that user.
 """
 
 from __future__ import annotations
 
-import json
-from collections.abc import Iterable
+import os
+import pwd
+import shutil
+import time
+import zipfile
+import zlib
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass
-from posixpath import dirname
-from shlex import quote
+from pathlib import Path
+from typing import TypedDict
 
-# A node that an earlier release has started looks in the home of its user. So both are one folder.
-STORE = """\
-umask 022; cd "${1%/*}" || exit 1
-[ -e "$1" ] || [ ! -d .m2/repository ] || ln -s .m2/repository "$1"
-mkdir -p "$1" && cd "$1" || exit 1
-home=$(getent passwd "$(id -u)" | cut -d: -f6)
-m2="${1%/*}/.m2"
-[ -e "$m2" ] || [ "$home" != "${1%/*}" ] || { mkdir "$m2" && ln -s "$1" "$m2/repository"; }
-mkdir -p "${2%/*}" || exit 1
-new="${2%/*}/.new.$$"; trap 'rm -f "$new"' EXIT
-cat > "$new" || exit 1
-[ "$(sha1sum < "$new")" = "$3  -" ] || { echo "it did not arrive whole" >&2; exit 1; }
-sync "$new" 2>/dev/null; mv -f "$new" "$2" && : > "${2%/*}/.copied"
-"""
-# Until a play has made the folder, the node of an earlier release has only that in its home.
-ENTER = '{ cd "$1" || cd "${1%/*}/.m2/repository"; } 2>/dev/null'
-# Prints the file of dependencies of each slice as a line of JSON, so that no JAR has to travel.
-DEPENDENCIES = """\
-import json, os, sys, zipfile
-for path in filter(os.path.isfile, sys.argv[1:]):
-    try:
-        jar = zipfile.ZipFile(path)
-        names = [n for n in jar.namelist() if n.startswith("META-INF/dependencies/")]
-        texts = [jar.open(name).read(2**20).decode() for name in names]
-    except (OSError, ValueError, zipfile.BadZipFile):
-        texts = []
-    print(json.dumps([path, "\\n[slices]\\n".join(texts)]))
-"""
-# .copied tells when a JAR was needed last. Others may have put JARs there, too, and a node may
-# have loaded any library.
-OLD = """\
-cd "$1" 2>/dev/null || exit 0; minutes=$2; shift 2
-for jar; do touch -c "${jar%/*}/.copied"; done
-find . -name .copied -mmin "+$minutes" | while read -r copied; do
-  folder=${copied%/*}; name=${folder%/*}; group=${name%/*}
-  grep -qsF -e META-INF/slice/ -e META-INF/blueprint.toml "$folder"/*.jar || continue
-  echo "$(echo "${group#./}" | tr / .):${name##*/}:${folder##*/} $folder"
-done
-"""
-SPARE = 60  # minutes; what was copied within them may be released next
-# Only root can read the saved states.
-CLEAN = """\
-%s | while read -r artifact folder; do
-  grep -rqsF --include=state.json "\\"$artifact\\"" %s || echo "$folder"
-done | %s
-"""
-REMOVE = 'cd "$1" && while read -r folder; do rm -rf "$folder"; done'
+from ..basics.checksums import checksum_of
+from .file_access import as_user, hand_over, write_whole
+
+COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
+SPARE = 3600  # seconds; what was copied within them may be released next
+LARGEST_TEXT = 2**20
+DAMAGED = (OSError, ValueError, RuntimeError, EOFError, zipfile.BadZipFile, zlib.error)
+
+
+class JarFacts(TypedDict):
+    """``dependencies``: the text of that file in the JAR, empty if the JAR is damaged."""
+
+    sha1: str
+    size: int
+    dependencies: str
 
 
 def path_of(artifact: str) -> str:
@@ -72,59 +45,105 @@ def path_of(artifact: str) -> str:
     return "%s/%s.jar" % ("/".join(folders), "-".join(names))
 
 
-def checksums_in(output: bytes) -> dict[str, str]:
-    """Path -> SHA-1, from what ``JarFolder.checksums`` has printed."""
-    return {path: sha1 for sha1, path in map(str.split, output.decode().splitlines())}
-
-
-def dependencies_in(output: bytes) -> dict[str, str]:
-    """Path -> its file of dependencies, from what ``JarFolder.dependencies`` has printed."""
-    try:
-        return {str(path): str(text) for path, text in map(json.loads, output.splitlines())}
-    except (ValueError, TypeError):
-        return {}
+def facts_of(jar: Path) -> JarFacts:
+    """Raises OSError."""
+    texts = []
+    with suppress(*DAMAGED), zipfile.ZipFile(jar) as archive:
+        names = [name for name in archive.namelist() if name.startswith("META-INF/dependencies/")]
+        texts = [archive.open(name).read(LARGEST_TEXT).decode() for name in names]
+    dependencies = "\n[slices]\n".join(texts)
+    return JarFacts(
+        sha1=checksum_of(jar, "sha1"), size=jar.stat().st_size, dependencies=dependencies
+    )
 
 
 @dataclass(frozen=True)
 class JarFolder:
-    """``user``: the node's, empty to stay the same user. ``saved``: the folder of states."""
+    """``user``: the node's, empty to stay the same user. ``saved``: the folder of states.
+
+    The methods raise OSError.
+    """
 
     path: str
     user: str
     saved: str
 
-    def checksums(self, artifacts: Iterable[str]) -> str:
-        """Prints "SHA-1  path" for each JAR that is there. A new host has none, and no user."""
-        script = ENTER + ' || exit 0; shift; sha1sum "$@" 2>/dev/null; :'
-        if_installed = "[ -d %s ] || exit 0; " % quote(dirname(self.path))
-        return if_installed + self._as_user(script, *map(path_of, artifacts))
+    def inspect_jars(self, artifacts: Iterable[str]) -> dict[str, JarFacts]:
+        """Those that the node can read. A new host has none, and no user."""
+        found = {}
+        if os.path.isdir(self._present()):
+            with as_user(self.user):
+                for artifact in artifacts:
+                    with suppress(OSError):
+                        found[artifact] = facts_of(self._present() / path_of(artifact))
+        return found
 
-    def store(self, artifact: str, sha1: str) -> str:
-        """Reads the JAR from the standard input. It is there whole, or not at all."""
-        return self._as_user(STORE, path_of(artifact), sha1)
+    def store_jars(self, files: Mapping[str, str], checksums: Mapping[str, str]) -> None:
+        """Both are by artifact. Each JAR is there whole, or not at all."""
+        umask = os.umask(0o022)  # the keeper reads them, as another user
+        try:
+            for artifact, file in files.items():
+                with open(file, "rb") as source, as_user(self.user):
+                    self._create()
+                    jar = Path(self.path, path_of(artifact))
+                    jar.parent.mkdir(parents=True, exist_ok=True)
+                    write_whole(source, jar, 0o644, checksums[artifact])
+                    jar.with_name(COPIED).touch()
+        finally:
+            os.umask(umask)
 
-    def read(self, artifact: str) -> str:
-        """Prints the JAR."""
-        return self._as_user(ENTER + ' && cat "$2"', path_of(artifact))
+    def export_jars(self, files: Mapping[str, str], may_link: bool = False) -> None:
+        """``files``: artifact -> a new file."""
+        for artifact, file in files.items():
+            with as_user(self.user):
+                source = (self._present() / path_of(artifact)).open("rb")
+            with source:
+                hand_over(source, Path(file), may_link)
 
-    def dependencies(self, artifacts: Iterable[str]) -> str:
-        """Prints what ``dependencies_in`` reads. Nothing on a host without python3."""
-        script = ENTER + ' || exit 0; shift; python3 -I -S -c "$@" 2>/dev/null; :'
-        return self._as_user(script, DEPENDENCIES, *map(path_of, artifacts))
+    def clean_jars(self, needed: Iterable[str], seconds: int = 0) -> None:
+        """Remove slices unless they are ``needed``, were within ``seconds``, or are saved.
 
-    def clean(self, needed: Iterable[str], seconds: int = 0) -> str:
-        """Removes slices unless they are ``needed``, were within ``seconds``, or are saved."""
-        old = self._as_user(OLD, str(SPARE + seconds // 60), *map(path_of, needed))
-        return CLEAN % (old, quote(self.saved), self._as_user(REMOVE))
+        Others may have put JARs there, too, and a node may have loaded any library.
+        """
+        states = []  # only root can read them
+        for state in Path(self.saved).rglob("state.json"):
+            with suppress(FileNotFoundError):  # the keeper has just removed it
+                states.append(state.read_text(encoding="utf-8", errors="replace"))
+        with as_user(self.user):
+            for artifact in needed:
+                with suppress(FileNotFoundError):
+                    os.utime(Path(self.path, path_of(artifact)).with_name(COPIED))
+            for mark in list(Path(self.path).glob("*/*/**/" + COPIED)):
+                *group, name, version = mark.parent.relative_to(self.path).parts
+                quoted = '"%s:%s:%s"' % (".".join(group), name, version)
+                is_old = time.time() - mark.stat().st_mtime > SPARE + seconds
+                is_saved = any(quoted in state for state in states)
+                if is_old and not is_saved and any(map(_is_slice, mark.parent.glob("*.jar"))):
+                    shutil.rmtree(mark.parent)
 
-    def _as_user(self, script: str, *words: str) -> str:
-        """``$1`` is the folder, then come the words."""
-        return as_user(self.user, script, self.path, *words)
+    @property
+    def _in_home(self) -> Path:
+        """Where a node looks that an earlier release of the collection has started."""
+        return Path(self.path).parent / ".m2" / "repository"
+
+    def _present(self) -> Path:
+        return Path(self.path) if os.path.isdir(self.path) else self._in_home
+
+    def _create(self) -> None:
+        """The folder and that in the user's home are one."""
+        folder, in_home = Path(self.path), self._in_home
+        if not folder.exists() and in_home.is_dir():
+            folder.symlink_to(in_home.relative_to(folder.parent))
+        folder.mkdir(exist_ok=True)
+        home = Path(pwd.getpwuid(os.geteuid()).pw_dir)
+        if home == folder.parent and not in_home.parent.exists():
+            in_home.parent.mkdir()
+            in_home.symlink_to(folder)
 
 
-def as_user(user: str, script: str, *words: str) -> str:
-    """A script for root that runs ``script`` as this user. Empty: as the same one."""
-    name, line = quote(user), " ".join(map(quote, (script, "sh", *words)))
-    if not user:
-        return "sh -c " + line
-    return "$([ $(id -un) = %s ] || echo runuser -u %s --) sh -c %s" % (name, name, line)
+def _is_slice(jar: Path) -> bool:
+    """Or the JAR of a blueprint."""
+    signs = ("META-INF/slice/", "META-INF/blueprint.toml")
+    with suppress(*DAMAGED), zipfile.ZipFile(jar) as archive:
+        return any(name.startswith(signs) for name in archive.namelist())
+    return False

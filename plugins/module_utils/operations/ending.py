@@ -13,6 +13,7 @@ from __future__ import annotations
 import os
 import select
 import signal
+import subprocess
 import threading
 import time
 from collections.abc import Iterator
@@ -93,13 +94,26 @@ def _end() -> None:
 
 
 def _descendants(process: int) -> list[int]:
-    """Empty on a system without /proc."""
     children: dict[int, list[int]] = {}
-    for path in glob("/proc/[0-9]*/stat"):
-        fields = read_text(path).rpartition(")")[2].split()
-        if fields:
-            children.setdefault(int(fields[1]), []).append(int(path.split("/")[2]))
+    for child, parent in _parents():
+        children.setdefault(parent, []).append(child)
     found = list(children.get(process, ()))
     for child in found:
         found.extend(children.get(child, ()))
     return found
+
+
+def _parents() -> Iterator[tuple[int, int]]:
+    """(process, its parent) of all. macOS has no /proc, and a container may have no ps."""
+    paths = glob("/proc/[0-9]*/stat")
+    for path in paths:
+        fields = read_text(path).rpartition(")")[2].split()
+        if fields:
+            yield int(path.split("/")[2]), int(fields[1])
+    if not paths:
+        with suppress(OSError, ValueError):
+            words = ["ps", "-A", "-o", "pid=", "-o", "ppid="]
+            # pylint: disable-next=ansible-bad-function
+            for line in subprocess.run(words, capture_output=True, check=False).stdout.splitlines():
+                process, parent = map(int, line.split())
+                yield process, parent

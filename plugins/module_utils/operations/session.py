@@ -16,6 +16,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from pathlib import Path
 from typing import Any, Callable
 
 from ..api.client import Client, Endpoint, EndpointTrouble
@@ -73,6 +74,7 @@ class Session(ABC):
     on_host: Callable[..., Data] | None = None
     folder: str | None = None
     disks: Any = None
+    from_host: Callable[[str, Path], None] | None = None  # fetches a file of the task's host
     transport: Any = None
     watches: bool = False
     sought: str = ""

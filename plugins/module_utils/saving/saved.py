@@ -19,8 +19,6 @@ Each released form has an example in ``tests/stored``, which must open whole for
 
 from __future__ import annotations
 
-import hashlib
-import io
 import os
 import shutil
 import zipfile
@@ -30,6 +28,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
 from . import restart_journal, stored
 from .blueprint_files import text_of, whole_file
@@ -194,17 +193,17 @@ def pack(path: str, folder: str) -> str:
     return packed
 
 
-def unpack(packed: bytes, path: str) -> None:
+def unpack(packed: Path, path: str) -> None:
     """Unpack the saved state of a full restart that another controller has begun."""
     with writing(path) as folder:
         try:
-            zipfile.ZipFile(io.BytesIO(packed)).extractall(folder)
+            zipfile.ZipFile(packed).extractall(folder)
         except zipfile.BadZipFile as error:
             raise _incomplete(path, error) from None
 
 
 def _checksum(path: Path) -> str:
-    return hashlib.sha256(path.read_bytes()).hexdigest()
+    return checksum_of(path, "sha256")
 
 
 def _incomplete(path: str, why: Exception) -> AetherError:

@@ -12,17 +12,16 @@ trusted: only a JAR with the checksum that its state names is written, and as th
 
 from __future__ import annotations
 
-import hashlib
 import json
 import os
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+from aether.basics.checksums import checksum_of
 from aether.cluster.blueprints import coordinate_findings
 from aether.host.jar_folder import JarFolder, path_of
 from aether.saving import saved, stored
-from keeper.own_disk import OwnDisk
 
 FORM = {"artifacts": {str: {"sha1": str}}}
 
@@ -45,17 +44,16 @@ def saved_jars(folder: str, cluster: str) -> Iterator[tuple[str, str, Path]]:
 def main(path: str) -> str | None:
     """Returns why a JAR could not be written."""
     config = json.loads(Path(path).read_text(encoding="utf-8"))
-    me, folder = config["member"], JarFolder(config["jars"], config["user"], config["folder"])
+    folder = JarFolder(config["jars"], config["user"], config["folder"])
     for artifact, sha1, file in saved_jars(config["folder"], config["cluster"]):
         if os.path.exists(os.path.join(folder.path, path_of(artifact))):
             continue
-        data = file.read_bytes()
-        if hashlib.sha1(data).hexdigest() != sha1:
+        if checksum_of(file, "sha1") != sha1:
             continue
-        code, output = OwnDisk(me, folder).run({me: folder.store(artifact, sha1)}, data)[me]
-        if code != 0:
-            reason = output.decode("utf-8", "replace").strip()
-            return "%s cannot be copied to %s: %s" % (artifact, folder.path, reason)
+        try:
+            folder.store_jars({artifact: str(file)}, {artifact: sha1})
+        except OSError as error:
+            return "%s cannot be copied to %s: %s" % (artifact, folder.path, error)
         print("%s is in %s now." % (artifact, folder.path))
     return None
 

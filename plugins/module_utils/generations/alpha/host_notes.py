@@ -14,19 +14,10 @@ import json
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Any
-from urllib.parse import quote
 
 from ...basics.errors import Data
-from ...host.jar_folder import as_user
 
-PATIENCE = 10.0  # seconds
-# $1: the node's data folder. Each file is one line.
-READ = 'cat "$1"/drains/*.json 2>/dev/null; :'
-WRITE = """\
-umask 077; cd "$1" && mkdir -p drains && cd drains || exit 1
-cat > ".new.$$" && [ "$(wc -c < ".new.$$")" -eq "$3" ] || { rm -f ".new.$$"; exit 1; }
-sync ".new.$$" 2>/dev/null; mv -f ".new.$$" "./$2" && { sync . 2>/dev/null; :; }
-"""
+PATIENCE = 20.0  # seconds
 
 
 class HostNotes:
@@ -38,23 +29,17 @@ class HostNotes:
     def read(self) -> list[Any]:
         """What all hosts have. The others make up for a host with a damaged file."""
         found = []
-        for code, output in self._run(READ).values():
-            for line in output.splitlines() if code == 0 else ():
+        for texts in self._disks.ask(self._nodes(), "read_drains", PATIENCE).values.values():
+            for text in texts:
                 with suppress(ValueError, RecursionError):
-                    found.append(json.loads(line))
+                    found.append(json.loads(text))
         return found
 
     def write(self, note: Data) -> list[bool]:
         """For each host, whether it has the note now."""
-        data = (json.dumps(note) + "\n").encode()
-        done = self._run(WRITE, quote(note["node"], safe="") + ".json", str(len(data)), data=data)
-        return [code == 0 for code, _output in done.values()]
+        nodes = self._nodes()
+        done = self._disks.ask(nodes, "write_drain", PATIENCE, note=note)
+        return [node in done.values for node in nodes]
 
-    def _run(self, script: str, *words: str, data: bytes = b"") -> dict[str, tuple[int, bytes]]:
-        disks = self._disks
-        nodes = [node for node in self._running() if node in disks.folders]
-        scripts = {
-            node: as_user(disks.folders[node].user, script, disks.data_folders[node], *words)
-            for node in nodes
-        }
-        return dict(disks.run(scripts, data, PATIENCE)) if scripts else {}
+    def _nodes(self) -> list[str]:
+        return [node for node in self._running() if node in self._disks.folders]

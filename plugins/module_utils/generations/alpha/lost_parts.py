@@ -42,7 +42,7 @@ class LostParts:
             is_first = session.ask(me, session.dialect.repositories)[:1] == ["builtin"]
             may_write = is_first and not key_refusals("OPERATOR", session)
             for artifact, path in copy.jars.items() if may_write else ():
-                upload_through(session, me, artifact, path.read_bytes())
+                upload_through(session, me, artifact, path)
                 self.host.say("%s is in the cluster's repository again." % artifact)
         self._uploaded = now
 

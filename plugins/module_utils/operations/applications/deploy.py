@@ -64,8 +64,7 @@ def released(release: Release, check: Check) -> str:
     former = record.to_go_back_to(name, current)
     if release.copies:
         session.say("copy %s to the hosts" % some([short(name) for name in release.copies]))
-    for artifact, path in release.copies.items():
-        jars.store(artifact, path.read_bytes())
+    jars.store_all(release.copies)
     jars.complete(jars.needed(s.artifact for s in release.blueprint.slices) - set(release.copies))
     migrate_databases(release, current)
     if not release.plan.changes and former == current:

@@ -10,27 +10,36 @@ repository first, so it gets them there, too, until its members have restarted.
 
 from __future__ import annotations
 
+import errno
 import hashlib
-from collections.abc import Collection, Iterable, Mapping
-from contextlib import suppress
+import os
+import shutil
+import tempfile
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from functools import cached_property
+from itertools import product
 from pathlib import Path
+from typing import Any
 
 from ...api.client import EndpointTrouble
+from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.refusals import found as refusals_for
-from ...host.jar_folder import JarFolder, checksums_in, dependencies_in, path_of
-from ...host.slice_jar import UnfitJar, read_dependencies, read_slice
+from ...cluster.report import short, some
+from ...host.disk import Answers
+from ...host.jar_folder import JarFacts, JarFolder, facts_of, path_of
+from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
 from ..session import Session
 from ..through import able, ask, ask_members, refused, write_through
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 512 * 2**20
-READ_WITHIN = 300.0  # seconds for a JAR from a host, which may be large and far away
+BATCH = 200 * 2**20  # bytes for one visit: they pass the host's temporary folder
 CLUSTER = "cluster"  # a place beside the nodes
 
 
@@ -45,9 +54,11 @@ class Jars:
         self.session, self.shown_within = session, shown_within
         self.folders: dict[str, JarFolder] = dict(session.disks.folders if session.disks else {})
         self.running = {view.id for view in look.answering}
+        self.unreachable: dict[str, str] = {}  # node -> why its host was left out
         self._look = look
-        self._read: dict[str, bytes] = {}
-        self._stored: set[str] = set()  # the hosts are not asked for these again
+        self._at_hand: dict[str, Jar] = {}
+        self._stored: set[str] = set()
+        self._on_disks: dict[str, dict[str, JarFacts]] = {}  # by artifact, then by node
         self._uses: dict[str, tuple[tuple[str, ...], tuple[Library, ...]]] = {}
 
     @cached_property
@@ -96,15 +107,12 @@ class Jars:
         return found
 
     def _read_uses(self, slices: list[str]) -> None:
-        """The hosts tell it. A JAR that is at hand, or that none of them tells of, is read here."""
-        asked = [name for name in slices if name not in self._stored]
-        scripts = {node: f.dependencies(asked) for node, f in self.folders.items() if asked}
-        outputs = self._run(scripts).values()
-        texts = [entry for output in outputs for entry in dependencies_in(output).items()]
-        told = dict(sorted(texts))  # a damaged JAR has an empty text, which any other replaces
-        for name in slices:
-            self._uses[name] = read_dependencies(told.get(path_of(name), ""))
-            if path_of(name) not in told:
+        """The hosts tell it. A JAR that none of them has is read here."""
+        for name, copies in self._inspect(slices).items():
+            # A damaged JAR has an empty text, which any other replaces.
+            text = max((facts["dependencies"] for facts in copies.values()), default="")
+            self._uses[name] = read_dependencies(text)
+            if not copies:
                 with suppress(UnfitJar):  # also one that is nowhere
                     manifest = read_slice(self.read(name))
                     self._uses[name] = manifest.calls, manifest.libraries
@@ -133,75 +141,160 @@ class Jars:
 
     def checksums(self, artifacts: Iterable[str]) -> dict[str, dict[str, str]]:
         """Of each artifact: place -> SHA-1, empty where it is missing."""
-        names = sorted(set(artifacts))
-        found: dict[str, dict[str, str]] = {name: {} for name in names}
-        asked = self.folders.items() if names else ()
-        for node, output in self._run({n: f.checksums(names) for n, f in asked}).items():
-            lines = checksums_in(output)
-            for name in names:
-                found[name][node] = lines.get(path_of(name), "")
-        for name in names if self.is_uploaded else ():
-            found[name][CLUSTER] = min(self._uploaded(name))
+        found = {}
+        for name, copies in self._inspect(artifacts).items():
+            found[name] = {n: copies[n]["sha1"] if n in copies else "" for n in self.folders}
+            if self.is_uploaded:
+                found[name][CLUSTER] = min(self._uploaded(name))
         return found
+
+    def on_disk(self, artifact: str) -> tuple[str, int]:
+        """(SHA-1, size) of the JAR that most hosts have. ("", 0) if none has one."""
+        copies = self._inspect([artifact])[artifact].values()
+        found = [(facts["sha1"], facts["size"]) for facts in copies]
+        return max(found, key=found.count, default=("", 0))
+
+    def _inspect(self, artifacts: Iterable[str]) -> dict[str, dict[str, JarFacts]]:
+        """Artifact -> node -> the JAR on its host. The hosts are asked once for each artifact."""
+        names = sorted(set(artifacts))
+        new = [name for name in names if name not in self._on_disks]
+        told = self._ask("inspect_jars", artifacts=new) if new else {}
+        for name in new:
+            self._on_disks[name] = {node: jars[name] for node, jars in told.items() if name in jars}
+        return {
+            name: {n: facts for n, facts in self._on_disks[name].items() if n in self.folders}
+            for name in names
+        }
+
+    def fetch(self, files: Mapping[str, Path]) -> set[str]:
+        """Copy what ``on_disk`` describes to these new files. Returns the artifacts that came.
+
+        Raises OSError if they cannot be written.
+        """
+        copies, fetched = self._inspect(files), set[str]()
+        wanted = {name: self.on_disk(name)[0] for name in files}
+        for node in list(self.folders):
+            there = {a: on[node] for a, on in copies.items() if node in on and a not in fetched}
+            sizes = {a: facts["size"] for a, facts in there.items() if facts["sha1"] == wanted[a]}
+            for batch, size in self._batches(sizes, "fetch %s from " + node):
+                targets = {name: files[name] for name in batch}
+                if shutil.disk_usage(files[batch[0]].parent).free < size:  # no fault of the host
+                    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+                came = self._values(self.session.disks.fetch(node, "export_jars", targets, size))
+                for name, file in targets.items():
+                    if came and sha1_of(file) == wanted[name]:
+                        fetched.add(name)
+                    else:
+                        file.unlink(missing_ok=True)
+                if not came:
+                    break
+        return fetched
 
     def read(self, artifact: str) -> bytes:
         """From wherever it is. Empty if it is nowhere."""
-        if artifact not in self._read:
-            data, known = b"", self.checksums([artifact])[artifact]
-            for node in list(self.folders):
-                if known[node] and not data:
-                    script = {node: self.folders[node].read(artifact)}
-                    found = self._run(script, patience=READ_WITHIN).get(node, b"")
-                    data = found if sha1_of(found) == known[node] else b""
-            self._read[artifact] = data or self._download(artifact)
-        return self._read[artifact]
+        if artifact not in self._at_hand and self.on_disk(artifact)[0]:
+            with self._temporary([artifact]) as files:
+                if self.fetch(files):
+                    self._at_hand[artifact] = files[artifact].read_bytes()
+        if artifact not in self._at_hand:
+            self._at_hand[artifact] = self._download(artifact)
+        return _content_of(self._at_hand[artifact])
 
-    def store(self, artifact: str, data: bytes) -> None:
-        """Put a JAR wherever it is missing, or has other content. Raises AetherError.
+    def store(self, artifact: str, jar: Jar) -> None:
+        """As ``store_all``, for one JAR."""
+        if isinstance(jar, bytes):
+            with self._temporary([artifact]) as files:
+                files[artifact].write_bytes(jar)
+                self._copy(files)
+        else:
+            self._copy({artifact: jar})
+        self._at_hand[artifact] = jar
+
+    def store_all(self, files: Mapping[str, Path]) -> None:
+        """Put JARs wherever they are missing, or have other content. Raises AetherError.
 
         The cluster's own repository gets no large one, which it would lose.
         """
-        sha1, is_sent = sha1_of(data), not self.session.check_mode
-        known = self.checksums([artifact])[artifact]
-        if self.not_taken(artifact, sha1, known):
-            raise refused(self.not_taken(artifact, sha1, known))
-        late = [place for place, content in known.items() if content != sha1]
-        nodes = [place for place in late if place != CLUSTER]
-        for node in nodes:
-            path = "%s/%s" % (self.folders[node].path, path_of(artifact))
-            why = "%s is not there, or has other content" % artifact
-            action = {"method": "COPY", "path": path, "node": node, "why": why, "sent": is_sent}
-            self.session.actions.append(action)
-        if is_sent:
-            self._run({node: self.folders[node].store(artifact, sha1) for node in nodes}, data)
-        if CLUSTER in late and len(data) < LARGEST_UPLOAD:
-            self._upload(artifact, data)
-        self._read[artifact] = data
-        self._uses.pop(artifact, None)
-
-    def store_all(self, files: Mapping[str, Path]) -> None:
-        """As ``store``, for artifact -> file. The hosts are asked once if they have them all."""
-        for artifact, known in self.checksums(files).items():
-            data = files[artifact].read_bytes()
-            if set(known.values()) != {sha1_of(data)}:
-                self.store(artifact, data)
-            self._read[artifact] = data
-            self._stored.add(artifact)
+        self._copy(files)
+        self._at_hand.update(files)
+        self._stored.update(files)
 
     def complete(self, artifacts: Iterable[str]) -> list[str]:
         """Copy JARs to where they are missing. Returns those that are nowhere."""
         asked = self.checksums(set(artifacts) - self._stored)
         late = [artifact for artifact, known in asked.items() if not all(known.values())]
-        found = {artifact: self.read(artifact) for artifact in late}
-        for artifact, data in found.items():
-            if data:
-                self.store(artifact, data)
-        return [artifact for artifact, data in found.items() if not data]
+        with self._temporary(late) as files:
+            for artifact in set(late) - self.fetch(files):
+                if self.read(artifact):
+                    files[artifact].write_bytes(self.read(artifact))
+                else:
+                    del files[artifact]
+            self._copy(files)
+        return [artifact for artifact in late if artifact not in files]
+
+    def _copy(self, files: Mapping[str, Path]) -> None:
+        facts = {name: facts_of(file) for name, file in files.items()}
+        by_places: dict[tuple[str, ...], list[str]] = {}
+        for name, known in self.checksums(files).items():
+            sha1 = facts[name]["sha1"]
+            late = tuple(place for place, content in known.items() if content != sha1)
+            if late and self.not_taken(name, sha1, known):
+                raise refused(self.not_taken(name, sha1, known))
+            by_places.setdefault(late, []).append(name)
+        for places, names in by_places.items():
+            self._send(places, {name: files[name] for name in names}, facts)
+            for name in names:
+                if CLUSTER in places and facts[name]["size"] < LARGEST_UPLOAD:
+                    self._upload(name, files[name].read_bytes())
+                self._on_disks[name] = dict.fromkeys(self.folders, facts[name])
+                self._uses.pop(name, None)
+
+    def _send(
+        self, places: Collection[str], files: Mapping[str, Path], facts: Mapping[str, JarFacts]
+    ) -> None:
+        nodes, is_sent = [n for n in places if n in self.folders], not self.session.check_mode
+        for name, node in product(files, nodes):
+            path = "%s/%s" % (self.folders[node].path, path_of(name))
+            why = "%s is not there, or has other content" % name
+            action = {"method": "COPY", "path": path, "node": node, "why": why, "sent": is_sent}
+            self.session.actions.append(action)
+        if not (nodes and is_sent):
+            return
+        sizes = {name: facts[name]["size"] for name in files}
+        for batch, _size in self._batches(sizes, "copy %s to " + ", ".join(nodes)):
+            nodes = [node for node in nodes if node in self.folders]
+            sources = {name: files[name] for name in batch}
+            checksums = {name: facts[name]["sha1"] for name in batch}
+            self._values(self.session.disks.send(nodes, "store_jars", sources, checksums=checksums))
+
+    def _batches(self, sizes: Mapping[str, int], doing: str) -> Iterator[tuple[list[str], int]]:
+        """(artifacts, their bytes) for each visit. Shows the progress of a large transfer."""
+        left, done, total = list(sizes), 0, sum(sizes.values())
+        while left:
+            batch, size = list[str](), 0
+            while left and (not batch or size + sizes[left[0]] <= BATCH):
+                size += sizes[left[0]]
+                batch.append(left.pop(0))
+            if total >= LARGEST_UPLOAD:
+                text = doing % some([short(name) for name in batch])
+                self.session.say("%s (%d of %d MiB done)" % (text, done >> 20, total >> 20))
+            yield batch, size
+            done += size
+
+    @contextmanager
+    def _temporary(self, artifacts: Iterable[str]) -> Iterator[dict[str, Path]]:
+        """A name for a file of each."""
+        try:
+            with tempfile.TemporaryDirectory(dir=self.session.folder) as folder:
+                yield {name: Path(folder, "%d.jar" % n) for n, name in enumerate(artifacts)}
+        except OSError as error:
+            text = "A JAR cannot be written to a temporary file where the task runs: %s"
+            raise AetherError("jar_disk", text % error) from None
 
     def clean(self, slices: Collection[str], seconds: int, also: Collection[str] = ()) -> None:
         """Remove other slices from the hosts, unless needed within ``seconds``, or saved."""
         needed = self.needed(slices).union(also)
-        self._run({node: folder.clean(needed, seconds) for node, folder in self.folders.items()})
+        self._ask("clean_jars", needed=sorted(needed), seconds=seconds)
 
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""
@@ -237,24 +330,22 @@ class Jars:
         text = "%s cannot be uploaded: the cluster's own repository %s. Give it another version."
         return [Finding("other_content", text % (artifact, why))]
 
-    def _run(
-        self, scripts: Mapping[str, str], data: bytes = b"", **patience: float
-    ) -> dict[str, bytes]:
-        """The outputs. A host that is left out gets its JARs before its node starts next."""
-        found = {}
-        done = self.session.disks.run(scripts, data, **patience) if scripts else {}
-        for node, (code, output) in done.items():
-            if code == 0:
-                found[node] = output
-                continue
-            reason = output.decode("utf-8", "replace").strip()
+    def _ask(self, request: str, **arguments: Any) -> dict[str, Any]:
+        if not self.folders:
+            return {}
+        return self._values(self.session.disks.ask(self.folders, request, **arguments))
+
+    def _values(self, answers: Answers) -> dict[str, Any]:
+        """A host that is left out gets its JARs before its node starts next."""
+        for node, reason in answers.errors.items():
             if node in self.running and not self.asks_cluster:
                 text = "The JARs on the host of %s cannot be read or written: %s"
                 raise AetherError("jar_disk", text % (node, reason), node=node)
             del self.folders[node]
+            self.unreachable[node] = reason
             text = "%s gets its JARs when a play starts it next (%s)"
             self.session.say(text % (node, reason))
-        return found
+        return answers.values
 
     # --- the cluster's own repository, in the members' memory. It knows no classifiers.
 
@@ -300,7 +391,7 @@ def unlisted_members(session: Session) -> list[Finding]:
     look = session.last
     in_lists = set[str]().union(*look.peer_lists.values()) - look.listed
     connected = set[str]().union(*(view.peers for view in look.answering))
-    strangers = connected.difference(look.ids, in_lists)
+    strangers = connected.difference(look.ids, in_lists, session.disks.folders)
     return refusals_for(not_in_inventory=sorted(in_lists), connected_stranger=sorted(strangers))
 
 
@@ -308,8 +399,12 @@ def _plain(artifact: str) -> str:
     return ":".join(artifact.split(":")[:3])
 
 
-def sha1_of(data: bytes) -> str:
-    return hashlib.sha1(data).hexdigest()
+def sha1_of(jar: Jar) -> str:
+    return hashlib.sha1(jar).hexdigest() if isinstance(jar, bytes) else checksum_of(jar, "sha1")
+
+
+def _content_of(jar: Jar) -> bytes:
+    return jar if isinstance(jar, bytes) else jar.read_bytes()
 
 
 def upload_again(session: Session, node: str) -> None:
@@ -324,13 +419,15 @@ def upload_again(session: Session, node: str) -> None:
         jars = Jars(session, session.last)
         if jars.asks_cluster:
             for artifact in sorted(jars.needed()):
-                upload_through(session, node, artifact, jars.read(artifact))
+                if jars.on_disk(artifact)[1] < LARGEST_UPLOAD:
+                    upload_through(session, node, artifact, jars.read(artifact))
     except (AetherError, EndpointTrouble) as error:
         session.say("%s has not got every JAR back in its memory: %s" % (node, error))
 
 
-def upload_through(session: Session, node: str, artifact: str, data: bytes) -> None:
+def upload_through(session: Session, node: str, artifact: str, jar: Jar) -> None:
     """Put a JAR back into the memory of a node, unless it is too large. Raises EndpointTrouble."""
-    if 0 < len(data) < LARGEST_UPLOAD:
-        method, path, body = session.dialect.store(artifact, data)
+    size = len(jar) if isinstance(jar, bytes) else jar.stat().st_size
+    if 0 < size < LARGEST_UPLOAD:
+        method, path, body = session.dialect.store(artifact, _content_of(jar))
         session.client.write(session.endpoint_of(node), method, path, body, lambda: False)

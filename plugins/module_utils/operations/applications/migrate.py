@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from shlex import quote
 
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
@@ -26,7 +25,7 @@ from .released import renamed
 # Seconds for which a migration must be failed: the product tries some again.
 FAILED_FOR = 3.0
 # What the leader logs, on several lines. No answer of the API has it.
-JOURNAL = "journalctl -u %s -n 5000 -o cat --no-pager | grep -A 4 -F 'Schema migration failed'; :"
+FAILURE = "Schema migration failed"
 REASON = r"'%s': (?:.*?Cause: )?(.+?)(?: \(attempt | — retrying |$)"
 UNKNOWN = Schema(0, "", "PENDING")
 
@@ -78,10 +77,9 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
 def why_failed(session: Session, section: str) -> str:
     """The reason of the last failure, from the journal of the member that led then."""
     disks = session.disks
-    told = disks.run(dict.fromkeys(disks.folders, JOURNAL % quote(disks.service))) if disks else {}
-    for code, output in told.values():
-        last = output.decode("utf-8", "replace").rpartition("Schema migration failed")[2]
+    told = disks.ask(disks.folders, "journal", text=FAILURE, lines=5).values if disks else {}
+    for last in told.values():
         found = re.search(REASON % re.escape(section), last, re.S)
-        if code == 0 and found:
+        if found:
             return " ".join(found[1].split())
     return "the leader's journal has the reason (journalctl -u aether | grep -A 4 migration)"

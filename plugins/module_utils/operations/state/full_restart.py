@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
-import base64
 import os
+import tempfile
 import time
+from pathlib import Path
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
@@ -44,11 +45,16 @@ def fetch(session: Session, copy: str, path: str) -> Data:
 
     Also in check mode, which needs it.
     """
-    answer = session.on_host("ansible.builtin.slurp", {"src": copy}) if session.on_host else {}
-    if "content" not in answer:
-        text = "The saved state of the interrupted full restart cannot be fetched: %s"
-        raise AetherError("incomplete", text % answer.get("msg", "no answer"))
-    saved.unpack(base64.b64decode(answer["content"]), path)
+    text = "The saved state of the interrupted full restart cannot be fetched: %s"
+    if session.from_host is None:
+        raise AetherError("incomplete", text % "the task does not run on the controller")
+    with tempfile.TemporaryDirectory(dir=session.folder) as folder:
+        packed = Path(folder, "state.zip")
+        try:
+            session.from_host(copy, packed)
+        except OSError as error:
+            raise AetherError("incomplete", text % error) from None
+        saved.unpack(packed, path)
     text = "The state that was saved at %s is in %s now." % (saved.read(path).version.at, path)
     return {"changed": True, "path": path, "msg": text}
 

@@ -138,8 +138,8 @@ class Gathered:
                 continue
             if artifact in known and on_disks <= {known[artifact][0]}:
                 found[artifact] = known[artifact]
-            elif on_disks and jars.read(artifact):
-                found[artifact] = sha1_of(jars.read(artifact)), len(jars.read(artifact))
+            elif on_disks:
+                found[artifact] = jars.on_disk(artifact)
             else:
                 self.without_jar.append(artifact)
                 continue
@@ -176,18 +176,27 @@ class Gathered:
             dialect.overrides(client, endpoint),
         )
 
+    def fetch(self, files: Mapping[str, Path]) -> None:
+        """Write JARs to these files: from the hosts' disks, else from the cluster's repository."""
+        jars, fetched = self._jars, set[str]()
+        if jars:
+            same = [a for a in files if jars.on_disk(a)[0] == self.state.artifacts[a][0]]
+            fetched = jars.fetch({artifact: files[artifact] for artifact in same})
+        for artifact, path in files.items():
+            if artifact in fetched:
+                path.chmod(0o600)
+                stored.sync(path)
+                self.unreadable.pop(artifact, None)
+            else:
+                self.download(artifact, path)
+
     def download(self, artifact: str, path: Path) -> None:
-        """Get a JAR from a disk, or from the first member that returns the right content.
+        """Get a JAR from the first member that returns the right content.
 
         If there is none, ``unreadable`` has the last error.
         """
         session = self.session
         sha1, size = self.state.artifacts[artifact]
-        data = self._jars.read(artifact) if self._jars and self._jars.folders else b""
-        if sha1_of(data) == sha1:
-            stored.write(path, data)
-            self.unreadable.pop(artifact, None)
-            return
         members = dict.fromkeys([*self.agreed.members, *self.told])
         for member in sorted(members, key=session.hanging.count):
             try:
@@ -363,13 +372,15 @@ def store(
     """
     gathered.find_jars(previous)
     state, session = gathered.state, gathered.session
+    new = {}
     for artifact, (sha1, _size) in sorted(state.artifacts.items()):
         path = saved.jar_in(folder, artifact)
         if previous and artifact in previous.jars and previous.state.artifacts[artifact][0] == sha1:
             os.link(previous.jars[artifact], path)  # needs no space
             gathered.unreadable.pop(artifact, None)
         else:
-            gathered.download(artifact, path)
+            new[artifact] = path
+    gathered.fetch(new)
     texts, asleep = {file.id: file.text for file in files}, dormant(state)
     for blueprint in state.blueprints:
         if blueprint.id not in asleep:

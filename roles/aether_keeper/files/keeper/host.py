@@ -20,7 +20,7 @@ from aether.cluster.look import Look
 from aether.generations.session import Session as AnySession
 from aether.generations.upkeep import Upkeeps
 from aether.host.booting import is_locked
-from aether.host.jar_folder import JarFolder
+from aether.host.disk import Disk, OwnDisks
 from aether.host.node_jar import of_jar
 from aether.operations.applications.jars import upload_through
 from aether.operations.session import Session
@@ -30,8 +30,6 @@ from aether.saving import saved
 from aether.saving.keepers import ask_keepers
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
-
-from .own_disk import OwnDisk
 
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
@@ -69,8 +67,8 @@ class Host:
             self.ignore("")
         if self._session is None:
             self._session, self._opened = self.connect(check_mode=True), time.monotonic()
-            folder = JarFolder(self.config.jars, "", self.config.folder)
-            self._session.disks = OwnDisk(self.me, folder)  # a saved state gets its JARs there
+            disk = Disk(self.config.jars, "", self.config.folder)
+            self._session.disks = OwnDisks({self.me: disk})  # a saved state gets its JARs there
         return self._session
 
     def connect(self, check_mode: bool = False) -> Session:
@@ -155,4 +153,4 @@ class Host:
         session.look()
         for artifact, path in copy.jars.items():
             with suppress(EndpointTrouble):  # the restore says what is missing
-                upload_through(session, self.me, artifact, path.read_bytes())
+                upload_through(session, self.me, artifact, path)

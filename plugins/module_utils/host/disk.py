@@ -1,0 +1,134 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What operations read and write on a member's host. Each public method of ``Disk`` is a request.
+
+The module _aether_disk serves them for the controller (plugin_utils/host_disks.py), and
+``OwnDisks`` for a keeper.
+"""
+
+from __future__ import annotations
+
+import io
+import json
+import os
+import subprocess
+from collections.abc import Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, NamedTuple
+from urllib.parse import quote
+
+from ..basics.errors import Data
+from .file_access import as_user, hand_over, write_whole
+from .jar_folder import JarFolder
+
+OF_JOBS = "of-jobs"  # in the keeper's folder
+MOST_STATES = 5  # of jobs; the newest ones stay
+INCOMPLETE = "-incomplete"  # ends the name of one that lacks JARs; it pushes out no complete one
+
+
+@dataclass(frozen=True)
+class Disk(JarFolder):
+    """``data``, ``config``: the node's folders. ``service``: its systemd unit."""
+
+    data: str = ""
+    config: str = ""
+    service: str = ""
+
+    def configuration(self) -> str:
+        """The text of aether.toml. It may have secrets."""
+        return Path(self.config, "aether.toml").read_text(encoding="utf-8", errors="replace")
+
+    def journal(self, text: str, lines: int) -> str:
+        """So many lines of the node's log, from where it last has ``text``."""
+        words = ["journalctl", "-u", self.service, "-n", "5000", "-o", "cat", "--no-pager"]
+        # pylint: disable-next=ansible-bad-function
+        done = subprocess.run(words, capture_output=True, check=False)
+        _before, found, after = done.stdout.decode("utf-8", "replace").rpartition(text)
+        return "\n".join((found + after).splitlines()[:lines]) if found else ""
+
+    def read_drains(self) -> list[str]:
+        """The texts of the notes."""
+        found = []
+        with as_user(self.user):
+            for path in Path(self.data, "drains").glob("*.json"):
+                with suppress(OSError, ValueError):
+                    found.append(path.read_text(encoding="utf-8"))
+        return found
+
+    def write_drain(self, note: Data) -> None:
+        path = Path(self.data, "drains", quote(note["node"], safe="") + ".json")
+        with as_user(self.user):
+            path.parent.mkdir(0o700, exist_ok=True)
+            write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o600)
+
+    def has_intents(self, folder: str | None) -> bool:
+        """Whether a drain that ran on this host has left a note. See alpha/intents.py."""
+        base = os.environ.get("XDG_STATE_HOME") or "~/.local/state"
+        return any(Path(folder or base + "/pragmatica.aether").expanduser().glob("drain-*.json"))
+
+    def store_state(self, files: Mapping[str, str], sha1: str) -> None:
+        """Keep the packed state of a job, for root alone. ``files``: its name -> the file."""
+        folder = Path(self.saved, OF_JOBS)
+        folder.parent.mkdir(0o700, parents=True, exist_ok=True)
+        folder.mkdir(0o700, exist_ok=True)
+        for name, file in files.items():
+            with open(file, "rb") as source:
+                write_whole(source, self._state(name), 0o600, sha1)
+        by_age = sorted(folder.glob("*.zip"), key=lambda path: path.stat().st_mtime)
+        incomplete = [path for path in by_age if path.stem.endswith(INCOMPLETE)]
+        complete = [path for path in by_age if path not in incomplete]
+        for old in incomplete[:-MOST_STATES] + complete[:-MOST_STATES]:
+            old.unlink()
+
+    def inspect_state(self, name: str) -> Data:
+        path = self._state(name)
+        return {"path": str(path), "time": path.stat().st_mtime, "size": path.stat().st_size}
+
+    def export_files(self, files: Mapping[str, str], may_link: bool = False) -> None:
+        """``files``: path -> a new file."""
+        for path, file in files.items():
+            with Path(path).expanduser().open("rb") as source:
+                hand_over(source, Path(file), may_link)
+
+    def _state(self, name: str) -> Path:
+        return Path(self.saved, OF_JOBS, quote(name, safe="") + ".zip")
+
+
+class Answers(NamedTuple):
+    """By node: what its host has answered, or why it has not."""
+
+    values: dict[str, Any]
+    errors: dict[str, str]
+
+
+class OwnDisks:
+    """As plugin_utils/host_disks.py, for disks of this machine."""
+
+    is_whole_cluster = False
+
+    def __init__(self, folders: Mapping[str, Disk]):
+        self.folders = dict(folders)
+
+    def ask(
+        self, nodes: Iterable[str], request: str, patience: float = 0.0, **arguments: Any
+    ) -> Answers:
+        found = Answers({}, {})
+        for node in nodes:
+            try:
+                found.values[node] = getattr(self.folders[node], request)(**arguments)
+            except OSError as error:
+                found.errors[node] = str(error)
+        return found
+
+    def send(
+        self, nodes: Iterable[str], request: str, files: Mapping[str, Path], **arguments: Any
+    ) -> Answers:
+        return self.ask(nodes, request, files=files, **arguments)
+
+    def fetch(self, node: str, request: str, files: Mapping[str, Path], size: int) -> Answers:
+        """Raises OSError, so that a keeper saves no state without its JARs."""
+        return Answers({node: getattr(self.folders[node], request)(files)}, {})

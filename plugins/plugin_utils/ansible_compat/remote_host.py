@@ -1,0 +1,117 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs modules on a host and transfers files, with the code that Ansible's own actions use.
+
+An operation decides while it runs which hosts it visits, so ordinary tasks cannot do this.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+from ansible.errors import AnsibleConnectionFailure
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.playbook.task import Task
+from ansible.plugins import loader as plugin_loaders
+from ansible.plugins.action import ActionBase
+
+from ...module_utils.basics.errors import Data
+from .connections import connect, use_become
+from .variables import Rendered
+
+_building = threading.Lock()
+
+
+class RemoteHost:
+    """The host to which ``action`` is connected. The methods raise AnsibleError."""
+
+    def __init__(self, action: Any, task_vars: Mapping[str, Any]):
+        self._action, self._task_vars = action, task_vars
+
+    def run(self, module: str, arguments: Mapping[str, Any]) -> Data:
+        """The result of a module."""
+        with self._cleaning_up():  # without pipelining, the module is a file there
+            return dict(
+                self._action._execute_module(module, dict(arguments), task_vars=self._task_vars)
+            )
+
+    @contextmanager
+    def temporary_folder(self) -> Iterator[str]:
+        """Below Ansible's ``remote_tmp``, where files can be transferred without ``become``."""
+        with self._cleaning_up():
+            yield self._action._connection._shell.tmpdir or self._action._make_tmp_path()
+
+    def put(self, here: Path, there: str) -> None:
+        self._action._connection.put_file(str(here.absolute()), there)
+
+    def fetch(self, there: str, here: Path) -> None:
+        self._action._connection.fetch_file(there, str(here.absolute()))
+
+    @contextmanager
+    def _cleaning_up(self) -> Iterator[None]:
+        shell = self._action._connection._shell
+        before = shell.tmpdir
+        try:
+            yield
+        finally:
+            if shell.tmpdir and not before:
+                with suppress(AnsibleConnectionFailure):
+                    self._action._remove_tmp_path(shell.tmpdir)
+                shell.tmpdir = None
+
+
+def other_host(action: Any, host: str, variables: Rendered, as_root: bool = True) -> RemoteHost:
+    """Any host of the inventory. Each may then be used by a thread of its own.
+
+    Its modules get neither the check mode, nor ``async``, nor the environment of the task.
+    """
+    connection = connect(action, host, variables)
+    if as_root and boolean(variables.get("ansible_become", True), strict=False):
+        use_become(action, connection, variables)
+    task = Task()
+    task.check_mode = task.diff = task.no_log = False
+    context = connection._play_context
+    visitor = _Visitor(
+        task, connection, context, variables.loader, variables.templar, plugin_loaders
+    )
+    facts = dict(variables.data.get("ansible_facts") or {})  # gets the Python that Ansible finds
+    return RemoteHost(visitor, {**variables.data, "ansible_facts": facts})
+
+
+def action_for(task: Any, play_context: Any) -> Any:
+    """What a callback passes as ``action``, to connect as one of its tasks did."""
+    return SimpleNamespace(_task=task, _play_context=play_context)
+
+
+class _Visitor(ActionBase):
+    """Ansible's loaders expect one thread. So only one at a time builds a module."""
+
+    _is_building = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        raise NotImplementedError("no task has this action")
+
+    def _configure_module(self, *given: Any, **named: Any) -> Any:
+        with _building:
+            self._is_building = True
+            try:
+                return super()._configure_module(*given, **named)
+            finally:
+                self._is_building = False
+
+    def _low_level_execute_command(self, *given: Any, **named: Any) -> Any:
+        """A host that hangs while Ansible looks for its Python holds up no other."""
+        if self._is_building:
+            _building.release()
+        try:
+            return super()._low_level_execute_command(*given, **named)
+        finally:
+            if self._is_building:
+                _building.acquire()

@@ -1,0 +1,77 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Does this ansible-core have the private parts that this folder uses?"""
+
+from __future__ import annotations
+
+from operator import attrgetter
+from pkgutil import resolve_name
+from typing import Any
+
+from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible.release import __version__
+
+from ...module_utils.basics.errors import with_code
+
+NEWEST_TESTED = "2.22"
+IN_CLASSES = {
+    "ansible.plugins.action:ActionBase": (
+        "_compute_environment_string",
+        "_configure_module",
+        "_execute_module",
+        "_low_level_execute_command",
+        "_make_tmp_path",
+        "_remove_tmp_path",
+    ),
+    "ansible.plugins.connection.ssh:Connection": ("_build_command", "set_become_plugin"),
+    "ansible.playbook.task:Task": ("dump_attrs", "play"),
+    "ansible.playbook.play:Play": ("get_loader", "get_variable_manager"),
+    "ansible.vars.manager:VariableManager": ("get_vars",),
+    "ansible.vars.hostvars:HostVars": ("raw_get",),
+    "ansible.utils.vars": ("load_extra_vars",),
+    "ansible.constants": ("config.get_plugin_vars",),
+}
+IN_ACTION = (
+    "_connection._load_name",
+    "_connection._play_context",
+    "_connection._shell.tmpdir",
+    "_play_context.become_pass",
+    "_play_context.password",
+    "_play_context.timeout",
+    "_task._parent",
+    "_task._uuid",
+)
+IN_HOSTVARS = ("_inventory.get_host", "_loader", "_variable_manager._extra_vars")
+
+
+def lacking(action: Any = None, hostvars: Any = None) -> str:
+    """The refusal for the user, or empty. ``action``, ``hostvars``: those of a running task."""
+    owners = [(_imported(path), names) for path, names in IN_CLASSES.items()]
+    owners.append((ArgumentSpecValidator({}).validate({}), ("_no_log_values",)))
+    if hostvars is not None and not isinstance(hostvars, dict):
+        owners += [(action, IN_ACTION), (hostvars, IN_HOSTVARS)]
+    missing = [name for owner, names in owners for name in names if not _has(owner, name)]
+    if not missing:
+        return ""
+    text = (
+        "ansible-core %s lacks what the collection pragmatica.aether needs (%s). No changes were"
+        " made. Update the collection, or use ansible-core %s."
+    )
+    return with_code(text % (__version__, ", ".join(missing), NEWEST_TESTED), "new_ansible")
+
+
+def _imported(path: str) -> Any:
+    try:
+        return resolve_name(path)
+    except (ImportError, AttributeError):
+        return None
+
+
+def _has(owner: Any, name: str) -> bool:
+    try:
+        attrgetter(name)(owner)
+    except AttributeError:
+        return False
+    return True
