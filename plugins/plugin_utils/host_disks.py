@@ -9,6 +9,7 @@ from __future__ import annotations
 import base64
 import posixpath
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import nullcontext
 from contextvars import copy_context
 from dataclasses import asdict
 from functools import cached_property, partial
@@ -31,6 +32,8 @@ from .variables import Variables, value_of
 
 SLOWEST = 2**17  # bytes in a second, for each host
 PATIENCE = 60.0  # seconds for a request without files
+PART = 4 * 2**20  # bytes; Ansible takes more than linear time for the output of a module
+WITH_SECRETS = ("configuration", "read_part")
 NO_NODE = Disk(path="", user="", saved="")  # for requests that name their files
 OWN_FOLDER = "-Dmaven.repo.local="
 
@@ -140,7 +143,8 @@ class HostDisks:
 def ask(host: RemoteHost, disk: Disk, request: str, **arguments: Any) -> Any:
     """The answer of one host. Raises AnsibleError and OSError."""
     options = {"disk": asdict(disk), "request": request, "arguments": arguments}
-    result = host.run("pragmatica.aether._aether_disk", options)
+    with host.without_log() if request in WITH_SECRETS else nullcontext():
+        result = host.run("pragmatica.aether._aether_disk", options)
     if result.get("failed"):
         raise OSError(" ".join(reason(result)))
     return plain(result["answer"])
@@ -161,7 +165,19 @@ def _fetch(host: RemoteHost, disk: Disk, request: str, files: Mapping[str, Path]
         there = _paths_in(folder, files)
         ask(host, disk, request, files=there, may_link=True)
         for name, file in files.items():
-            host.fetch(there[name], file)
+            if host.can_fetch:
+                host.fetch(there[name], file)
+            else:
+                _fetch_in_parts(host, there[name], file)
+
+
+def _fetch_in_parts(host: RemoteHost, path: str, target: Path) -> None:
+    """As results of a module, which Ansible's ``fetch`` falls back to as well."""
+    with target.open("wb") as file:
+        while True:
+            part = ask(host, NO_NODE, "read_part", path=path, start=file.tell(), size=PART)
+            if file.write(base64.b64decode(part)) < PART:
+                return
 
 
 def _paths_in(folder: str, names: Iterable[str]) -> dict[str, str]:
@@ -175,10 +191,7 @@ def fetch_file(host: RemoteHost, path: str, target: Path) -> None:
     except AnsibleError as error:
         raise OSError(" ".join(str(error).split())) from error
     except OSError:  # a become_user other than root cannot write to the temporary folder
-        result = host.run("ansible.builtin.slurp", {"src": path})
-        if result.get("failed"):
-            raise
-        target.write_bytes(base64.b64decode(result["content"]))
+        _fetch_in_parts(host, path, target)
 
 
 def disks_behind(action: Any, inventory: Inventory, endpoints: Sequence[str]) -> HostDisks | None:

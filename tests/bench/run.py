@@ -24,11 +24,12 @@ import full_restart  # noqa: E402
 import gate  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
+import save_state  # noqa: E402
 import upgrade  # noqa: E402
 
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
-    "upgrade": upgrade, "form-anew": form_anew,
+    "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state,
 }
 
 

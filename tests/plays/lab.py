@@ -30,6 +30,7 @@ from typing import Dict, List, Optional, Sequence, Set, Union
 
 import hosts as sandbox
 import yaml
+from inventories import as_json
 from sampler import RUNBOOK, V1, Sampler
 from simnode.tls import Certificate
 
@@ -173,6 +174,7 @@ class Lab:
         self.names: Dict[str, str] = {}
         self.more: Dict[str, str] = {}
         self.variables: Dict[str, object] = {}  # what the inventory says for every play
+        self.write_inventory = as_json  # or another function of inventories.py
         self.results: List[Result] = []
         self.verdicts: List[bool] = []
         self.ips = {h: self.pool.ip(h) for h in self.hosts}
@@ -208,7 +210,6 @@ class Lab:
 
         ``monitoring``: those in aether_monitoring, who have the variables that begin so.
         """
-        path = self.folder / ("inventory-%s.json" % "-".join(hosts))
         common = {"aether_jar": str(self.jar), "aether_heap": "128m", "aether_allow_overload": True, "aether_keeper": False, "aether_bundle": False}
         if self.api != V1:
             common["aether_api"] = self.api
@@ -226,8 +227,7 @@ class Lab:
                 made[group] = self.pool.inventory(members)["aether_nodes"]
         if monitoring:
             made["aether_monitoring"] = self.pool.inventory(monitoring, watching)["aether_nodes"]
-        path.write_text(json.dumps(made), encoding="utf-8")
-        return path
+        return self.write_inventory(made, self.folder / ("inventory-%s" % "-".join(hosts)))
 
     def command(self, playbook: str, hosts: Sequence[str], *arguments: str, given: Optional[Dict[str, object]] = None, **variables) -> List[str]:
         """``variables`` are the inventory's, ``given`` those that a user gives with -e. With ``names``, {name: address}, the play knows these, too: in a name space of its own, the machine's files stay as they are."""

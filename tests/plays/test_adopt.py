@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import by_hand
 import pytest
+from inventories import make_untidy
 from lab import BLUEPRINT, SLICES, Lab, slice_jar
 
 THREE = ["n1", "n2", "n3"]
@@ -25,6 +26,7 @@ def lab(tmp_path_factory):
         by_hand.start(made, THREE)
         made.request("POST", "n1", "/api/blueprint", BLUEPRINT)
         made.wait(lambda: made.active("n1") == 5, "the slices to be active")
+        make_untidy(made)
         made.variables = {"aether_jar": ""}
         yield made
 

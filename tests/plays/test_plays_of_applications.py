@@ -15,11 +15,12 @@ import test_adopt
 import test_plays_of_members
 import test_recover
 from client import Requests
+from inventories import make_untidy
 from lab import Lab
 from readme import CART, commands
 from slice_jars import slice_jar
 
-MEMBERS = ["n1", "n2", "n3"]
+MEMBERS = ["app-01", "app-02", "app-03"]
 WATCHER = "m1"
 SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % CART
 VARIABLES = {
@@ -34,6 +35,7 @@ VARIABLES = {
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("applications")
     with Lab("t-applications", MEMBERS, folder, time_factor=0.2, formation="ok") as made:
+        make_untidy(made)
         own = {"aether_bundle_dir": str(folder), "aether_state_dir": str(folder / "states")}
         made.variables = {**VARIABLES, **own}
         (folder / "shop.toml").write_text(SHOP)
@@ -45,23 +47,23 @@ def lab(tmp_path_factory):
 
 def test_deploy(lab, play):
     play.works(MEMBERS)
-    assert lab.active("n3") == 2
+    assert lab.active("app-03") == 2
 
 
 def test_scale_slices(lab, play):
     play.works(MEMBERS)
-    assert lab.active("n1") == 3
+    assert lab.active("app-01") == 3
 
 
 def test_rolling_reboot(lab, play):
     """Gracefully, behind HAProxy. tests/faults/test_maintenance.py reboots all hosts."""
-    play.options += ["--limit", "n1"]
+    play.options += ["--limit", "app-01"]
     graceful = {"aether_graceful": True, "aether_check_path": "/notes/count"}
-    before = lab.pool.init_pid("n1")
+    before = lab.pool.init_pid("app-01")
     with Requests([lab.ips[host] + ":8070" for host in MEMBERS], "/notes/count") as requests:
         text = play.works(MEMBERS, **graceful)
-    assert requests.failures == [] and lab.pool.init_pid("n1") != before
-    assert lab.active("n2") == 3 and re.search(r"\b0 of \d+ probes of /notes/count failed", text)
+    assert requests.failures == [] and lab.pool.init_pid("app-01") != before
+    assert lab.active("app-02") == 3 and re.search(r"\b0 of \d+ probes of /notes/count failed", text)
 
 
 def test_slices(play):
@@ -81,16 +83,16 @@ def test_support_bundle(play):
 
 
 def test_rehearse(lab, play):
-    started = lab.started("n1")
+    started = lab.started("app-01")
     assert "does all that was tried" in play.looks(MEMBERS)
-    assert lab.started("n1") == started
-    assert "rehearsal.text" not in lab.get("n1", "/api/config/overrides")
-    assert lab.pool.exec("n1", "find", "/run", "-name", "*aether-rehearsal*").stdout == ""
+    assert lab.started("app-01") == started
+    assert "rehearsal.text" not in lab.get("app-01", "/api/config/overrides")
+    assert lab.pool.exec("app-01", "find", "/run", "-name", "*aether-rehearsal*").stdout == ""
 
 
 def test_thresholds(lab, play):
     play.works(MEMBERS)
-    assert set(lab.get("n3", "/api/thresholds")) == {"cpu.usage", "heap.usage"}
+    assert set(lab.get("app-03", "/api/thresholds")) == {"cpu.usage", "heap.usage"}
 
 
 def test_keeper(play):
@@ -100,14 +102,16 @@ def test_keeper(play):
 def test_save_state(lab, play):
     play.works(MEMBERS, always="Save and verify the state")
     assert len(list((lab.folder / "states").iterdir())) == play.runs
+    jars = [jar.read_bytes() for jar in lab.folder.glob("states/*/artifacts/*.jar")]
+    assert jars == [(lab.folder / "cart-1.0.0.jar").read_bytes()] * play.runs
 
 
 def test_restore_state(lab, play):
     for host in MEMBERS:  # a keeper would save the deletion
         lab.pool.exec(host, "systemctl", "stop", "aether-keeper")
-    lab.request("DELETE", "n1", "/api/thresholds/cpu.usage")
+    lab.request("DELETE", "app-01", "/api/thresholds/cpu.usage")
     play.works(MEMBERS)
-    assert "cpu.usage" in lab.get("n2", "/api/thresholds")
+    assert "cpu.usage" in lab.get("app-02", "/api/thresholds")
     for host in MEMBERS:
         lab.pool.exec(host, "systemctl", "start", "aether-keeper")
 
@@ -120,21 +124,21 @@ def test_monitoring(lab, play):
 
 
 def test_full_restart(lab, play):
-    lab.request("POST", "n1", "/api/scale", json.dumps({"artifact": CART, "instances": 2}))
+    lab.request("POST", "app-01", "/api/scale", json.dumps({"artifact": CART, "instances": 2}))
     play.works_each_time(MEMBERS)
-    assert lab.active("n1") == 2
+    assert lab.active("app-01") == 2
 
 
 def test_undeploy(lab, play):
     play.works(MEMBERS)
-    assert lab.active("n1") == 0
+    assert lab.active("app-01") == 0
 
 
 def test_uninstall(lab, play):
     play.works(MEMBERS, monitoring=[WATCHER])
     left = "find /etc /opt /var/lib -maxdepth 3 -name 'aether*' ! -name aether-sim.json; pgrep java"
-    found = {h: lab.pool.exec(h, "sh", "-c", left, check=False).stdout for h in (WATCHER, "n1")}
-    assert found[WATCHER] == "" and all("aether-state" in line for line in found["n1"].split())
+    found = {h: lab.pool.exec(h, "sh", "-c", left, check=False).stdout for h in (WATCHER, "app-01")}
+    assert found[WATCHER] == "" and all("aether-state" in line for line in found["app-01"].split())
 
 
 def test_no_play_of_readme_lacks_a_test():

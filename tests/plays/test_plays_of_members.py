@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import hosts as sandbox
 import pytest
+from inventories import make_untidy
 from lab import Lab
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
@@ -31,6 +32,7 @@ VARIABLES = {
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("members")
     with Lab("t-members", [*FIVE, "n6"], folder, time_factor=0.2, formation="ok") as made:
+        make_untidy(made)
         made.variables = VARIABLES
         yield made
 

@@ -15,6 +15,7 @@ def test_a_cluster_forms_and_forms_anew_with_its_application(tmp_path):
     with Rc4Lab("t-rc4", THREE, tmp_path) as lab, lab.watched() as witness:
         lab.variables["aether_keeper"] = False
         lab.play("site")
+        lab.more["ANSIBLE_PIPELINING"] = "false"  # as without an ansible.cfg
         lab.release_shop(THREE)
         with witness.excusing("full_restart"):
             assert "There is a downtime" in lab.play("full_restart").text

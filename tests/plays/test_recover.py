@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import pytest
 from habits import keeps
+from inventories import as_ini
 from lab import Lab
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
@@ -23,7 +24,7 @@ VARIABLES = {
 @pytest.fixture
 def lab(tmp_path):
     with Lab("t-recover", FIVE, tmp_path, time_factor=0.2, formation="ok") as made:
-        made.variables = VARIABLES
+        made.variables, made.write_inventory = VARIABLES, as_ini
         made.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         made.form(FIVE)
         made.wait(lambda: all(keeps(made, host) for host in FIVE), "the keepers to save the state")

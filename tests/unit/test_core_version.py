@@ -2,10 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""An ansible-core that is too old is refused in one sentence."""
+"""An ansible-core that is too old, or lacks something, is refused in one sentence."""
 
 from __future__ import annotations
 
+import subprocess
+import sys
 from pathlib import Path
 
 import yaml
@@ -25,3 +27,17 @@ def test_an_old_core_is_refused_with_the_version_that_is_needed():
 def test_the_version_is_the_one_that_the_collection_declares():
     declared = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text(encoding="utf-8"))
     assert declared["requires_ansible"] == ">=%d.%d.0" % OLDEST
+
+
+def test_a_play_stops_at_once_on_a_core_that_lacks_a_private_part(tmp_path):
+    (tmp_path / "hosts").write_text(
+        "[aether_nodes]\nn1 ansible_host=127.0.0.1 ansible_connection=local\n"
+    )
+    program = (
+        "from ansible.cli.playbook import main; from ansible.plugins.action import ActionBase;"
+        " del ActionBase._make_tmp_path; main()"
+    )
+    words = [sys.executable, "-c", program, "-i", tmp_path / "hosts", "pragmatica.aether.status"]
+    done = subprocess.run(words, input="", capture_output=True, text=True, check=False)
+    shown = done.stdout + done.stderr
+    assert done.returncode and "(_make_tmp_path)" in shown and "[new_ansible]" in shown, shown

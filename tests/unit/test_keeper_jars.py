@@ -7,9 +7,11 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import sys
+import tracemalloc
 from pathlib import Path
 
 from keeper_hosts import CART, QUICK, Hosts, keeper_program, newest_path
@@ -42,6 +44,26 @@ def test_a_jar_is_saved_from_the_disk_and_only_a_whole_one_comes_back(tmp_path, 
     for copy in Path(state).parent.glob("*/artifacts/*.jar"):
         copy.write_bytes(b"something else")
     assert place_jars(tmp_path, config) == "" and not on_disk.exists()
+
+
+def test_the_memory_of_a_keeper_does_not_grow_with_the_jars(tmp_path, monkeypatch):
+    on_disk, size = tmp_path / "jars" / JAR, 48 * 2**20
+    on_disk.parent.mkdir(parents=True)
+    on_disk.touch()
+    os.truncate(on_disk, size)
+    (tmp_path / "program").mkdir()
+    with keeper_program(tmp_path / "program") as program:
+        for name, seconds in QUICK.items():
+            monkeypatch.setattr(name, seconds)
+        with Hosts(program, tmp_path, jars=str(tmp_path / "jars")) as hosts:
+            tracemalloc.start()
+            try:
+                hosts.fill()
+                peak = tracemalloc.get_traced_memory()[1]
+            finally:
+                tracemalloc.stop()
+            assert hosts.saved("n2").artifacts[CART][1] == size
+    assert peak < size / 2
 
 
 def test_a_renewed_keeper_adds_the_jars_that_its_state_lacks(tmp_path, monkeypatch):

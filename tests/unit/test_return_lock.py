@@ -19,15 +19,10 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible.parsing.dataloader import DataLoader
-from ansible.playbook.play_context import PlayContext
 from ansible.playbook.task import Task
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import ending
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import SIGNALS
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import runs
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.variables import (
-    Rendered,
-)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import name_of
 
 CALLBACKS = Path(__file__).resolve().parents[2] / "playbooks" / "callback_plugins"
@@ -67,19 +62,9 @@ def callback():
     return module
 
 
-def lock(folder, run):
-    """The file, and the variables of its host."""
-    path = folder / "lock"
+def lock(path, run):
     path.write_text(json.dumps({"format": 1, "run": run, "until": 1e11}))
-    local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}
-    variables = {**local, "ansible_become": False, "aether_lock_path": str(path)}
-    return path, Rendered(variables, DataLoader())
-
-
-def action(password=None):
-    task = Task()
-    context = PlayContext(passwords={"become_pass": password})
-    return SimpleNamespace(_task=task, _play_context=context)
+    return path
 
 
 @pytest.fixture
@@ -133,23 +118,34 @@ def test_a_task_ends_when_a_second_signal_interrupts_the_first(second):
     assert (ended.returncode, ended.stdout, ended.stderr) == (1, b"ready\n", b"")
 
 
-def test_only_the_lock_of_this_run_is_removed(callback, tmp_path):
-    path, variables = lock(tmp_path, "elsewhere/1/2/3")
-    assert callback.has_returned(action(), "n1", variables) and path.exists()
-    path, variables = lock(tmp_path, name_of(os.getpid()))
-    assert callback.has_returned(action(), "n1", variables) and not path.exists()
-    assert callback.has_returned(action(), "n1", variables)
-
-
-@pytest.mark.parametrize("password, removed", [("opensesame", True), ("wrong", False)])
-def test_sudo_gets_the_password_of_the_command(callback, tmp_path, password, removed):
-    path, variables = lock(tmp_path, name_of(os.getpid()))
+def test_only_the_own_lock_is_removed_with_the_password_of_the_command(tmp_path):
     (tmp_path / "sudo").write_text(SUDO)
     (tmp_path / "sudo").chmod(0o755)
-    variables.update(ansible_become=True, ansible_become_user="another")
-    variables["ansible_become_exe"] = str(tmp_path / "sudo")
-    assert callback.has_returned(action(password), "n1", variables) is removed
-    assert path.exists() is not removed
+    (tmp_path / "password").write_text("opensesame")
+    other = lock(tmp_path / "n2.lock", "elsewhere/1/2/3")
+    variables = {
+        "ansible_connection": "local",
+        "ansible_python_interpreter": sys.executable,
+        "ansible_user": "ann",
+        "ansible_become_exe": str(tmp_path / "sudo"),
+        "aether_lock_path": "%s/{{ hostvars[inventory_hostname].inventory_hostname }}.lock"
+        % tmp_path,
+    }
+    hosts = {"n1": {}, "n2": {}, "n3": {"ansible_become_password": "wrong"}}
+    (tmp_path / "hosts.json").write_text(
+        json.dumps({"aether_nodes": {"hosts": hosts, "vars": variables}})
+    )
+    take = {"pragmatica.aether.aether_lock": {"path": "{{ aether_lock_path }}"}}
+    (tmp_path / "play.yml").write_text(
+        json.dumps([{"hosts": "all", "gather_facts": False, "tasks": [take]}])
+    )
+    words = ["ansible-playbook", "-i", "hosts.json", "--become-password-file=password", "play.yml"]
+    settings = {"ANSIBLE_CALLBACK_PLUGINS": str(CALLBACKS), "ANSIBLE_BECOME_ALLOW_SAME_USER": "1"}
+    done = subprocess.run(
+        words, cwd=tmp_path, env=os.environ | settings, input="", capture_output=True, text=True
+    )
+    assert sorted(tmp_path.glob("*.lock")) == [other, tmp_path / "n3.lock"], done
+    assert ": n3 cannot be reached" in done.stderr
 
 
 @pytest.fixture

@@ -10,6 +10,7 @@ The module _aether_disk serves them for the controller (plugin_utils/host_disks.
 
 from __future__ import annotations
 
+import base64
 import io
 import json
 import os
@@ -93,6 +94,12 @@ class Disk(JarFolder):
         for path, file in files.items():
             with Path(path).expanduser().open("rb") as source:
                 hand_over(source, Path(file), may_link)
+
+    def read_part(self, path: str, start: int, size: int) -> str:
+        """In base64, where Ansible cannot transfer the file."""
+        with Path(path).expanduser().open("rb") as file:
+            file.seek(start)
+            return base64.b64encode(file.read(size)).decode()
 
     def _state(self, name: str) -> Path:
         return Path(self.saved, OF_JOBS, quote(name, safe="") + ".zip")

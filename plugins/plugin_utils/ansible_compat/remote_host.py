@@ -12,6 +12,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
+from functools import cached_property
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -41,6 +42,21 @@ class RemoteHost:
             return dict(
                 self._action._execute_module(module, dict(arguments), task_vars=self._task_vars)
             )
+
+    @contextmanager
+    def without_log(self) -> Iterator[None]:
+        """With -vvv, a connection shows all that a module has printed."""
+        context = self._action._connection._play_context
+        before, context.no_log = context.no_log, True
+        try:
+            yield
+        finally:
+            context.no_log = before
+
+    @cached_property
+    def can_fetch(self) -> bool:
+        """Not if the login shell prints text: sftp fails, and Ansible adds the text to the file."""
+        return not self._action._low_level_execute_command("true", sudoable=False)["stdout"]
 
     @contextmanager
     def temporary_folder(self) -> Iterator[str]:
