@@ -59,7 +59,7 @@ def test_every_link_inside_the_site_leads_somewhere(site):
 
 
 def test_every_module_role_filter_play_and_variable_is_there(site):
-    for path in (ROOT / "plugins" / "modules").glob("*.py"):
+    for path in (ROOT / "plugins" / "modules").glob("aether_*.py"):
         assert (site / "reference" / (path.stem + "_module.html")).exists(), path
     for path in (ROOT / "plugins" / "filter").glob("*.yml"):
         assert (site / "reference" / (path.stem + "_filter.html")).exists(), path

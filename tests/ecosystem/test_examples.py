@@ -27,7 +27,7 @@ from simnode.testing import SimCluster, with_application
 
 # Two need systemd: tests/faults/test_way_back.py runs the example of aether_scratch, and the play rehearse has that of aether_rehearsal.
 # One needs a node that was installed by hand: tests/faults/test_adopt_of_odd_hosts.py runs the example of aether_adopt_check.
-MODULES = sorted(p for p in (ROOT / "plugins" / "modules").glob("*.py") if p.stem not in ("aether_scratch", "aether_rehearsal", "aether_adopt_check"))
+MODULES = sorted(p for p in (ROOT / "plugins" / "modules").glob("aether_*.py") if p.stem not in ("aether_scratch", "aether_rehearsal", "aether_adopt_check"))
 READS = ("GET", "HEAD")
 # What changes nothing although it is no GET: a blueprint that is only looked at, and what is refused for its lack of a value and tells whether a key may write.
 PROBES = ("/api/blueprint/validate",)

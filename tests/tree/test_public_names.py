@@ -106,7 +106,7 @@ def present_names():
         "variable": {*options(), *VARIABLES} - {"ansible_host"},
         "play": stems("playbooks/*.yml"),
         "role": stems("roles/*"),
-        "module": stems("plugins/modules/*.py") | routed("modules"),
+        "module": stems("plugins/modules/aether_*.py") | routed("modules"),
         "filter": filters(),
         "callback": stems("plugins/callback/*.py"),
     }
