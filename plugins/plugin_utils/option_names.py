@@ -67,7 +67,8 @@ def for_reader(
     if isinstance(result.get("msg"), str):
         found["msg"] = named(result["msg"])
     if result.get("warnings"):
-        found["warnings"] = list(map(named, result["warnings"]))
+        # Those of a module that ran on a host are objects of Ansible since ansible-core 2.19.
+        found["warnings"] = _in_texts(result["warnings"], named, is_shown=True)
     return found
 
 

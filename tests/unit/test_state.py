@@ -518,8 +518,8 @@ def test_the_jars_go_where_the_members_look_for_them(tmp_path):
         given = {"overrides": {"shop.password": "x"}, "timeout": 10.0, "stable_for": 0.1}
         with pytest.raises(AetherError, match="org.example:cart:1.0.0 is neither on the hosts"):
             disks.run(operation, cluster, hosts, path=str(stored), **given)
-        put = hosts.folders["n2"].store(CART, hashlib.sha1(b"jar").hexdigest())
-        assert hosts.run({"n2": put}, b"jar")["n2"][0] == 0
+        (tmp_path / "cart.jar").write_bytes(b"jar")
+        hosts.folders["n2"].store_jars({CART: tmp_path / "cart.jar"}, {CART: hashlib.sha1(b"jar").hexdigest()})
         assert disks.run(operation, cluster, hosts, path=str(stored), **given)["changed"]
         assert disks.run(state_info, cluster, hosts, path=str(stored))["equal"]
 
