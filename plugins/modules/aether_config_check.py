@@ -95,6 +95,10 @@ options:
         description: V(VIEWER), V(OPERATOR) or V(ADMIN).
         type: str
         default: VIEWER
+      app_roles:
+        description: Roles of the key in applications. Without any, it has the role V(service).
+        type: list
+        elements: str
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

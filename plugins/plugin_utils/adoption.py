@@ -17,7 +17,7 @@ from ..module_utils.host.foreign_node import COPIES
 from ..module_utils.operations.members.comparison import USE_PORT, port_change
 from .inventory import member_of
 from .inventory_text import inventory_text
-from .node_files import NodeFiles
+from .node_files import NodeFiles, app_roles
 from .node_variables import KEYS, NOT_CONFIG, RunningNode, address_of, api_keys, megabytes
 from .plain import plain
 from .variables import HostVariables, Variables, value_of
@@ -49,7 +49,7 @@ def settings(variables: Variables) -> Data:
     node = NodeFiles(variables)
     found = {name: value_of(name, variables) for name in (*COMPARED, *OPEN)}
     found["aether_heap"] = megabytes(node["heap"])
-    keys = {(key["key"], "service", key.get("role", "VIEWER")) for key in node["api_keys"]}
+    keys = {(key["key"], app_roles(key), key.get("role", "VIEWER")) for key in node["api_keys"]}
     environment = {name: str(value) for name, value in node.environment.items()}
     more = {(key.key, key.roles, key.role) for key in api_keys(environment.pop(KEYS, ""))}
     found["aether_api_keys"] = keys or more

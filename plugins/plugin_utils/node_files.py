@@ -186,10 +186,16 @@ def among_hosts(endpoint: str, address: str) -> str:
     return "%s://%s:%s" % (name, address, place.rpartition(":")[2])
 
 
-def node_secrets(cluster_secret: str, api_keys: Sequence[Mapping[str, str]]) -> str:
+def app_roles(api_key: Mapping[str, Any]) -> str:
+    """As the node reads them. It fails on a role that is named twice."""
+    roles = api_key.get("app_roles") or ["service"]
+    return ",".join(dict.fromkeys(map(str, roles if isinstance(roles, list) else [roles])))
+
+
+def node_secrets(cluster_secret: str, api_keys: Sequence[Mapping[str, Any]]) -> str:
     """The lines of secrets.env."""
     keys = [
-        "%s:%s:service:%s" % (entry["key"], entry["name"], entry.get("role", "VIEWER"))
+        "%s:%s:%s:%s" % (entry["key"], entry["name"], app_roles(entry), entry.get("role", "VIEWER"))
         for entry in api_keys
     ]
     return secrets(AETHER_CLUSTER_SECRET=cluster_secret, AETHER_API_KEYS=";".join(keys))

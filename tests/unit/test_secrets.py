@@ -17,6 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_preflight
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import node_secrets
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
 from fakes import parameters
@@ -118,3 +119,19 @@ def test_a_module_that_is_shipped_lies_in_no_file(transport):
     assert not action._is_pipelining_enabled("new")
     use_pipelining(action)
     assert action._is_pipelining_enabled("new")
+
+
+@pytest.mark.parametrize(
+    ("roles", "written"),
+    [(None, "service"), ([], "service"), ("admin", "admin"), (["b", "a", "b"], "b,a")],
+)
+def test_a_key_has_its_application_roles(roles, written):
+    keys = [dict(ADMIN, app_roles=roles)]
+    assert found(api_keys=keys) == []
+    assert "%s:ops:%s:ADMIN" % (KEY, written) in node_secrets("", keys)
+
+
+@pytest.mark.parametrize("roles", [["a:ADMIN"], ["a;b"], "a,b", [""], [["a"]], {"a": 1}, 5])
+def test_an_application_role_cannot_change_the_rest_of_its_key(roles):
+    [sentence] = found(api_keys=[dict(ADMIN, app_roles=roles)])
+    assert "entry 1 needs app_roles" in sentence

@@ -21,6 +21,7 @@ from .ports import GOSSIP_OFFSET
 
 SHORTEST_SECRET = 16
 KEY_ROLES = ("VIEWER", "OPERATOR", "ADMIN")
+APP_ROLE = re.compile(r"[^:;,\"\s]+")
 KEY_PART = re.compile(r"[^:;\"\s]+")
 
 
@@ -138,5 +139,13 @@ def _of_keys(api_keys: Sequence[Mapping[str, Any]]) -> Iterator[str]:
             yield "entry %d needs a key and a name without ':', ';', '\"' and white space" % number
         if entry.get("role", "VIEWER") not in KEY_ROLES:
             yield "entry %d needs one of the roles %s" % (number, ", ".join(KEY_ROLES))
+        roles = entry.get("app_roles") or []
+        if not all(map(_is_app_role, roles if isinstance(roles, list) else [roles])):
+            text = "entry %d needs app_roles as a list of names without %s and white space"
+            yield text % (number, "',', ':', ';', '\"'")
     if api_keys and not any(entry.get("role") == "ADMIN" for entry in api_keys):
         yield "it has no key with the role ADMIN, so none could apply a blueprint"
+
+
+def _is_app_role(name: object) -> bool:
+    return isinstance(name, str) and APP_ROLE.fullmatch(name) is not None

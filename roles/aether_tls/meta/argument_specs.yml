@@ -40,7 +40,13 @@ argument_specs:
             type: str
             default: VIEWER
             choices: [VIEWER, OPERATOR, ADMIN]
-            description: Role of the key.
+            description: Role of the key in the management API.
+          app_roles:
+            type: list
+            elements: str
+            description: >-
+              Roles of the key in applications. V(admin) opens routes with C(role:admin).
+              Without any, the key has the role V(service).
       aether_tls_ca:
         type: str
         default: ""

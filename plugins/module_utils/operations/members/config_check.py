@@ -24,7 +24,7 @@ from ..session import Session
 KEY_SPEC = {
     "key": {"required": True, "no_log": True},
     "name": {"required": True},
-    **options(role="VIEWER"),
+    **options(role="VIEWER", app_roles=list),
 }
 FILE_OPTIONS = ("tls_key",)  # a relative path may lie beside the play
 ARGUMENT_SPEC: Data = {
