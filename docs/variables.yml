@@ -208,6 +208,11 @@ deploy:
     type: bool
     default: false
     description: Whether routes may be released that the application's port closes to their users, or opens to everybody.
+  aether_deploy_allow:
+    type: list
+    elements: str
+    default: []
+    description: Codes of refusals that become warnings, such as V(no_section). The refusal names this variable if it helps.
 scale_slices:
   aether_artifact:
     aliases: [artifact]

@@ -69,6 +69,7 @@
           - aether_allow_unplaceable
           - aether_allow_starting
           - aether_allow_closed_routes
+          - aether_deploy_allow
       run_once: true
       register: aether__release
       failed_when: aether__release is failed and aether__release.failure is not defined

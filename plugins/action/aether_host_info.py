@@ -19,6 +19,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.reachability import reach_targets
 from ..module_utils.host.sections import Database
+from ..plugin_utils import generations
 from ..plugin_utils.ansible_compat.connections import LOCAL
 from ..plugin_utils.host_facts import wanted
 from ..plugin_utils.inventory import Inventory
@@ -86,9 +87,13 @@ def limits_of(database: Database) -> Data:
 
 def databases(inventory: Inventory) -> Data:
     """The databases of the node on this host, with the connections of all members."""
-    own, connections = databases_of(inventory.variables_of(inventory.here.host)), Counter[Any]()
+    variables = inventory.variables_of(inventory.here.host)
+    looks = [node.get("aether__host") or node.get("aether__look") or {} for node in inventory.nodes]
+    named = generations.of_inventory(variables, looks).get("generation")
+    generation = named or generations.of_hosts(looks)
+    own, connections = databases_of(variables, generation), Counter[Any]()
     for node in inventory.nodes if own else ():
-        for one in databases_of(node):
+        for one in databases_of(node, generation):
             for limit in limits_of(one).items():
                 connections[limit] += one.connections
     found = [

@@ -99,6 +99,15 @@ options:
       - Allow routes that the application's port closes to their users, or opens to everybody.
     type: bool
     default: false
+  allow:
+    description:
+      - Codes of refusals that become warnings. These checks predict what the cluster does with
+        the application, and may be wrong for your build of Aether.
+    type: list
+    elements: str
+    choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
+              no_factory, no_jar, no_section, no_subscriber, open_route, values]
+    default: []
 attributes:
   diff_mode:
     support: full

@@ -63,11 +63,6 @@ class HostDisks:
         return {member["id"]: member["host"] for member in members_of(self._inventory.nodes)}
 
     @cached_property
-    def application_ports(self) -> dict[str, int]:
-        ports = (value_of("aether_app_http_port", variables) for variables in self._inventory.nodes)
-        return dict(zip(self._hosts, ports))
-
-    @cached_property
     def folders(self) -> dict[str, Disk]:
         return {
             node: Disk(

@@ -172,12 +172,13 @@ def node_findings(variables: Variables, api: str, members: Membership) -> list[s
     return found
 
 
-def databases_of(variables: Variables) -> list[Database]:
+def databases_of(variables: Variables, generation: str = "") -> list[Database]:
     """Each with the password that the node gets. Empty if one of them has an error."""
     names = ("aether_config", "aether_host_config", "aether_extra_env", "aether_api")
     config, of_host, environment, api = (value_of(name, variables) for name in names)
-    is_read = NODES[api_of("", api)].HAS_CONFIG
-    return databases(merge_hash(config, of_host), environment) if is_read else []
+    api = api_of(generation, api)
+    wanted = merge_hash(config, of_host) if NODES[api].HAS_CONFIG else {}
+    return databases(wanted, environment, api == "rc4")
 
 
 def among_hosts(endpoint: str, address: str) -> str:

@@ -6,9 +6,13 @@
 
 from __future__ import annotations
 
+import httpx
+import lending_library
 from lab_rc4 import CART, Rc4Lab
 
 THREE = ["n1", "n2", "n3"]
+FIVE = [*THREE, "n4", "n5"]
+PLAYS, DESK = "the-key-of-the-plays", "the-key-of-the-desk"
 
 
 def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
@@ -17,7 +21,7 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         lab.play("site")
         lab.release_shop(THREE)
         fewer = lab.play("scale_slices", ok=False, given={"artifact": CART, "instances": 2})
-        assert "[few_instances]" in fewer.text
+        assert "at least 3 instances" in fewer.text
         status = lab.play("status").text
         assert "n2-1" in status and "Release: 1.0.0-rc4" in status and "Saved state" in status
         assert "Needs attention" not in status
@@ -43,3 +47,30 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
                 given = {"aether_state_path": str(max((tmp_path / "states").iterdir()))}
             lab.play(play, given=given)
         assert lab.serves(THREE)
+
+
+def test_an_application_of_twenty_slices_is_whole_after_add_node(tmp_path):
+    def get(host, port, path, key):
+        url = "http://%s:%d%s" % (lab.ips[host], port, path)
+        return httpx.get(url, headers={"X-API-Key": key}, trust_env=False)
+
+    with Rc4Lab("t-rc4-twenty", FIVE, tmp_path) as lab:
+        lab.variables.update(
+            aether_api_key=PLAYS,
+            aether_api_keys=[
+                {"key": PLAYS, "name": "plays", "role": "ADMIN"},
+                {"key": DESK, "name": "desk", "app_roles": ["clerk"]},
+            ],
+            aether_app_http_port=8171,
+            aether_config={"database": {"username": "lending"}},
+            aether_keeper=False,
+        )
+        lab.play("site", THREE)
+        jar = lending_library.build(tmp_path, "1.0.0")
+        lab.play("deploy", THREE, given={"blueprint": str(jar), "aether_check_path": "/book/find"})
+        lab.play("add_node", FIVE)
+        shown = get("n5", 8080, "/api/v1/slices", PLAYS).json()["slices"]
+        states = {s["artifact"]: [i["state"] for i in s["instances"]] for s in shown}
+        assert states == dict.fromkeys(lending_library.artifacts("1.0.0"), ["ACTIVE"] * 3)
+        answers = [get("n5", 8171, "/fee/audit", key) for key in (DESK, PLAYS)]
+        assert [answer.status_code for answer in answers] == [200, 403]

@@ -27,7 +27,7 @@ class LocalDisks(OwnDisks):
     journal = b""
 
     def __init__(self, folder, nodes):
-        self.folders, self.down, self.application_ports = {}, set(), {}
+        self.folders, self.down = {}, set()
         for node in nodes:
             data = folder / "hosts" / node
             data.mkdir(parents=True, exist_ok=True)

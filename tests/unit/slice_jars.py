@@ -15,9 +15,12 @@ FACTORY = "org.example.CartFactory"
 SHARED = "[shared]\norg.pragmatica-lite:core:^1.0.0-rc1\n"
 
 
-def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARED):
-    """``resources``: (kind, section). ``routes``: (method, path, security)."""
-    lines = ["#Slice manifest", "slice.factory=" + FACTORY]
+def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARED, more=()):
+    """``resources``: (kind, section). ``routes``: (method, path, security).
+
+    ``more``: lines of the manifest.
+    """
+    lines = ["#Slice manifest", "slice.factory=" + FACTORY, *more]
     for number, (kind, section) in enumerate(resources):
         lines += [
             "resource.%d.type=%s" % (number, kind),

@@ -4,10 +4,15 @@
 
 """Releases, saved states and keepers on a simulated cluster of 1.0.0-rc4."""
 
+import shlex
 import zipfile
 from pathlib import Path
+from types import SimpleNamespace
 
+import httpx
+import lending_library
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
@@ -30,7 +35,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.restorable import (
     not_restorable,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import node_secrets
 from disks import LocalDisks, run
 from fakes import run as run_without_disks
 from keeper_hosts import Hosts, keeper_program
@@ -43,6 +50,7 @@ SHOP = 'id = "org.example:shop:%s"\n\n[[slices]]\nartifact = "org.example:cart:%
 CART = "org.example:cart:1.0.0"
 MANIFEST = "Main-Class: %s\nImplementation-Version: 1.0.0-rc4\n" % MAIN_CLASS
 OPEN = 'security_mode = "none"\n'
+UNCHECKED = {"check_path": None, "min_healthy_time": 0.0}
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
 
 
@@ -63,17 +71,19 @@ class Members(Cluster):
         super().__init__(**switches)
         self.folder, self.toml, self.formed = folder, toml, 0
         self.hosts = LocalDisks(folder, self.ids)
-        self.hosts.application_ports = {i: self.ports(i)[3] for i in self.ids}
+        self.environ = {}
 
     def start(self, host, command, environ, **switches):
         own = "-Dmaven.repo.local=" + self.hosts.folders[host].path
+        file = Path(self.hosts.folders[host].config, "aether.toml")
+        file.write_text(self.disks[host].files[world.CONFIG])
         return super().start(host, [own, *command[1:]], environ, **switches)
 
     def start_all(self):
         """Forms anew: the names stay, the ids do not."""
         self.kill(*self.running)
         self.formed += 1
-        self.form(3, self.formed, toml=self.toml)
+        self.form(len(self.ids), self.formed, toml=self.toml, environ=self.environ)
         return self
 
     def task(self, operation, **given):
@@ -102,8 +112,26 @@ class Members(Cluster):
             for i in self.ids
         }
 
+    def switch_all(self, **switches):
+        for host in self.ids:
+            self.switch(host, **switches)
+
+    def active(self):
+        """Artifact -> active instances."""
+        return {
+            entry["artifact"]: sum(i["state"] == "ACTIVE" for i in entry["instances"])
+            for entry in self.get("n1", "/slices").get("slices", [])
+        }
+
+    def attention(self):
+        return " ".join(entry["sentence"] for entry in self.task(info, keeper_port=0)["attention"])
+
     def blueprints(self):
         return sorted(b["id"] for b in self.get("n1", "/blueprints").get("blueprints", []))
+
+
+class FiveMembers(Members):
+    ids = ("n1", "n2", "n3", "n4", "n5")
 
 
 def codes(error):
@@ -122,13 +150,137 @@ def test_releases_and_the_way_back(tmp_path):
             assert cluster.serving() == {"org.example:cart:1.1.0"}
 
 
+@pytest.mark.slow
+def test_the_life_of_an_application_of_twenty_slices(tmp_path):
+    def release(version, migrations):
+        jar = lending_library.build(tmp_path, version, migrations)
+        return {"src": str(jar), "check_path": "/book/find", **QUICK}
+
+    def three_of_each(version):
+        return dict.fromkeys(lending_library.artifacts(version), 3)
+
+    def statuses(key):
+        urls = (cluster.url("n2", True) + "/loan/" + verb for verb in lending_library.SECURITY)
+        with httpx.Client(headers={"X-API-Key": key} if key else {}, trust_env=False) as client:
+            return [client.get(url).status_code for url in urls]
+
+    keys = [
+        {"key": "of-the-plays", "name": "plays", "role": "ADMIN"},
+        {"key": "of-the-desk", "name": "desk", "app_roles": ["reader", "clerk"]},
+    ]
+    path, database = str(tmp_path / "state"), '[database]\nname = "lending"\n'
+    with FiveMembers(
+        tmp_path, database, slice_fail="fee-add:1.2.0", validates_jars=True
+    ) as cluster:
+        cluster.environ = dict(line.split("=") for line in shlex.split(node_secrets("", keys)))
+        first = cluster.start_all().task(deploy, **release("1.0.0", 1))
+        assert first["remarks"] == [] and cluster.active() == three_of_each("1.0.0")
+        assert statuses("") == [200, 401, 401, 401]
+        assert statuses("of-the-plays") == [200, 200, 200, 403]
+        assert statuses("of-the-desk") == [200, 200, 200, 200]
+
+        cluster.task(blueprint, artifact="org.example:fee-add:1.0.0", instances=5, stable_for=0.0)
+        second = cluster.task(deploy, **release("1.1.0", 2))
+        assert second["release"]["migrated"] == {"database": ["V002__tables.sql"]}
+        assert cluster.active() == three_of_each("1.1.0")
+
+        cluster.task(blueprint, artifact="org.example:fee-add:1.1.0", instances=4, stable_for=0.0)
+        scaled = {**three_of_each("1.1.0"), "org.example:fee-add:1.1.0": 4}
+        error = cluster.refusal(deploy, **release("1.2.0", 2))
+        assert error.data["rolled_back"] and cluster.active() == scaled
+
+        cluster.task(state, state="saved", path=path)
+        cluster.start_all().task(state, path=path, stable_for=0.0)
+        assert cluster.active() == scaled
+        assert "maxInstances = 5" in saved.read(path).text("org.example:lending:1.0.0")
+
+
+@pytest.mark.parametrize("keeps", [True, pytest.param(False, marks=pytest.mark.slow)])
+def test_the_number_in_the_blueprint_counts_and_the_outage_is_announced(tmp_path, keeps):
+    with FiveMembers(tmp_path, keeps_instance_count=keeps).start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
+        more = cluster.build("1.0.0", "instances = 5\nminAvailable = 4\n") | UNCHECKED
+        assert "outage" not in cluster.task(deploy, check_mode=True, **more)["msg"]
+        cluster.task(deploy, **more)
+        assert cluster.active() == {CART: 5}
+        newer = cluster.build("1.1.0") | UNCHECKED
+        assert "There is an outage" in cluster.task(deploy, check_mode=True, **newer)["msg"]
+        cluster.task(deploy, **newer)
+        assert cluster.active() == {"org.example:cart:1.1.0": 3}
+        error = cluster.refusal(blueprint, artifact="org.example:cart:1.1.0", instances=2)
+        assert "at least 3" in error.message
+
+
+def test_a_guess_does_not_block(tmp_path):
+    with Members(tmp_path, accepts_few_instances=True).start_all() as cluster:
+        given = cluster.build("1.0.0", "instances = 2\n") | UNCHECKED
+        jar, closed = tmp_path / "cart-1.0.0.jar", [("GET", "/cart/all", "role:clerk")]
+        slice_jar(jar, CART, [("SqlConnector", "database")])
+        assert "[no_section]" in cluster.task(deploy, check_mode=True, **given)["msg"]
+        slice_jar(jar, CART, routes=closed)
+        assert "[closed_route]" in cluster.task(deploy, **given)["msg"]
+        assert cluster.active() == {CART: 2}
+        given = {**cluster.build("1.1.0", "", "V001__a.sql"), "check_mode": True}
+        assert "aether_deploy_allow=no_section" in cluster.refusal(deploy, **given).message
+        assert cluster.task(deploy, allow=["no_section"], **given)["changed"]
+        (tmp_path / "cart-1.1.0.jar").unlink()
+        assert codes(cluster.refusal(deploy, allow=["no_section"], **given)) == ["no_jar"]
+
+
+def test_the_cluster_validates_before_anything_is_migrated(tmp_path):
+    toml = OPEN + '[database]\nname = "shop"\n'
+    with Members(tmp_path, toml, validates_jars=True).start_all() as cluster:
+        given = cluster.build("1.0.0", "", "V001__a.sql")
+        slice_jar(tmp_path / "cart-1.0.0.jar", CART, more=["publish.topic.0.config=sold"])
+        error = cluster.refusal(deploy, **given)
+        assert codes(error) == ["invalid"] and "no subscribers" in error.message
+        assert cluster.task(application)["databases"] == []
+
+
+def test_what_the_cluster_has_rolled_back_is_shown_saved_and_returned_to(tmp_path):
+    path, most = str(tmp_path / "state"), "maxInstances = 4\n"
+    with Members(tmp_path, slice_fail="1.2.0").start_all() as cluster:
+        for version in ("1.0.0", "1.1.0"):
+            cluster.task(deploy, **cluster.build(version, most) | UNCHECKED)
+        cluster.switch_all(app_throws="1.1.0")
+        cluster.until(lambda: cluster.active() == {CART: 3})
+        assert "rolled org.example:cart:1.1.0 back to " + CART in cluster.attention()
+        cluster.task(state, state="saved", path=path)
+        text = saved.read(path).text("org.example:shop:1.0.0")
+        assert CART in text and most in text
+        assert cluster.task(deploy, check_mode=True, **cluster.build("1.0.0", most))["changed"]
+        assert cluster.refusal(deploy, **cluster.build("1.2.0")).data["rolled_back"]
+        assert cluster.serving() == {CART} and "rolled" not in cluster.attention()
+        late = {"min_healthy_time": 0.6, "revert_after": 5.0}
+        assert cluster.refusal(deploy, **cluster.build("1.1.0") | late).data["rolled_back"]
+
+
+def test_a_removed_blueprint_is_noticed_without_its_events(tmp_path, monkeypatch):
+    with Members(tmp_path, slice_fail="1.1.0").start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
+        given = cluster.build("1.1.0") | UNCHECKED
+        monkeypatch.setattr(type(rc4), "slice_events", lambda *_asked: [])
+        assert "cannot start (simulated)" in cluster.refusal(deploy, **given).message
+        cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.1.0"))
+        cluster.until(lambda: not cluster.blueprints())
+        assert "has removed org.example:shop:1.0.0" in cluster.attention()
+        cluster.task(blueprint, id="org.example:shop", state="absent", stable_for=0.0)
+        assert "has removed" not in cluster.attention()
+
+
+def test_a_failure_that_the_cluster_retries_is_waited_for(tmp_path, monkeypatch):
+    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.0)
+    with Members(tmp_path, failed_loads=4).start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
+        assert cluster.serving() == {CART}
+
+
 def test_what_rc4_does_not_take_is_refused_before_it_is_sent(tmp_path):
     with Members(tmp_path, OPEN + '[slice]\nrepositories = ["builtin"]\n').start_all() as cluster:
         for more in ("instances = 2\n", "minAvailable = 1\n"):
             assert codes(cluster.refusal(deploy, **cluster.build("1.0.0", more))) == [
                 "few_instances"
             ]
-        assert codes(cluster.refusal(blueprint, artifact=CART, instances=2)) == ["few_instances"]
         assert not cluster.blueprints() and not list(tmp_path.glob("hosts/**/*.jar"))
         assert "aether_config" in cluster.refusal(settings, config={"a": "b"}, node="n1").message
         jar = {"artifact": CART, "src": str(tmp_path / "cart-1.0.0.jar"), "overwrite": True}
@@ -243,3 +395,23 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
         hosts.restarted(*cluster.ids)
         hosts.settle()
         assert cluster.blueprints() == ["org.example:shop:1.0.0"]
+        cluster.switch_all(slice_fail="1.1.0")
+        monkeypatch.setattr("aether.generations.rc4.api.Rc4.slice_events", lambda *_asked: [])
+        shelf = hosts.keepers["n1"].host.shelf
+        cluster.request("n1", "POST", "/api/v1/blueprints", SHOP % ("1.0.0", "1.1.0"))
+        cluster.until(lambda: not cluster.blueprints())
+        hosts.settle()
+        assert list(shelf.copy.state.names()) == [CART]
+        cluster.request("n1", "DELETE", "/api/v1/blueprints/org.example:shop:1.0.0")
+        hosts.settle()
+        assert not shelf.copy.state.blueprints
+
+
+def test_many_notes_of_the_product_and_a_rejected_stream():
+    notes = {"scaling-cooldown/org.example:cart:1.0.%d" % n: "1" for n in range(1500)}
+    client = SimpleNamespace(read=lambda *_asked: Answer(200, {**notes, "a": "b"}))
+    for question in (rc4.overrides, rc4.configuration):
+        assert question(client, SimpleNamespace(url="n1")) == {"a": "b"}
+    rejected = [{"field": "[streams.sold]", "message": "no such key"}, 7]
+    [sentence] = rc4.not_bound(Answer(200, {"rejectedStreamBindings": rejected}))
+    assert "[streams.sold]" in sentence and sentence.endswith("no such key")

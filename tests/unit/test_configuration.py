@@ -164,6 +164,14 @@ def test_keys_beside_the_url_and_variables_win():
     assert "shop at localhost:5433" in remark and remark.endswith("async_url: host, port.")
 
 
+def test_on_rc4_the_url_wins_and_a_section_may_override_single_keys():
+    (found,) = databases({"database": dict(SHOP, host="localhost", database="x")}, {}, is_rc4=True)
+    assert (*found.server, found.name) == ("db.example", 5432, "shop")
+    wanted = {"database": {"password": "${env:DB}"}, "scheduling": {"sweep": {"interval": "5s"}}}
+    assert errors(wanted) and not errors(wanted, is_rc4=True)
+    assert "password in its URL" in errors({"database": {"jdbc_url": "x://u:p@h"}}, is_rc4=True)
+
+
 def test_an_ipv6_address_needs_the_key_host():
     section = dict(SHOP, async_url="postgresql://[::1]:5432/shop")
     assert "misreads the IPv6 address" in errors({"database": section})

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Any, Callable, cast
 
 from ..basics.names import as_node_writes, base, is_artifact
@@ -20,6 +20,7 @@ OVERRIDES = (
     " Set the security of routes in the slice itself."
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
+SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 1.0.0-rc4
 INSTANCES = re.compile(r"""(?m)^\s*["']?instances\b""")
 COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
 
@@ -50,12 +51,14 @@ class Blueprint:
 class Document:
     """A blueprint in the cluster. ``slices``: artifact -> instances.
 
-    ``dependencies``: slices that the cluster has added.
+    ``dependencies``: slices that the cluster has added. ``rolled_back``: slices that the
+    blueprint names -> the versions that the product runs instead. ``slices`` has the latter.
     """
 
     id: str
     slices: Mapping[str, int]
     dependencies: frozenset[str] = frozenset()
+    rolled_back: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -109,12 +112,14 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
         return None, ["slices: must be tables, each beginning with [[slices]]."], []
     unknown = [key for key in document if key not in BLUEPRINT_KEYS]
     for number, entry in enumerate(entries, 1):
-        unknown += ["slices[%d].%s" % (number, key) for key in entry if key not in SLICE_KEYS]
+        others = [key for key in entry if key not in (*SLICE_KEYS, *SCALING_KEYS)]
+        unknown += ["slices[%d].%s" % (number, key) for key in others]
     remarks = ["The blueprint has the unknown key %s. It is sent unchanged." % k for k in unknown]
     if isinstance(security, dict) and security.get("overrides"):
         remarks.append(OVERRIDES)
     slices, findings = _read(document.get("id"), entries)
-    more = bool(unknown or set(document) - {"id", "version", "slices"})
+    scales = any(key in entry for entry in entries for key in SCALING_KEYS)
+    more = bool(unknown or scales or set(document) - {"id", "version", "slices"})
     blueprint = None if findings else Blueprint(document["id"], slices, text, more)
     return blueprint, findings, remarks
 

@@ -24,12 +24,15 @@ FRAMES = re.compile(r"\s+(at \S+\([^)]*\)|\.\.\. \d+ more)")  # of a Java stack 
 WRAPPING = re.compile(r"^(Unexpected slice loading error: |Composite:\s*)+")
 LONGEST = 300  # characters of a reason
 # Causes after which the product tries again, at most five times, after 1 to 16 s.
+RETRYABLE = "Unrecognised slice loading error, retryable at this site: "
 PASSING = (
+    RETRYABLE,
     "Artifact not found in any repository",
     "Network error",
     "Timeout during",
     "Resource temporarily unavailable",
 )
+NOT_IN_STORE = " not present in SliceStore during "  # such a cause, too, after the slice's name
 # The reason of a member that had just started, and could not write yet.
 STARTED_EARLY = "Consensus operation timed out"
 # Causes that the product takes for lasting, although only its own timing was wrong.
@@ -40,7 +43,8 @@ class Event(NamedTuple):
     """What happened to a blueprint (APPLIED, DELETED), a slice (AUTOSCALED) or an instance.
 
     ``at``: the time, such as 2026-12-20T18:57:27.724Z, by the clock of the member that tells it.
-    ``reason``: why the instance did not start, without the stack trace.
+    ``reason``: why the instance did not start, without the stack trace. A failure has a
+    ``blueprint`` if the product is known to have removed that for it.
     """
 
     at: str
@@ -53,6 +57,10 @@ class Event(NamedTuple):
     @property
     def instance(self) -> tuple[str, str]:
         return self.artifact, self.node
+
+    @property
+    def is_retried(self) -> bool:
+        return self.reason.startswith(PASSING) or NOT_IN_STORE in self.reason
 
     @property
     def is_race(self) -> bool:
@@ -90,7 +98,7 @@ def removed_by_product(events: Iterable[Event], present: Collection[str]) -> dic
         if event.kind in (APPLIED, DELETED):
             failures.pop(event.blueprint, None)
         elif event.kind == FAILED:
-            failures.setdefault(last, event)
+            failures.setdefault(event.blueprint or last, event)
         elif event.kind == STARTED:
             failures = {i: f for i, f in failures.items() if f.instance != event.instance}
     return {i: failure for i, failure in failures.items() if i and i not in present}
@@ -109,7 +117,7 @@ def not_started(events: Iterable[Event]) -> dict[str, Event]:
 
 def lasting_failures(events: Iterable[Event]) -> list[Event]:
     """For each slice that the product does not try to start again, the last failure."""
-    return [e for e in not_started(events).values() if not e.reason.startswith(PASSING)]
+    return [e for e in not_started(events).values() if not e.is_retried]
 
 
 def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, str]]:
@@ -128,4 +136,5 @@ def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, s
 def short_reason(text: str) -> str:
     """The cause in the product's reason, which may be a Java stack trace on one line."""
     causes: list[str] = FRAMES.sub("", text).split("Caused by: ")
-    return WRAPPING.sub("", " ".join(causes[-1].split()))[:LONGEST] or "no reason given"
+    head = RETRYABLE if len(causes) > 1 and text.startswith(RETRYABLE) else ""
+    return head + WRAPPING.sub("", " ".join(causes[-1].split()))[:LONGEST] or "no reason given"

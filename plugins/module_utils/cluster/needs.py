@@ -10,12 +10,14 @@ The product accepts a blueprint that cannot run, and removes the former version 
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from ..basics.findings import Finding
+from ..basics.findings import ERROR, WARNING, Finding
 from ..basics.names import base
 from .libraries import Library, lowest
+from .report import some
 
 VALUES = "ConfigurationSection"  # a slice starts without it, if its values are optional
 # Kinds of resources that Aether 1.0.0-rc1 can make.
@@ -23,6 +25,11 @@ KINDS = (
     *(VALUES, "ContentStore", "PgNotificationSubscriber", "PgSqlConnector", "Publisher"),
     *("SqlConnector", "StreamAccess", "StreamPublisher", "StreamSubscriber", "Subscriber"),
 )
+# On 1.0.0-rc4 these need no section.
+OPTIONAL = (VALUES, "Publisher", "Subscriber", *(k for k in KINDS if k.startswith("Stream")))
+KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
+DEFAULT_PORT = 8070
+PORT = re.compile(r"[1-9][0-9]{0,4}")
 OPEN_ROUTES = "allow_closed_routes: true"
 
 
@@ -34,7 +41,7 @@ class Resource(NamedTuple):
 
 
 class Route(NamedTuple):
-    """``security``: public, authenticated, or role:NAME."""
+    """``security``: public, authenticated, role:NAME, or unspecified."""
 
     method: str
     path: str
@@ -42,7 +49,7 @@ class Route(NamedTuple):
 
     @property
     def users(self) -> str:
-        """``public``, ``authenticated`` or ``role``."""
+        """The security without the name of a role."""
         return self.security.lower().partition(":")[0]
 
 
@@ -52,7 +59,7 @@ class Manifest(NamedTuple):
     ``calls``: the slices that this one calls, each in the only version that it can call.
     ``only_answers``: it does nothing without a request, such as scheduled tasks.
     ``needs_values``: not all of its own values of the configuration are optional.
-    ``libraries``: that it needs, and does not contain.
+    ``libraries``: that it needs, and does not contain. ``sections``: of its resources.toml.
     """
 
     artifact: str
@@ -62,6 +69,7 @@ class Manifest(NamedTuple):
     only_answers: bool = True
     needs_values: bool = False
     libraries: tuple[Library, ...] = ()
+    sections: frozenset[str] = frozenset()
 
 
 class MemberSettings(NamedTuple):
@@ -70,8 +78,7 @@ class MemberSettings(NamedTuple):
     ``sections``: of its configuration, such as database.stock. ``access``: who may use the
     application's port: ``open``, ``api_key``, ``jwt``, or ``public`` (jwt without signing keys).
     ``missed``: sections that it looked for before they existed. It never looks again.
-    ``is_own``: False if the member shows the leader's configuration. ``has_limits``: whether it can
-    only make KINDS, and gives a slice no values while it starts.
+    ``is_known``: False if its file could not be read, so that all this is assumed.
     """
 
     member: str
@@ -79,8 +86,29 @@ class MemberSettings(NamedTuple):
     access: str
     port: int
     missed: frozenset[str] = frozenset()
-    is_own: bool = True
-    has_limits: bool = True
+    is_known: bool = True
+
+
+def settings_in(member: str, values: Mapping[str, str]) -> MemberSettings:
+    """``values``: of its configuration, by names such as app-http.port."""
+    text = values.get("app-http.port", "")
+    port = int(text) if PORT.fullmatch(text) else DEFAULT_PORT
+    return MemberSettings(member, sections_of(values), _access(values), port)
+
+
+def sections_of(names: Iterable[str]) -> frozenset[str]:
+    """Every section that these keys are in: a.b.c is in a and in a.b."""
+    paths = (name.split(".") for name in names)
+    return frozenset(".".join(path[:end]) for path in paths for end in range(1, len(path)))
+
+
+def _access(values: Mapping[str, str]) -> str:
+    mode = values.get("app-http.security_mode", "").lower().replace("-", "_")
+    if mode == "jwt":
+        return "jwt" if "app-http.jwks_url" in values else "public"
+    if mode in ("none", "api_key"):
+        return "open" if mode == "none" else mode
+    return "api_key" if any(name.startswith(KEYS) for name in values) else "open"
 
 
 MIXED = (  # aether_app_access: public would open the others
@@ -141,20 +169,56 @@ def refusals_of(
     return list(dict.fromkeys(found))
 
 
-def newer_libraries(manifests: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
+def doubts_about(
+    manifests: Sequence[Manifest],
+    members: Sequence[MemberSettings],
+    migrated: Iterable[str],
+    others: Mapping[str, str],
+) -> Iterator[Finding]:
+    """As ``refusals_of``, for 1.0.0-rc4, which checks sections and topics before it unloads.
+
+    These are warnings, unless what runs would suffer: a caller loses its slice, or a migration
+    fails and keeps all instances from starting. ``migrated``: sections of databases.
+    """
+    yield from _bound(manifests, others)
+    known = [member for member in members if member.is_known]
+    needed = [("A migration", section, ERROR) for section in migrated]
+    for manifest in manifests:
+        named = {r.section for r in manifest.resources if r.section and r.kind not in OPTIONAL}
+        needed += [(manifest.artifact, name, WARNING) for name in sorted(named - manifest.sections)]
+    for subject, section, level in needed:
+        lacking = ", ".join(m.member for m in known if section not in m.sections)
+        if lacking:
+            text = "%s needs the section %s on %s. Add it to aether_config, and run full_restart."
+            yield Finding("no_section", text % (subject, section, lacking), level=level)
+    routes = [r for m in manifests for r in m.routes if r.users in ("authenticated", "role")]
+    if routes and any(member.access == "open" for member in known):
+        text = (
+            "%s would refuse all users: the application's port knows none. Set aether_api_keys with"
+            " aether_app_access: api_key or jwt, and run full_restart."
+        )
+        names = some(sorted("%s %s" % route[:2] for route in routes))
+        yield Finding("closed_route", text % names, OPEN_ROUTES, level=WARNING)
+
+
+def newer_libraries(
+    manifests: Sequence[Manifest], used: Iterable[Library], is_rc4: bool = False
+) -> list[Finding]:
     """Slices that need another version of a library than nodes load. ``used``: by what runs."""
+    restart, level = ("full_restart", WARNING) if is_rc4 else ("rolling_restart", ERROR)
     loaded = lowest([*used, *(library for m in manifests for library in m.libraries)])
     text = (
         "%s needs %s, and the nodes keep the version that they load first: %s. Build all slices"
-        " with one version. To change it, run undeploy and rolling_restart, and then deploy."
+        " with one version. To change it, run undeploy and %s, and then deploy."
     )
     found = []
     for manifest in manifests:
-        newer = [one for one in manifest.libraries if not one.works_with(loaded[one.name])]
+        newer = [one for one in manifest.libraries if not one.works_with(loaded[one.name], is_rc4)]
         names = ", ".join(sorted(one.artifact for one in newer))
         versions = ", ".join(sorted({loaded[one.name].version for one in newer}))
         if newer:
-            found.append(Finding("newer_library", text % (manifest.artifact, names, versions)))
+            sentence = text % (manifest.artifact, names, versions, restart)
+            found.append(Finding("newer_library", sentence, level=level))
     return found
 
 
@@ -162,12 +226,11 @@ def _without_resources(
     manifests: Sequence[Manifest], members: Sequence[MemberSettings]
 ) -> Iterator[Finding]:
     needed = sorted((m.artifact, *r) for m in manifests for r in m.resources)
-    has_limits = all(member.has_limits for member in members)
     for artifact, kind, section in needed:
-        if kind not in KINDS and has_limits:
+        if kind not in KINDS:
             text = "%s needs the resource %s, which this release of Aether cannot make."
             yield Finding("no_factory", text % (artifact, kind))
-        elif kind in KINDS and kind != VALUES:
+        elif kind != VALUES:
             about = "%s needs the section %s of the configuration, " % (artifact, section)
             lacking = ", ".join(m.member for m in members if section not in m.sections)
             late = ", ".join(m.member for m in members if section in m.sections & m.missed)
@@ -184,7 +247,7 @@ def _without_resources(
             )
             yield Finding("no_subscriber", text % (artifact, section))
     for manifest in manifests:
-        if manifest.needs_values and has_limits:
+        if manifest.needs_values:
             text = (
                 "%s needs values of the configuration that are not optional, and this release of"
                 " Aether gives a slice none while it starts. Make them optional: Option<String>."

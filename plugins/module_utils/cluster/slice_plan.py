@@ -147,6 +147,8 @@ def plan_apply(
             plan.changes.append("%s -> %s" % (former, artifact.rpartition(":")[2]))
         elif now.instances != entry.instances:
             plan.changes.append("%s: %d -> %d" % (artifact, now.instances, entry.instances))
+        elif artifact in own.rolled_back.values():
+            plan.changes.append("%s: stays after the cluster's rollback" % artifact)
         elif now != entry or own.slices.get(artifact) != now.instances or not seen.hosts[artifact]:
             # A slice that the product has given up starts only with its blueprint, applied again.
             text = "%s: %d, with the minimum %d of the blueprint"

@@ -7,12 +7,16 @@
 A new version of a blueprint usually has a new id, such as org.example:shop:1.1.0. But to the
 product each id is another blueprint, and it never gives the slices of one to another
 (docs/product.md 6). So the new version gets the id that runs.
+
+1.0.0-rc4 would take a new id, but each new leader schedules the slices of all listed blueprints,
+also of old versions. So the id stays there, too, although the product's own rollback needs two.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ..basics.names import base, version_of
@@ -45,7 +49,7 @@ def superseded(documents: Sequence[Document], running: Collection[str]) -> dict[
 
     def has_taken(new: Document, old: Document) -> bool:
         shared = set(map(base, new.slices)) & set(map(base, old.slices))
-        runs_on = set(old.slices).intersection(running).difference(new.slices)
+        runs_on = {base(artifact) for artifact in old.slices if artifact in running} - shared
         return base(new.id) == base(old.id) and bool(shared) and not runs_on
 
     ranked = sorted(documents, key=rank)
@@ -69,6 +73,18 @@ def former_versions(documents: Sequence[Document], running: Iterable[str]) -> di
         for wanted in named
         if base(other) == base(wanted) and version_of(other) < version_of(wanted)
     }
+
+
+def as_running(documents: Sequence[Document], wanted: Collection[str]) -> list[Document]:
+    """With the versions that the cluster wants: its rollback of a slice changes no blueprint."""
+    named = {artifact for d in documents for artifact in (*d.slices, *d.dependencies)}
+    instead = {base(artifact): artifact for artifact in wanted if artifact not in named}
+    found = []
+    for document in documents:
+        back = {a: instead[base(a)] for a in document.slices if base(a) in instead}
+        slices = {back.get(a, a): count for a, count in document.slices.items()}
+        found.append(replace(document, slices=slices, rolled_back=back))
+    return found
 
 
 def renamed_in(text: str, name: str, new: str, count: int = 0) -> str:

@@ -14,6 +14,7 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
@@ -58,6 +59,9 @@ OWN = {
 NO_EFFECT = re.compile(
     r"(docker|endpoints|http|kubernetes|node|notification|timeouts|ttm|worker)(\.|$)"
 )
+LATER_EFFECT = ("http", "notification")
+# 1.0.0-rc4 merges these key by key with the resources.toml of a slice, and may know more values.
+OF_SLICES = ("database.", "scheduling.")
 DATABASE = r"database(\.(?!pool_config|properties)[a-z0-9]+)?"
 PORT = r"([1-9]\d{0,3}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-5])"
 SERVER = r"([^/:\[\]\s]+|\[[0-9a-f]*:[0-9a-f:]+\])"
@@ -112,7 +116,12 @@ class Configuration(NamedTuple):
 
 
 def configure(  # pylint: disable=dangerous-default-value
-    own: Tree, wanted: Tree, access: str = "api_key", keys: bool = False, instead: Tree = OWN
+    own: Tree,
+    wanted: Tree,
+    access: str = "api_key",
+    keys: bool = False,
+    instead: Tree = OWN,
+    is_rc4: bool = False,
 ) -> Configuration:
     """The configuration of one node.
 
@@ -121,17 +130,22 @@ def configure(  # pylint: disable=dangerous-default-value
     :param access: who may use the application's port: ``api_key``, ``jwt`` or ``public``.
     :param keys: whether the cluster has API keys.
     :param instead: what ``aether_config`` may not have, as OWN.
+    :param is_rc4: leave out the rules about sections of slices, known only of earlier releases.
     """
     given, errors, remarks = dict(values(wanted)), [], []
     for name, value in given.items():
-        error, without_effect = _error(name, value, instead), NO_EFFECT.match(name)
+        error, without_effect = _error(name, value, instead, is_rc4), NO_EFFECT.match(name)
         if error:
             errors.append("aether_config: %s %s." % (name, error))
         elif without_effect:
-            remarks.append(
-                "aether_config: %s has no effect in this release of Aether." % without_effect[1]
+            section = without_effect[1]
+            when = (
+                "before Aether 1.0.0-rc4"
+                if section in LATER_EFFECT
+                else "in this release of Aether"
             )
-    errors += _missing(given, access, keys)
+            remarks.append("aether_config: %s has no effect %s." % (section, when))
+    errors += [*(() if is_rc4 else _incomplete(given)), *_of_access(given, access, keys)]
     remarks += ["aether_config: " + d.overruled for d in databases(wanted, {}) if d.overruled]
     if access == "jwt" or access == "public" and keys:
         own = {**own, "app-http.security_mode": own.get("app-http.security_mode", "jwt")}
@@ -175,10 +189,11 @@ def variable(name: str) -> str:
     return "AETHER_" + name.replace(".", "_").upper() if VARIABLE.fullmatch(name) else ""
 
 
-def databases(wanted: Tree, environment: Tree) -> list[Database]:
+def databases(wanted: Tree, environment: Tree, is_rc4: bool = False) -> list[Database]:
     """The databases of a configuration, none if one of them has an error.
 
-    ``environment``: variables of the node, which win over the configuration.
+    ``environment``: variables of the node, which win over the configuration. ``is_rc4``: the URL
+    wins over the keys beside it, and a section without a user gets one from its slice.
     """
     given = {name: value for name, value in values(wanted) if name.startswith("database")}
     if any(_error(name, value) for name, value in given.items()):
@@ -188,7 +203,14 @@ def databases(wanted: Tree, environment: Tree) -> list[Database]:
         section, _dot, key = name.rpartition(".")
         if key == "async_url" and re.fullmatch(DATABASE, section):
             found.append(_database(section, url, given, environment))
+    if is_rc4:
+        return [_by_its_url(one) for one in found if one.username]
     return found
+
+
+def _by_its_url(database: Database) -> Database:
+    port = 0 if urlsplit(database.async_url).port else database.port
+    return replace(database, host="", port=port, database="")
 
 
 def _database(section: str, url: str, given: Tree, environment: Tree) -> Database:
@@ -212,7 +234,7 @@ def _database(section: str, url: str, given: Tree, environment: Tree) -> Databas
 
 
 # pylint: disable-next=dangerous-default-value
-def _error(name: str, value: Any, refused: Tree = OWN) -> str:
+def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> str:
     """What is wrong with a value of ``aether_config``. Empty if nothing is."""
     parts = value if isinstance(value, list) else [value]
     for own, instead in refused.items():
@@ -226,7 +248,8 @@ def _error(name: str, value: Any, refused: Tree = OWN) -> str:
             " below 2^63, true, false, or a list of these"
         )
     text = "\n".join(map(str, parts))
-    if "${" in text and not name.startswith("cloud."):
+    is_unknown = is_rc4 and name.startswith(OF_SLICES)
+    if "${" in text and not (is_unknown or name.startswith("cloud.")):
         return "has a placeholder, which the product does not replace. Give the value itself"
     if CREDENTIALS.search(text) and not is_hidden(name):
         return (
@@ -237,7 +260,7 @@ def _error(name: str, value: Any, refused: Tree = OWN) -> str:
             urlsplit(text)
         except ValueError:
             return "is wrong. Use postgresql://HOST:5432/NAME"
-    return broken_rule(name, value)
+    return "" if is_unknown else broken_rule(name, value)
 
 
 def _is_read(part: Any) -> bool:
@@ -256,7 +279,7 @@ def broken_rule(name: str, value: Any) -> str:
     return ""
 
 
-def _missing(given: Tree, access: str, keys: bool) -> Iterator[str]:
+def _incomplete(given: Tree) -> Iterator[str]:
     """Values that need another one."""
     for section in dict.fromkeys(name.rpartition(".")[0] for name in given):
         for pattern, needed in NEEDED.items():
@@ -270,6 +293,9 @@ def _missing(given: Tree, access: str, keys: bool) -> Iterator[str]:
                 "aether_config: the product misreads the IPv6 address in %s.async_url. Use a name,"
                 " or give the address in %s.host as well, without brackets." % (section, section)
             )
+
+
+def _of_access(given: Tree, access: str, keys: bool) -> Iterator[str]:
     has_url = "app-http.jwks_url" in given
     if (access == "jwt") != has_url:
         yield (

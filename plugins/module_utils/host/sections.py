@@ -50,7 +50,7 @@ class Database:
             "database": self.name != of_url.name,
         }
         keys = ", ".join(key for key, is_so in differs.items() if is_so)
-        text = "The nodes use %s at %s:%d, because in %s these keys win over async_url: %s."
+        text = "Nodes before 1.0.0-rc4 use %s at %s:%d: in %s these keys win over async_url: %s."
         return text % (self.name, *self.server, self.section, keys) if keys else ""
 
 

@@ -15,13 +15,15 @@ from pathlib import Path
 from typing import NamedTuple, Union
 
 from ..basics.names import as_node_writes, is_artifact
-from ..basics.text_files import plain
+from ..basics.text_files import plain, toml
 from ..cluster.libraries import Library
-from ..cluster.needs import Manifest, Resource, Route
+from ..cluster.needs import Manifest, Resource, Route, sections_of
+from .configuration import values
 
 Jar = Union[Path, bytes]  # a file, or the content of one
 HEAD = "META-INF/MANIFEST.MF"
 BLUEPRINT = "META-INF/blueprint.toml"
+RESOURCES = "META-INF/resources.toml"
 DEPENDENCIES = "META-INF/dependencies/"
 SLICE = re.compile(r"META-INF/slice/[^/]+\.manifest")
 MIGRATION = re.compile(r"schema/(?:([^/]+)/)?([^/]+\.sql)")
@@ -31,12 +33,14 @@ LARGEST_TEXT, LARGEST_CONTENT = 2**20, 2**31
 MOST_IN_A_FOLDER = 500  # JARs that are read to find one with an unusual name
 # The method by which the factory of a slice reads a value that is not optional.
 REQUIRED = re.compile(rb"\x01\x00[\x00-\x20]require(String|Int|Long|Double|Boolean|StringList)")
+# Resources that only the code of the factory names, from the library resource-interceptors.
+INTERCEPTOR = re.compile(rb"org/pragmatica/aether/resource/interceptor/(\w+Interceptor)")
 # What differs in each build, as a file and as lines of a manifest.
 BUILD = re.compile(r"META-INF/(MANIFEST\.MF|maven/.*)")
 BUILT_AT = re.compile(r"(?m)^(#|generated\.timestamp=).*$")
 # What a slice does by itself.
 OWN_WORK = re.compile(
-    r"(?m)^(pg\.notifications|scheduled\.tasks|(stream|topic)\.subscriptions)\.count=[^0]"
+    r"(?m)^(reactive|pg\.notifications|scheduled\.tasks|(stream|topic)\.subscriptions)\.count=[^0]"
 )
 # Entries that name a section -> the kind of resource. Those of "resource" have it as their type.
 KINDS = {
@@ -111,27 +115,43 @@ def read_slice(jar: Jar) -> Manifest:
             r"(?m)^(slice\.factory=|impl\.classes=(.*,)?)%s(,|$)" % re.escape(factory)
         )
         text = next(filter(named.search, texts), "")
-        code = factory.replace(".", "/") + ".class"
+        code_file = factory.replace(".", "/") + ".class"
+        code = archive.read(code_file) if code_file in archive.namelist() else b""
         routes = [
             Route(e["method"], e["path"], e.get("security", "public"))
             for e in _entries(text, "route")
         ]
-        resources = [
-            Resource(kind or entry["type"], entry["config"])
-            for name, kind in KINDS.items()
-            for entry in _entries(text, name)
-            if "config" in entry
-        ]
         calls, libraries = read_dependencies(_text(archive, DEPENDENCIES + factory))
         return Manifest(
             as_node_writes(about["Slice-Artifact"]),
-            tuple(resources),
+            tuple(_resources(text, code)),
             tuple(routes),
             calls,
             not OWN_WORK.search(text),
-            code in archive.namelist() and bool(REQUIRED.search(archive.read(code))),
+            bool(REQUIRED.search(code)),
             libraries,
+            _sections(_text(archive, RESOURCES)),
         )
+
+
+def _resources(manifest: str, code: bytes) -> Iterator[Resource]:
+    for name, kind in KINDS.items():
+        for entry in _entries(manifest, name):
+            if "config" in entry:
+                yield Resource(kind or entry["type"], entry["config"])
+    for entry in _entries(manifest, "reactive"):  # from 1.0.0-rc4 on
+        if entry.get("category") == "subscription" and "config" in entry:
+            yield Resource("Subscriber", entry["config"])
+    for interceptor in sorted(set(INTERCEPTOR.findall(code))):
+        yield Resource(interceptor.decode(), "")
+
+
+def _sections(text: str) -> frozenset[str]:
+    """None of a file that is no TOML: the node ignores it."""
+    try:
+        return sections_of(dict(values(toml.loads(text) if toml else {})))
+    except (ValueError, RecursionError):
+        return frozenset()
 
 
 def read_blueprint(path: Path) -> BlueprintJar:

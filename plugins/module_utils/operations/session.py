@@ -173,10 +173,14 @@ class Session(ABC):
                 return self.ask(self.last.witness.id, question, *more)
         return None
 
-    def events(self) -> list[Event]:
-        """Of slices and blueprints, from all members that answered at the last look."""
+    def events(self, blueprints: Sequence[str] = ()) -> list[Event]:
+        """Of slices and blueprints, from all members that answered at the last look.
+
+        ``blueprints``: ids that the cluster may have lost.
+        """
         members = [self.endpoint_of(view.id) for view in self.last.answering]
-        return self.dialect.all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
+        told = self.dialect.all_slice_events(self.client, members if self.dialect.CAN_APPLY else ())
+        return [*told, *(self.ask_witness(self.dialect.removals, blueprints) or ())]
 
     def require(self, is_able: bool, lack: str) -> None:
         """Raise AetherError (``cannot``) unless the dialect is able. ``lack``: what it lacks."""

@@ -10,12 +10,15 @@ import hashlib
 import json
 import math
 import re
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from ..basics.names import base
-from ..cluster.blueprints import Blueprint, Slice, from_toml, made_of
-from ..cluster.succession import with_id
+from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
+from ..cluster.succession import renamed_in, with_id
 from .state import Kept, Part, State, is_same
+
+NOTE = "aether-blueprint."
 
 
 def note_of(identity: str) -> str:
@@ -24,7 +27,7 @@ def note_of(identity: str) -> str:
     Its name has a hash, because the API hides the values of overrides with certain words in their
     names.
     """
-    return "aether-blueprint." + hashlib.sha256(identity.encode()).hexdigest()[:16]
+    return NOTE + hashlib.sha256(identity.encode()).hexdigest()[:16]
 
 
 def as_note(text: str) -> str:
@@ -39,6 +42,30 @@ def from_note(note: str | None) -> Blueprint | None:
     except (ValueError, RecursionError):
         return None
     return from_toml(text)[0] if text and isinstance(text, str) else None
+
+
+def noted_ids(overrides: Mapping[str, str | None]) -> list[str]:
+    """The blueprints whose files the cluster keeps."""
+    files = (from_note(note) for key, note in overrides.items() if key.startswith(NOTE))
+    return [file.id for file in files if file]
+
+
+def after_rollbacks(
+    overrides: Mapping[str, str | None], documents: Iterable[Document]
+) -> dict[str, str | None]:
+    """The overrides, with the files as they run after the product has rolled slices back."""
+    found = dict(overrides)
+    for document in documents:
+        key = note_of(document.id)
+        for named, running in document.rolled_back.items():
+            file = from_note(found.get(key))
+            if file:
+                text = renamed_in(file.text, named, running)
+                # The id may be the same as the name of a slice.
+                found[key] = as_note(
+                    renamed_in(text, running, named, 1) if named == file.id else text
+                )
+    return found
 
 
 def fits(file: Blueprint, blueprint: Kept) -> bool:

@@ -47,11 +47,13 @@ def removals(
     when they stop. ``before``: what was known at the last look.
     """
     present = {b.id for b in shown.blueprints}
+    told = list(events)
+    given_up = {e.blueprint for e in told if e.kind == FAILED}
     # What an event is about: a blueprint, or a slice without its version.
     about = {
         "%s %s" % (e.at, e.blueprint or base(e.artifact)): e.blueprint or base(e.artifact)
-        for e in events
-        if e.kind in (DELETED, FAILED)
+        for e in told
+        if e.kind == DELETED or e.kind == FAILED and not e.blueprint
     }
     there = present | set(map(base, active))
     past = before.past | {text for text in before.seen if about.get(text) in there}
@@ -62,7 +64,7 @@ def removals(
         for b in saved.blueprints
         if b.id not in present | new
         and (
-            b.id in before.by_product
+            b.id in before.by_product | given_up
             or new & set(map(base, b.own))
             or any(is_version_of(other, b) for other in starting)
         )

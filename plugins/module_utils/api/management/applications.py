@@ -7,22 +7,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
 from typing import Any
 
 from ...cluster.migrations import FAILED, Schema
-from ...cluster.needs import MemberSettings, Route
+from ...cluster.needs import MemberSettings, Route, settings_in
 from ..client import Client, Endpoint, Write
 from ..reading import (
     Fields,
     read,
 )
 from .events import Events
+from .settings import without_notes
 
-KEYS = ("app-http.api-keys.", "app-http.api_keys.", "api.keys")  # the last from the environment
 MISSING = re.compile(r"Config section not found: ([\w.-]+)")
-DEFAULT_PORT = 8070
-PORT = re.compile(r"[1-9][0-9]{0,4}")
 
 
 class Applications(Events):
@@ -30,24 +27,23 @@ class Applications(Events):
     CONFIG: str
     ROUTES: str
     SCHEMA: str
+    SHOWS_FILE = True  # the values of aether.toml, beside the overrides
+    IS_TRIED = True  # what we predict about applications was seen on real nodes
     HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
         """What the node at this endpoint says itself."""
         return read(client, endpoint, path, **options)
 
+    def configuration(self, client: Client, endpoint: Endpoint) -> dict[str, str]:
+        """The values that a member shows. Raises EndpointTrouble."""
+        found = without_notes(read(client, endpoint, self.CONFIG))
+        return {name: str(found.plain[name]) for name in found.names()}
+
     def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
-        """Raises EndpointTrouble."""
-        found = read(client, endpoint, self.CONFIG)
-        values = {name: str(found.plain[name]) for name in found.names()}
-        port = values.get("app-http.port", "")
-        return MemberSettings(
-            endpoint.name or endpoint.url,
-            frozenset(section for name in values for section in _sections(name)),
-            _access(values),
-            int(port) if PORT.fullmatch(port) else DEFAULT_PORT,
-            self._missed(client, endpoint),
-        )
+        """Complete only with ``SHOWS_FILE``. Raises EndpointTrouble."""
+        found = settings_in(endpoint.name or endpoint.url, self.configuration(client, endpoint))
+        return found._replace(missed=self._missed(client, endpoint))
 
     def served_routes(self, client: Client, endpoint: Endpoint) -> list[Route]:
         """The routes of all slices. Raises EndpointTrouble."""
@@ -87,19 +83,3 @@ class Applications(Events):
         """Sections that a slice did not find on this member since it started."""
         failures = [e for e in self.slice_events(client, endpoint) if e.node == endpoint.name]
         return frozenset(name for e in failures for name in MISSING.findall(e.reason))
-
-
-def _sections(name: str) -> Collection[str]:
-    """Every section that a key is in: a.b.c is in a and in a.b."""
-    parts = name.split(".")
-    return {".".join(parts[:end]) for end in range(1, len(parts))}
-
-
-def _access(values: Mapping[str, str]) -> str:
-    """Who may use the application's port, see MemberSettings."""
-    mode = values.get("app-http.security_mode", "").lower()
-    if mode == "jwt":
-        return "jwt" if "app-http.jwks_url" in values else "public"
-    if mode in ("none", "api_key"):
-        return "open" if mode == "none" else mode
-    return "api_key" if any(name.startswith(KEYS) for name in values) else "open"

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from ...basics.errors import Data
 from ...basics.names import base
 from ...cluster.blueprints import Document, Floor
-from ..client import Client, Endpoint, Write, refusal
+from ..client import Answer, Client, Endpoint, Write, refusal
 from ..reading import (
     COUNT,
     FLAG,
@@ -24,6 +24,7 @@ from ..reading import (
     read,
 )
 
+MOST_STREAMS = 20  # that a message names
 DEPLOYMENT_OVER = ("COMPLETED", "ROLLED_BACK", "FAILED")
 
 
@@ -36,6 +37,8 @@ class Blueprints:
     FLOOR = Floor()
     NEEDS_STAND_IN = True  # a new version leaves a gap in which requests fail
     LOSES_RACES = True  # with itself, so that a blueprint has to be applied again
+    KEEPS_NUMBERS = False  # a slice that runs keeps its instances, whatever a blueprint says
+    VALIDATES_JARS = False  # a blueprint may be invalid until the members have its JARs
     TAKES_OVER = False  # a new version of a blueprint's id gets the slices of the former one
 
     def scale(self, artifact: str, instances: int) -> Write:
@@ -44,6 +47,13 @@ class Blueprints:
     def apply(self, text: str) -> Write:
         """Of a blueprint in TOML. The cluster may still reject it later (docs/product.md 6)."""
         return "POST", self.BLUEPRINT, text
+
+    def not_bound(self, answer: Answer) -> list[str]:
+        """Sentences about the streams that the answer to ``apply`` names as rejected."""
+        found = answer.get("rejectedStreamBindings")
+        entries = found[:MOST_STREAMS] if isinstance(found, list) else []
+        text = "The cluster has rejected the stream %.100s, so its slices cannot start: %.300s"
+        return [text % (e.get("field"), e.get("message")) for e in entries if isinstance(e, dict)]
 
     def delete(self, identity: str) -> Write:
         """Of a blueprint and its slices. An unknown one gives 200, too."""

@@ -56,6 +56,10 @@ class Events:
 
         return [event for told in client.ask_all(ask, endpoints) for event in told]
 
+    def removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
+        """Why blueprints are gone, where the events may not tell. ``ids``: that were there."""
+        return []
+
     def _event(self, event: Fields, details: Fields) -> Event:
         at, kind = event.text("timestamp"), event.text("type")
         if kind in (APPLIED, DELETED):

@@ -10,6 +10,7 @@ from ..client import Client, Endpoint, Write
 from ..reading import (
     NUMBER,
     Entries,
+    Fields,
     below,
     read,
 )
@@ -25,15 +26,12 @@ class Settings:
     LEVELS: str
     CONFIG: str
     NODE_CONFIG: str  # overrides for one node
+    HAS_BACKUP = False  # it can restore the state of a new cluster by itself
     HAS_NODE_OVERRIDES = True  # they last, and can be read
 
     def change_nothing(self) -> Write:
         """The members must agree on it like on any other write."""
         return self.remove_threshold("aether.none")
-
-    def has_backup(self, client: Client, endpoint: Endpoint) -> bool:
-        """Whether the product itself restores the state of a cluster that forms anew."""
-        return False
 
     def may(self, client: Client, endpoint: Endpoint, role: str) -> str:
         """The member's error if the API key does not have ``role`` (``OPERATOR`` or ``ADMIN``),
@@ -63,8 +61,8 @@ class Settings:
 
         Without those of the product itself (docs/product.md 6).
         """
-        found = read(client, endpoint, self.CONFIG + "/overrides")
-        values = {key: found.text(key) for key in found.names() if not key.startswith(OWN_NOTE)}
+        found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
+        values = {key: found.text(key) for key in found.names()}
         return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
 
     def set_override(self, key: str, value: str, node: str = "") -> Write:
@@ -94,3 +92,9 @@ class Settings:
     def remove_threshold(self, metric: str) -> Write:
         """An unknown one gives 200, too."""
         return "DELETE", below(self.THRESHOLDS, metric), None
+
+
+def without_notes(shown: Fields) -> Fields:
+    """The product's notes add up with each version, so they do not count for our limit of names."""
+    kept = {key: value for key, value in shown.plain.items() if not key.startswith(OWN_NOTE)}
+    return Fields(kept, shown.source)

@@ -9,33 +9,57 @@ docs/product-rc4.md 9 and 10 have the facts.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.api import Api
-from ...api.reading import Fields, read
+from ...api.reading import ARTIFACT, Fields, below, known, read
 from ...basics.names import base
-from ...cluster.blueprints import Floor
-from ...cluster.failures import Event
-from ...cluster.needs import MemberSettings
-from ...cluster.succession import superseded
+from ...basics.times import utc
+from ...cluster.blueprints import Document, Floor
+from ...cluster.failures import DELETED, FAILED, Event, short_reason
+from ...cluster.succession import as_running, superseded
+from ...saving.blueprint_files import noted_ids
 
-ANY_NODE = "a-member"
+ANY_NODE, ANY_SLICE = "a-member", "a slice"
+GIVEN_UP = ("FAILED", "ROLLED_BACK")
+LATEST = 2**33  # seconds since 1970 that a date can still show
 
 
 class Applications(Api):
     FLOOR = Floor(instances=3, minimum=2)
     CAN_OVERWRITE = HAS_NODE_OVERRIDES = LOSES_RACES = NEEDS_STAND_IN = False
-    HAS_ONE_LOG = HOLDS_SLICES = TAKES_OVER = True
+    SHOWS_FILE = IS_TRIED = False
+    HAS_ONE_LOG = HOLDS_SLICES = TAKES_OVER = HAS_BACKUP = KEEPS_NUMBERS = VALIDATES_JARS = True
 
-    def has_backup(self, client: Client, endpoint: Endpoint) -> bool:
-        shown = read(client, endpoint, self.CONFIG).plain.get("backup.enabled")
-        return str(shown).lower() == "true"
+    def documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
+        found = super().documents(client, endpoint, ids)
+        slices = read(client, endpoint, self.SLICES).objects("slices") if found else []
+        listed = {entry.artifact("artifact"): entry.text("version") for entry in slices}
+        return as_running(found, [a for a, wanted in listed.items() if a.endswith(":" + wanted)])
 
-    def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
-        """Every member shows the configuration of the leader."""
-        return super().member_settings(client, endpoint)._replace(is_own=False, has_limits=False)
+    def removals(self, client: Client, endpoint: Endpoint, ids: Sequence[str]) -> list[Event]:
+        """Events get lost and expire. The status keeps a failure until the blueprint is deleted."""
+        asked = {*ids, *noted_ids(self.overrides(client, endpoint))}
+        listed = set(map(base, super()._sizes(client, endpoint))) if asked else set()
+        gone = sorted(identity for identity in asked if base(identity) not in listed)
+        return [event for identity in gone for event in self._outcome(client, endpoint, identity)]
+
+    def _outcome(self, client: Client, endpoint: Endpoint, identity: str) -> list[Event]:
+        path = below(self.BLUEPRINT + "/status", identity)
+        status = known(client, endpoint, path, "Blueprint not found")
+        if status is None:
+            return [Event("", DELETED, identity)]
+        if status.text("overallStatus") not in GIVEN_UP:
+            return []
+        at = utc(min((status.whole("timestampMs") or 0) // 1000, LATEST))
+        reason = short_reason(status.text("cause"))
+        slices = status.entries("failingSlices", ARTIFACT)  # all of the blueprint
+        events = self.all_slice_events(client, [endpoint])
+        told = [e for e in events if e.artifact in slices and e.reason == reason]
+        instance = max(told).instance if told else (ANY_SLICE, ANY_NODE)
+        return [Event(at, FAILED, identity, *instance, reason)]
 
     def all_slice_events(self, client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
         for endpoint in endpoints:
@@ -66,8 +90,4 @@ class Applications(Api):
             return {}
         slices = read(client, endpoint, self.SLICES).objects("slices")
         running = {entry.artifact("artifact") for entry in slices}
-        return superseded(self.documents(client, endpoint, versions), running)
-
-    def _missed(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
-        """The log also has the failures of former processes, so it does not tell."""
-        return frozenset()
+        return superseded(super().documents(client, endpoint, versions), running)

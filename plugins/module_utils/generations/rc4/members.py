@@ -12,6 +12,7 @@ from dataclasses import replace
 from ...basics.errors import Data, Options
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Want
+from ...operations.applications.released import read_documents, rolled_back
 from ...operations.members.hosts import Host
 from ...operations.session import Session
 from . import drain
@@ -51,4 +52,4 @@ class Members:
         return []
 
     def downgraded(self, session: Session) -> dict[str, str]:
-        return {}
+        return rolled_back(read_documents(session)) if session.last.reliable else {}

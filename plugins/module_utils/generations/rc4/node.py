@@ -129,7 +129,7 @@ class Node:
         own = {**own, "app-http.security_mode": mode}
         if keys and mode == "none":
             own = {**own, "management.security_mode": "api-key"}
-        return configure(own, setup.wanted, access, keys, INSTEAD)
+        return configure(own, setup.wanted, access, keys, INSTEAD, is_rc4=True)
 
     def environment(self, setup: Setup, configured: Tree) -> Tree:
         kept = {name: value for name, value in configured.items() if name not in SET_BY_UNIT}

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from functools import reduce
 from typing import Any
 
-from ...api.client import Write
+from ...api.client import Answer, Write
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.names import as_node_writes, base
@@ -180,6 +180,7 @@ class Change:
     ``documents``: the blueprints in the cluster. ``baseline``: members in sync at the begin.
     ``said``: output of the runbook's program. ``rolled_back``: whether the change was undone; None
     if that was not tried. ``has_calls``: whether slices that it starts call others.
+    ``objections``: of the cluster, which may end when the members have the JARs.
 
     Three parameters are no options: ``keep_file`` stores the file also of a blueprint that has
     nothing but slices, so that a saved state knows that nothing is missing. With ``is_undo``, the
@@ -199,6 +200,7 @@ class Change:
         self.plan, self.waited, self.said = SlicePlan(), Waited(), ""
         self.rolled_back: bool | None = None
         self.has_calls = False
+        self.objections: list[Finding] = []
         self.before: Data = {}
         self.missing: dict[str, int] = {}
         self.enough_for = 0.0  # seconds for which each slice had its minimum, at the end
@@ -227,6 +229,7 @@ class Change:
             raise refused(refusals)
         if plan.applies and self.blueprint:
             self.copy_jars({s.artifact for s in self.blueprint.slices})
+            self.validate_again()
         self.carry_out()
         self.remarks += still_unloading(self.session.entries.lingering)
         text = "Nothing differs: %s." % (progress(self.look, plan) or "%s is not there" % self.id)
@@ -285,8 +288,6 @@ class Change:
         """Make the plan. Returns all reasons against it, none without a difference."""
         session, new = self.session, self.blueprint
         plan = self.plan = self.planned()
-        if self.below_floor():
-            return self.below_floor()
         # A blueprint whose slices stay the same may differ in the rest of its file.
         if new and self.own and plan.wanted and not plan.changes:
             kept = kept_file(session, self.own) or Blueprint("", ())
@@ -301,12 +302,29 @@ class Change:
             found += key_refusals("OPERATOR" if plan.step == "scale" else "ADMIN", session)
         if plan.applies and new:
             errors, warnings = validate(session, new)
-            found += errors
             self.remarks += warnings
+            if errors and self.below_floor():
+                found += self.below_floor()
+            elif session.dialect.VALIDATES_JARS:
+                self.objections = errors
+            else:
+                found += errors
+        elif plan.changes:  # the cluster itself refuses to scale so far
+            self.remarks += [finding.sentence for finding in self.below_floor()]
         return found
 
+    def validate_again(self) -> None:
+        """When the JARs are copied. Raises AetherError (``refused``); check mode only warns."""
+        if self.session.check_mode:
+            text = "Warning: %s (this check has copied no JARs)"
+            self.remarks += [text % finding.sentence for finding in self.objections]
+        elif self.objections and self.blueprint:
+            errors, _warnings = validate(self.session, self.blueprint)
+            if errors:
+                raise refused(errors)
+
     def below_floor(self) -> list[Finding]:
-        """Numbers of instances that this release of Aether does not take."""
+        """Numbers of instances that this release of Aether does not take, by its sources."""
         floor, params = self.session.dialect.FLOOR, self.params
         found = (
             floor.findings(params["artifact"], params["instances"]) if params["artifact"] else []
@@ -346,7 +364,7 @@ class Change:
 
     # --- the change
 
-    def write(self, request: Write, why: str) -> None:
+    def write(self, request: Write, why: str) -> Answer:
         before = self.own
 
         def took_effect() -> bool:
@@ -356,7 +374,7 @@ class Change:
             self.documents = read_documents(self.session)
             return bool(self.own) != bool(before) or not self.planned().changes
 
-        write_through(self.session, request, why, took_effect)
+        return write_through(self.session, request, why, took_effect)
 
     def send(self) -> None:
         """Send the writes of the plan. In check mode they are only listed."""
@@ -389,8 +407,9 @@ class Change:
             self.write(session.dialect.scale(artifact, instances), why)
 
     def apply(self, blueprint: Blueprint) -> None:
+        dialect = self.session.dialect
         try:
-            self.write(self.session.dialect.apply(blueprint.text), "; ".join(self.plan.changes))
+            answer = self.write(dialect.apply(blueprint.text), "; ".join(self.plan.changes))
         except AetherError as error:
             if "Artifact not found" in error.message:
                 error.message += (
@@ -399,6 +418,9 @@ class Change:
                     " aether_repositories: [builtin, local], and run rolling_restart."
                 )
             raise
+        for sentence in dialect.not_bound(answer):
+            self.session.say(sentence)
+            self.remarks.append(sentence)
         if self.has_calls:
             keep_from_removal(self.session, blueprint.text)
 

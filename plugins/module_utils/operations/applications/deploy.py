@@ -24,14 +24,15 @@ from .blueprint import once_more, restore
 from .check import Check
 from .jars import Jars
 from .migrate import migrate
-from .release import Release
-from .released import Former, Record, former_blueprint, renamed
+from .release import PREDICTIONS, Release
+from .released import Former, Record, former_blueprint, renamed, rolled_back
 from .words import change_lines, once_each
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
+    "allow": {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)},
     **required(src="path"),
     **options("path", jars=list),
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),
@@ -47,6 +48,7 @@ def run(params: Options, session: Session) -> Data:
     """
     release = Release(params, session)
     if session.check_mode:
+        release.validate_again()
         would = bool(release.copies or release.migrations or release.plan.changes)
         text = "would be released" if would else "runs already"
         return dict(result(release, "%s %s." % (release.name, text)), changed=would)
@@ -59,6 +61,8 @@ def run(params: Options, session: Session) -> Data:
 def released(release: Release, check: Check) -> str:
     """Copy the JARs, migrate the databases, replace the former version, and judge the new one."""
     session, name, jars, params = release.session, release.name, release.jars, release.params
+    for line in [*outage(release), *once_each(release.remarks)]:
+        session.say(line)
     record = Record(session, name)
     current = former_blueprint(session, release.running)
     former = record.to_go_back_to(name, current)
@@ -66,6 +70,7 @@ def released(release: Release, check: Check) -> str:
         session.say("copy %s to the hosts" % some([short(name) for name in release.copies]))
     jars.store_all(release.copies)
     jars.complete(jars.needed(s.artifact for s in release.blueprint.slices) - set(release.copies))
+    release.validate_again()
     migrate_databases(release, current)
     if not release.plan.changes and former == current:
         release.carry_out()  # waits for instances that are on their way
@@ -82,6 +87,7 @@ def released(release: Release, check: Check) -> str:
         stand_in.stop(session, former)
         wait_until_unloaded(release)
         check.judge_new_version(0.0 if former.blueprint else release.enough_for)
+        check_not_rolled_back(release)
     except AetherError as error:
         before, failed, is_made = check.before(), error, error.kind != "refused"
         has_worked = before.failed < max(before.requests, 1)
@@ -128,12 +134,25 @@ def apply(release: Release) -> None:
     refusals = unsafe_to_write(session.look(), release.params["allow_starting"])
     if refusals:
         raise refused(refusals)
-    try:
-        release.carry_out()
-    except AetherError as error:
-        if error.kind != "overruled" or not error.data["shown"]:
-            raise
-        session.say(error.message)  # the autoscaler wants another number: no fault of the version
+    release.carry_out()
+
+
+def outage(release: Release) -> list[str]:
+    """The announcement, if slices are replaced and no copy can serve meanwhile."""
+    plan = release.plan
+    replaced = [short(artifact) for artifact in plan.gone if plan.before[artifact]]
+    if not replaced or release.params["stand_in"] and release.session.dialect.NEEDS_STAND_IN:
+        return []
+    text = "There is an outage: requests to %s fail until the new version has started."
+    return [text % some(replaced)]
+
+
+def check_not_rolled_back(release: Release) -> None:
+    """Good answers may have come from the previous version. Raises AetherError."""
+    session = release.session
+    found = rolled_back(session.ask_witness(session.dialect.documents, [release.id]) or ())
+    if found:
+        raise AetherError("bad_version", " ".join(found.values()))
 
 
 def wait_until_unloaded(release: Release) -> None:
@@ -176,6 +195,8 @@ def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
 def report(release: Release, requests: Data | None) -> list[str]:
     """What people read below the outcome."""
     lines = change_lines(release.plan, release.name.partition(":")[0])
+    if release.session.check_mode:
+        lines += outage(release)
     if release.copies:
         lines.append("JARs for the hosts: %d." % len(release.copies))
     for section, files in release.migrations.items():

@@ -16,12 +16,14 @@ from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Lasting, Polled
-from ...cluster.failures import Event, lasting_failures, not_started
+from ...cluster.blueprints import Slice
+from ...cluster.failures import FAILED, Event, lasting_failures, not_started
 from ...cluster.look import Look
 from ...cluster.placement import GIVEN_UP_AFTER, left_alone
 from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
 from ..session import Session
+from ..through import write_through
 from .new_events import NewEvents
 from .races import MOST_TRIES, TRIES_IN_AN_OUTAGE, Races, faults_in
 from .words import continued, listed
@@ -72,6 +74,7 @@ class Watch:
         self.tries += 1
         self.taken: set[str] = set()
         self.untaken: list[str] = []
+        self._scaled: set[str] = set()
         if self.tries > 1:
             self.plan = replace(self.plan, before=dict(self.session.last.layout.targets))
         self._states: dict[str, Lasting] = defaultdict(Lasting)
@@ -111,6 +114,10 @@ class Watch:
         events, wanted = self._events.read(), set(self.plan.wanted).difference(self.plan.gone)
         if self._has_failures(look, [e for e in events if e.artifact in wanted]):
             return  # the numbers change while the product removes the blueprint
+        if self._is_removed(look):
+            self._check_outcome()
+        if self.plan.applies and self.session.dialect.KEEPS_NUMBERS:
+            self._set_numbers(look, wanted)
         # The API hides a slice without instances, such as one that the product starts again later.
         # Without a leader, nothing is taken.
         self.untaken = sorted(wanted.difference(not_started(events))) if look.leader else []
@@ -124,6 +131,30 @@ class Watch:
             text = text % ", ".join(self.untaken)
             raise AetherError("rejected", text, artifacts=self.untaken)
         self._check_instances(look, wanted)
+
+    def _check_outcome(self) -> None:
+        """The events of a failure may be lost, or look as if the product would try again."""
+        told = self.session.ask_witness(self.session.dialect.removals, [self.identity]) or ()
+        failed = [e for e in told if (e.kind, e.blueprint) == (FAILED, self.identity)]
+        if failed:
+            raise _failed(failed, self.identity, self.tries)
+
+    def _set_numbers(self, look: Look, wanted: set[str]) -> None:
+        """Scale each slice once that has kept its previous number (docs/product-rc4.md 9).
+
+        Not before it shows the new version and minimum, which scaling could overwrite.
+        """
+        view, dialect = look.witness, self.session.dialect
+        for artifact in sorted(wanted - self.taken - self._scaled):
+            entry = self.plan.slices[artifact]
+            is_applied = artifact in view.targets and view.minimums.get(artifact) == entry.minimum
+            if is_applied and view.targets[artifact] != entry.instances:
+                request = dialect.scale(artifact, entry.instances)
+                write_through(self.session, request, "the number of the blueprint", lambda: False)
+                self._scaled.add(artifact)
+                self.plan = replace(
+                    self.plan, before={**self.plan.before, artifact: view.targets[artifact]}
+                )
 
     def _has_failures(self, look: Look, events: list[Event]) -> bool:
         """Raises when the product has drawn its conclusions from them."""
@@ -167,7 +198,13 @@ class Watch:
                 " stays so."
             )
             about = {"artifact": artifact, "wanted": wanted, "shown": min(shown)}
-            raise AetherError("overruled", text % tuple(about.values()), **about)
+            error = AetherError("overruled", text % tuple(about.values()), **about)
+            if not (self.accepts_minimum and self.plan.applies and min(shown)):
+                raise error
+            # No fault of a new version, which still has to become active.
+            self.session.say(error.message)
+            self.plan.slices[artifact] = Slice(artifact, min(shown), 0)
+            self.plan.wanted[artifact] = min(*shown, len(look.layout.on_duty))
 
 
 def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:

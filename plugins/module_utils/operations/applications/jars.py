@@ -36,6 +36,7 @@ from ...host.jar_folder import JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
 from ..session import Session
 from ..through import able, ask, ask_members, refused, write_through
+from .configured import repositories
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 512 * 2**20
@@ -63,9 +64,9 @@ class Jars:
 
     @cached_property
     def places(self) -> list[str]:
-        """Where the members look, in this order. Empty if they do not show it."""
+        """Where the members look, in this order. Empty if that is unknown."""
         answering = [view.id for view in self._look.reliable or self._look.answering]
-        return list(ask(self.session, self.session.dialect.repositories, members=answering))
+        return repositories(self.session, answering)
 
     @property
     def asks_cluster(self) -> bool:
@@ -299,7 +300,8 @@ class Jars:
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""
         found = list[Finding]()
-        if self.session.disks is None and not self.asks_cluster:
+        is_unknown = not self.session.dialect.SHOWS_FILE  # without the disks
+        if self.session.disks is None and not (is_unknown or self.asks_cluster):
             text = (
                 "This task does not reach the disks of the hosts, where the members look for JARs:"
                 " it runs on another host (aether_via, delegate_to, async), or its endpoints are"

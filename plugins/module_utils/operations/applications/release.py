@@ -13,14 +13,14 @@ from zipfile import is_zipfile
 
 from ...api.client import EndpointTrouble
 from ...api.endpoints import at_port
-from ...basics.errors import AetherError, Options
-from ...basics.findings import Finding
+from ...basics.errors import AetherError, Options, with_code
+from ...basics.findings import WARNING, Finding
 from ...basics.names import base
 from ...basics.options import with_defaults
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, read_for
 from ...cluster.migrations import Schema, pending, still_migrating
-from ...cluster.needs import Manifest, MemberSettings, Resource, newer_libraries, refusals_of
+from ...cluster.needs import Manifest, Resource, Route, doubts_about, newer_libraries, refusals_of
 from ...cluster.succession import running_version, with_id
 from ...host.slice_jar import (
     UnfitJar,
@@ -31,12 +31,18 @@ from ...host.slice_jar import (
     read_slice,
 )
 from ..session import Session
-from ..through import able, ask, bad_input
+from ..through import ask, bad_input
 from .blueprint import ARGUMENT_SPEC, Change
+from .configured import member_settings
 from .jars import Jars, sha1_of, unlisted_members
 from .released import read_documents
 from .words import refused
 
+# Refusals that only predict what the product does with an application. ``allow`` lifts them.
+PREDICTIONS = (
+    *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
+    *("no_factory", "no_jar", "no_section", "no_subscriber", "open_route", "values"),
+)
 PATH = re.compile(r"/[!-~]*")
 
 
@@ -83,8 +89,21 @@ class Release(Change):
             raise AetherError("no_member_answers", error.trouble.text) from error
         if self.copies or self.migrations or self.plan.changes:
             self.refusals += unlisted_members(session)
-        if self.refusals:
-            raise refused(self.refusals)
+        self._refuse_or_warn()
+
+    def _refuse_or_warn(self) -> None:
+        allowed, left = set(self.params["allow"]), []
+        if self.params["allow_closed_routes"]:
+            allowed |= {"closed_route", "open_route"}
+        for finding in self.refusals:
+            if finding.code in allowed or finding.level == WARNING:
+                self.remarks.append(with_code(finding.sentence, finding.code))
+            elif finding.code in PREDICTIONS and not finding.option:
+                left.append(replace(finding, option="aether_deploy_allow=" + finding.code))
+            else:
+                left.append(finding)
+        if left:
+            raise refused(left)
 
     def _read_files(self, params: Options, session: Session) -> tuple[Blueprint, list[str]]:
         """(blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
@@ -181,7 +200,8 @@ class Release(Change):
                 advice = "Slices need this library: add ~/.m2/repository to aether_jars."
                 self._refuse_missing(artifact, advice)
         if new:
-            self.refusals += newer_libraries(new, self.jars.libraries(self.seen.targets))
+            used = self.jars.libraries(self.seen.targets)
+            self.refusals += newer_libraries(new, used, not self.session.dialect.IS_TRIED)
 
     def _refuse_missing(self, artifact: str, advice: str) -> None:
         """Unless the members may find it elsewhere."""
@@ -196,26 +216,22 @@ class Release(Change):
 
     def _look_at_needs(self) -> None:
         """Compare what the slices need with what the members have."""
-        session, client = self.session, self.session.client
-        members = [session.endpoint_of(member) for member in able(session)]
-        settings = client.ask_all(
-            lambda member: session.dialect.member_settings(client, member), members
-        )
-        self.applications = [at_port(e, self._port_of(s)) for e, s in zip(members, settings)]
-        told, served = (
-            ask(session, session.dialect.schemas),
-            ask(session, session.dialect.served_routes),
-        )
-        # The members may have forgotten routes of the version that runs (docs/product.md 6).
-        replaced = filter(None, map(self.jars.read, self.plan.gone))
-        served += [route for jar in replaced for route in read_slice(jar).routes]
+        session = self.session
+        settings, troubles = member_settings(session)
+        if troubles:
+            raise AetherError("no_member_answers", next(iter(troubles.values())))
+        self.applications = [at_port(session.endpoint_of(s.member), s.port) for s in settings]
+        text = "This task cannot read aether.toml of %s, and expects the application on port %d."
+        self.remarks += [text % (s.member, s.port) for s in settings if not s.is_known]
+        told = ask(session, session.dialect.schemas)
         self.migrations = pending(self.jar.migrations if self.jar else {}, told)
-        databases = tuple(Resource("SqlConnector", section) for section in self.migrations)
-        own = Manifest(self.name, databases)
         others = {a: d.id for d in self.documents if d.id != self.id for a in d.dependencies}
-        found = refusals_of([*self.manifests, own], settings, served, others)
-        is_open = self.params["allow_closed_routes"]
-        self.refusals += [f for f in found if not (f.option and is_open)]
+        if session.dialect.IS_TRIED:
+            databases = tuple(Resource("SqlConnector", section) for section in self.migrations)
+            manifests = [*self.manifests, Manifest(self.name, databases)]
+            self.refusals += refusals_of(manifests, settings, self._served(), others)
+        else:
+            self.refusals += doubts_about(self.manifests, settings, self.migrations, others)
         self.refusals += still_migrating({n: s for n, s in told.items() if self._waits_for(n, s)})
 
     def _waits_for(self, section: str, schema: Schema) -> bool:
@@ -223,9 +239,8 @@ class Release(Change):
         is_held = base(schema.holds) == base(self.id) and section not in self.migrations
         return is_held or not schema.holds
 
-    def _port_of(self, settings: MemberSettings) -> int:
-        """Of the application. The leader's counts for all, unless the inventory has several."""
-        disks = self.session.disks
-        ports = disks.application_ports if disks and not settings.is_own else {}
-        has_several = len(set(ports.values())) > 1
-        return int(ports.get(settings.member, settings.port)) if has_several else settings.port
+    def _served(self) -> list[Route]:
+        """The members may have forgotten routes of the version that runs (docs/product.md 6)."""
+        replaced = filter(None, map(self.jars.read, self.plan.gone))
+        routes = [route for jar in replaced for route in read_slice(jar).routes]
+        return [*ask(self.session, self.session.dialect.served_routes), *routes]

@@ -13,14 +13,14 @@ from __future__ import annotations
 import hashlib
 import json
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from ...basics.errors import Data
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
 from ...cluster.placement import Numbers, wanted_numbers
-from ...saving.blueprint_files import as_note, from_note, note_of
+from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
 from ..session import Session
 from ..through import ask, write_through
 
@@ -40,6 +40,12 @@ def read_documents(session: Session) -> list[Document]:
     Some APIs show none.
     """
     return ask(session, session.dialect.documents, session.last.witness.blueprints)
+
+
+def rolled_back(documents: Iterable[Document]) -> dict[str, str]:
+    """Slices that the product has replaced by their previous version -> a sentence."""
+    text = "The cluster has rolled %s back to %s, as it does when all instances throw errors."
+    return {pair[0]: text % pair for d in documents for pair in d.rolled_back.items()}
 
 
 @dataclass(frozen=True)
@@ -85,7 +91,8 @@ def former_blueprint(
 
 def kept_file(session: Session, document: Document) -> Blueprint | None:
     """The whole file, if the cluster keeps the one of just this blueprint (docs/keeper.md)."""
-    found = from_note(ask(session, session.dialect.overrides).get(note_of(document.id)))
+    notes = after_rollbacks(ask(session, session.dialect.overrides), [document])
+    found = from_note(notes.get(note_of(document.id)))
     same = found and {s.artifact: s.instances for s in found.slices} == document.slices
     return found if same else None
 

@@ -22,10 +22,11 @@ from ...cluster.failures import lasting_failures
 from ...cluster.load import Load
 from ...cluster.look import Look
 from ...cluster.model import ACTIVE
+from ..applications.configured import member_settings
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
-from ..through import able, ask_members
+from ..through import able
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.
@@ -117,10 +118,10 @@ def _worse(node: str, why: str) -> AetherError:
 
 def applications(session: Session) -> list[Endpoint]:
     """Where the application is asked: on each member that tells its port."""
-    told, troubles = ask_members(session, able(session), session.dialect.member_settings)
+    told, troubles = member_settings(session)
     for entry in troubles.items():
         session.say("The application on %s is not asked: %s" % entry)
-    return [at_port(session.endpoint_of(m), known.port) for m, known in told.items()]
+    return [at_port(session.endpoint_of(known.member), known.port) for known in told]
 
 
 def slower(node: str, answers: Collection[Answered]) -> str:

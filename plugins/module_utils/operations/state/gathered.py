@@ -30,7 +30,7 @@ from ...cluster.look import Look
 from ...cluster.report import columns
 from ...saving import saved, stored
 from ...saving.agreement import agreement, continued
-from ...saving.blueprint_files import text_of, whole_file
+from ...saving.blueprint_files import after_rollbacks, text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
@@ -173,7 +173,7 @@ class Gathered:
             None if is_hidden else dict(view.targets),
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
-            dialect.overrides(client, endpoint),
+            after_rollbacks(dialect.overrides(client, endpoint), shown),
         )
 
     def fetch(self, files: Mapping[str, Path]) -> None:

@@ -34,12 +34,13 @@ from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, slices_of
 from ...saving.state import State, summary
+from ..applications.configured import has_backup
 from ..applications.follow import wait_until_removed
 from ..applications.jars import Jars, unlisted_members
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
 from ..session import Session
-from ..through import able, failing_with, key_refusals, refused, write_through
+from ..through import able, ask, failing_with, key_refusals, refused, write_through
 from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances
@@ -254,11 +255,13 @@ class Restore:
         """With ``[backup]`` the product restores first, and takes no writes until then.
 
         What it has restored stays, unless the user overwrites it (docs/product-rc4.md 3).
+        Not every task can read whether the section is there, so each one waits for writes.
         """
         session = self.session
-        if not session.ask_witness(session.dialect.has_backup):
+        if not (session.dialect.HAS_BACKUP and session.last.reliable):
             return
-        self.replaces = self.replaces and self.params["overwrite"]
+        if has_backup(session):
+            self.replaces = self.replaces and self.params["overwrite"]
         if session.check_mode:
             return
 
@@ -308,7 +311,7 @@ class Restore:
                 steps.insert(0, Step("override", key, value, why))
         refusals = unsafe_to_write(self.session.last, params["allow_starting"])
         refusals += key_refusals("ADMIN", self.session)
-        refusals += too_few_instances(self._to_apply(steps), self.session.dialect)
+        refusals += self._too_few_instances(steps)
         hidden = {s.name for s in steps if s.kind == "override" and s.value is None}
         for key in sorted(hidden.difference(params["overrides"])):
             text = "The API hides the value of %s. Give it in aether_overrides."
@@ -318,10 +321,16 @@ class Restore:
             raise refused(refusals)
         return steps
 
-    def _to_apply(self, steps: Sequence[Step]) -> State:
-        """The saved state with only the blueprints that these steps apply."""
-        blueprints = tuple(step.value for step in steps if step.kind == "blueprint")
-        return replace(self.saved.state, blueprints=blueprints)
+    def _too_few_instances(self, steps: Sequence[Step]) -> list[Finding]:
+        """Of the blueprints that these steps apply, if the cluster refuses one of them, too."""
+        dialect, blueprints = (
+            self.session.dialect,
+            [s.value for s in steps if s.kind == "blueprint"],
+        )
+        found = too_few_instances(replace(self.saved.state, blueprints=tuple(blueprints)), dialect)
+        texts = (self.saved.text(blueprint.id) for blueprint in blueprints)
+        is_refused = found and any(ask(self.session, dialect.validate, text)[0] for text in texts)
+        return found if is_refused else []
 
     def _complete_jars(self, steps: Sequence[Step]) -> list[Finding]:
         """Put the JARs of the blueprints to restore where the members look for them."""

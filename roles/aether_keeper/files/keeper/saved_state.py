@@ -44,7 +44,7 @@ class SavedState:
         seen = keeping.Seen(
             shown,
             {i.artifact for view in look.reliable for i in view.instances if i.state == ACTIVE},
-            session.events(),
+            session.events([b.id for b in copy.state.blueprints] if copy else ()),
             keeping.healthy_uptimes(look),
             clock() - self._shown[1],
             gathered.defaults,

@@ -1,0 +1,58 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the members are configured with: ports, repositories and sections.
+
+1.0.0-rc4 shows only overrides (docs/product-rc4.md 9), so its ``aether.toml`` is read on the hosts.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+
+from ...basics.text_files import toml
+from ...cluster.needs import MemberSettings, settings_in
+from ...host.configuration import values
+from ..session import Session
+from ..through import able, ask, ask_members
+
+Values = Mapping[str, str]  # by names such as app-http.port
+
+
+def member_settings(session: Session) -> tuple[list[MemberSettings], dict[str, str]]:
+    """(settings of the reliable members, member -> why it does not tell)."""
+    dialect, members = session.dialect, able(session)
+    if dialect.SHOWS_FILE:
+        told, troubles = ask_members(session, members, dialect.member_settings)
+        return list(told.values()), troubles
+    files, shown = _files(session, members), ask(session, dialect.configuration)
+    found = [settings_in(m, {**shown, **files.get(m, {})}) for m in members]
+    return [one._replace(is_known=one.member in files) for one in found], {}
+
+
+def repositories(session: Session, members: Sequence[str]) -> list[str]:
+    """Where the first of these members that tells it looks for JARs. Empty if unknown."""
+    for file in _files(session, members).values():
+        return re.findall(r"[a-z]+", file.get("slice.repositories", "local"))
+    return list(ask(session, session.dialect.repositories, members=members))
+
+
+def has_backup(session: Session) -> bool:
+    """Whether the product is known to restore the state of a new cluster by itself."""
+    files = _files(session, session.last.reliable_ids).values()
+    return any(file.get("backup.enabled", "").lower() == "true" for file in files)
+
+
+def _files(session: Session, members: Sequence[str]) -> dict[str, Values]:
+    """In the order of ``members``, without those whose file this task cannot read."""
+    if session.dialect.SHOWS_FILE or session.disks is None or toml is None:
+        return {}
+    asked = [member for member in members if member in session.disks.folders]
+    texts, found = session.disks.ask(asked, "configuration").values, dict[str, Values]()
+    for member in filter(texts.get, asked):
+        with suppress(toml.TOMLDecodeError, RecursionError):
+            found[member] = {name: str(value) for name, value in values(toml.loads(texts[member]))}
+    return found
