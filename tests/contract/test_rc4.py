@@ -22,6 +22,7 @@ from simrc4.world import CONFIG, REPOSITORY, SECRET, World
 HOSTS = ("n1", "n2", "n3")
 CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
 BLUEPRINT = 'id = "%s"\n[[slices]]\nartifact = "%s"\n' % (SHOP, CART)
+DATABASE = '[database]\nname = "shop"\n'
 MANIFEST = "route.0.method=GET\nroute.0.path=/cart/{id}\nroute.0.security=public\n"
 
 
@@ -528,16 +529,18 @@ def test_only_a_version_of_the_same_blueprint_takes_over_a_slice(name, runs):
     assert [entry["version"] for entry in world.get("n2", "/slices")["slices"]] == [runs]
 
 
-def test_a_jar_that_one_host_lacks_costs_the_blueprint():
+def test_a_jar_that_one_host_lacks_is_tried_again_and_the_blueprint_stays():
     world = formed()
     with_application(world, ["n1", "n2"])
     world.advance(60)
     status = world.get("n2", "/blueprints/status/" + SHOP)
-    assert (status["overallStatus"], status["failingSlices"]) == ("FAILED", [CART])
+    assert status["slices"][0]["activeInstances"] == 2
     event = world.get("n2", "/events")[-1]
     assert (event["type"], event["details"]["nodeId"]) == ("DEPLOYMENT_FAILED", "n3-1")
     assert world.get("n2", "/events?sinceSeq=%d" % (event["at"]["packed"] >> 16)) == []
-    assert world.get("n2", "/blueprints") == {}
+    world.disks["n3"].files.update(world.disks["n2"].files)
+    world.advance(20)
+    assert world.get("n2", "/blueprints/status/" + SHOP)["overallStatus"] == "DEPLOYED"
 
 
 @pytest.mark.parametrize("deviates, status", [(False, 400), (True, 200)])
@@ -549,9 +552,12 @@ def test_fewer_than_three_instances(deviates, status):
     assert post(world, "/blueprints", BLUEPRINT + "minAvailable = 1").status == status
 
 
-def test_a_failed_migration_holds_the_slices_until_a_baseline():
-    world = formed(artifacts=CART, bad_migration="V002")
+@pytest.mark.parametrize("bad, toml", [("V002", DATABASE), ("", "")])
+def test_a_failed_migration_holds_the_slices_until_a_baseline(bad, toml):
+    world = World(artifacts=CART, bad_migration=bad)
+    world.form(toml=toml)
     files = {
+        "META-INF/resources.toml": DATABASE,
         "META-INF/blueprint.toml": BLUEPRINT,
         "schema/V001__a.sql": "",
         "schema/V002__b.sql": "",
@@ -575,6 +581,169 @@ def test_thresholds_are_a_list_and_outlive_the_leader(deviates):
     world.advance(10)
     assert (threshold in world.get("n3", "/thresholds")) != deviates
     assert world.get("n3", "/config/overrides") == {"a.b": "c"}
+
+
+def apply(world, *manifests, resources=""):
+    """A slice for each manifest. Only the first has ``resources``."""
+    text = 'id = "%s"\n' % SHOP
+    for number, manifest in enumerate(manifests):
+        artifact = "org.example:part%d:1.0.0" % number
+        files = {"META-INF/slice/Part.manifest": manifest}
+        files["META-INF/resources.toml"] = "" if number else resources
+        for host in HOSTS:
+            world.disks[host].files["%s/%s" % (REPOSITORY, path_of(artifact))] = jar(files)
+        text += '[[slices]]\nartifact = "%s"\n' % artifact
+    answer = post(world, "/blueprints", text)
+    world.advance(5)
+    return answer
+
+
+def release(world, of_shop, of_cart, more=""):
+    """The major versions of the blueprint and of its slice."""
+    text = BLUEPRINT.replace("shop:1", "shop:%d" % of_shop).replace("cart:1", "cart:%d" % of_cart)
+    assert post(world, "/blueprints", text + more).status == 200
+    world.advance(60)
+
+
+def running(world):
+    found = world.get("n2", "/slices").get("slices", [])
+    return {entry["version"]: len(entry["instances"]) for entry in found}
+
+
+def events(world, kind):
+    return [event["details"] for event in world.get("n2", "/events") if event["type"] == kind]
+
+
+@pytest.mark.parametrize("shows", [False, True])
+def test_config_has_nothing_of_the_file(shows):
+    world = formed(config_shows_file=shows)
+    with_application(world)
+    config = world.get("n2", "/config")
+    assert "scaling-cooldown/" + CART in config and ("app-http.port" in config) == shows
+
+
+USES = "resource.0.type=SqlConnector\nresource.0.config=database\n"
+PUBLISHES = "publish.topic.0.config=orders\n"
+REACTS = "reactive.0.category=%s\nreactive.0.config=orders\n"
+
+
+@pytest.mark.parametrize(
+    "manifests, resources, toml, refusal",
+    [
+        ([USES], DATABASE, "", ""),
+        ([USES], "", DATABASE, ""),
+        ([USES], DATABASE + "[broken", "", "requires config section [database]"),
+        ([USES, USES], DATABASE, "", "part1:1.0.0' requires"),
+        ([PUBLISHES, REACTS % "subscription"], "", "", ""),
+        ([PUBLISHES, REACTS % "scheduled"], "", "", "no subscribers"),
+        ([MANIFEST, MANIFEST.replace("{id}", "{name}")], "", "", "route collision"),
+    ],
+)
+def test_what_the_leader_checks_in_the_jars(manifests, resources, toml, refusal):
+    world = World()
+    world.form(toml=toml)
+    assert refusal in said(apply(world, *manifests, resources=resources))[1]
+    assert running(world) == ({} if refusal else {"1.0.0": 3})
+
+
+@pytest.mark.parametrize("resolves", [False, True])
+def test_validation_without_the_jars(resolves):
+    answer = post(formed(validates_jars=resolves), "/blueprints/validate", BLUEPRINT)
+    assert (answer.status, answer.body["valid"]) == (200, not resolves)
+
+
+@pytest.mark.parametrize(
+    "keeps, more, count",
+    [
+        (True, "instances = 3", 4),
+        (True, "instances = 5", 4),
+        (True, "maxInstances = 3", 3),
+        (True, "instances = 5\nminAvailable = 5", 5),
+        (False, "instances = 3", 3),
+    ],
+)
+def test_a_new_version_keeps_the_running_number_within_its_bounds(keeps, more, count):
+    world = formed(5, artifacts="org.example", keeps_instance_count=keeps)
+    release(world, 1, 1)
+    post(world, "/scale", {"artifact": CART, "instances": 4})
+    release(world, 2, 2, more)
+    assert running(world) == {"2.0.0": count}
+
+
+@pytest.mark.parametrize(
+    "mode, security, statuses",
+    [
+        ("api-key", "public", [200, 200, 200]),
+        ("api-key", "unspecified", [401, 200, 200]),
+        ("api-key", "role\\:admin", [401, 403, 200]),
+        ("none", "unspecified", [200, 200, 200]),
+        ("none", "authenticated", [401, 401, 401]),
+    ],
+)
+def test_routes_without_a_key_with_an_admin_key_and_with_the_role(mode, security, statuses):
+    world, keys = World(), "ops:o:service:ADMIN;clerk:c:service,admin:VIEWER"
+    world.form(toml='security_mode = "%s"' % mode, environ={"AETHER_API_KEYS": keys})
+    apply(world, MANIFEST.replace("public", security))
+    sent = [{}, {"X-API-Key": "ops"}, {"X-API-Key": "clerk"}]
+    answers = [world.request("n2", "GET", "/cart/7", b"", h, application=True) for h in sent]
+    assert [answer.status for answer in answers] == statuses
+
+
+@pytest.mark.parametrize(
+    "first_id, second_id, outcome, left",
+    [(1, 2, "ROLLED_BACK", {"1.0.0": 3}), (1, 1, "FAILED", {}), (7, 8, "FAILED", {})],
+)
+def test_the_rollback_needs_an_id_with_the_slices_version(first_id, second_id, outcome, left):
+    world = formed(artifacts="org.example", slice_fail="cart:2")
+    release(world, first_id, 1)
+    release(world, second_id, 2)
+    identity = "org.example:shop:%d.0.0" % second_id
+    assert world.get("n2", "/blueprints/status/" + identity)["overallStatus"] == outcome
+    assert running(world) == left and identity not in str(world.get("n2", "/blueprints"))
+    world.request("n2", "DELETE", "/api/v1/blueprints/" + identity)
+    assert world.request("n2", "GET", "/api/v1/blueprints/status/" + identity).status == 500
+
+
+def test_the_old_version_is_gone_before_the_new_one_serves():
+    world = formed(artifacts="org.example")
+    with_application(world)
+    post(world, "/blueprints", BLUEPRINT.replace("1.0.0", "2.0.0"))
+    assert cart(world, "n2") == 404 and "ACTIVE" not in str(world.get("n2", "/slices"))
+
+
+@pytest.mark.parametrize(
+    "fault, after, rolls_back",
+    [("app_throws", 600, True), ("app_throws", 900, False), ("app_errors", 0, False)],
+)
+def test_a_young_version_that_throws_is_rolled_back_under_its_blueprint(fault, after, rolls_back):
+    world = formed(artifacts="org.example")
+    release(world, 1, 1)
+    release(world, 1, 2)
+    world.advance(after)
+    world.switch("n1", **{fault: "cart:2"})
+    world.advance(60)
+    details = {"artifact": "org.example:cart", "from": "2.0.0", "to": "1.0.0"}
+    assert events(world, "AUTO_ROLLBACK") == ([details] if rolls_back else [])
+    assert running(world) == {"1.0.0" if rolls_back else "2.0.0": 3}
+    assert "cart:2.0.0" in str(world.get("n2", "/blueprints/" + SHOP))
+
+
+@pytest.mark.parametrize("owns", [False, True])
+def test_events_get_lost_and_expire_but_the_outcome_stays(owns):
+    world = formed(artifacts="org.example", slice_fail="cart", leader_owns_events=owns)
+    release(world, 1, 1)
+    assert len(events(world, "BLUEPRINT_DEPLOYED")) == owns and events(world, "DEPLOYMENT_FAILED")
+    world.advance(86400)
+    assert world.get("n2", "/events") == []
+    assert world.get("n2", "/blueprints/status/" + SHOP)["failingSlices"] == [CART]
+
+
+@pytest.mark.parametrize("failures, outcome", [(5, "DEPLOYED"), (6, "FAILED")])
+def test_a_passing_failure_is_retried_five_times(failures, outcome):
+    world = formed(artifacts="org.example", failed_loads=failures)
+    release(world, 1, 1)
+    assert world.get("n2", "/blueprints/status/" + SHOP)["overallStatus"] == outcome
+    assert len(events(world, "DEPLOYMENT_FAILED")) >= 3 * 5
 
 
 def test_an_upload_cannot_be_overwritten():

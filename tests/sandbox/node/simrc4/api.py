@@ -16,7 +16,8 @@ from simnode.http import Request, Response
 from . import blueprints, replacements, repository, seats, tuning, views
 from .answers import Failure, body_of, problem, pruned
 from .node import Node
-from .settings import ROLES, derived_key
+from .serving import caller
+from .settings import ROLES
 from .state import Table
 
 VIEWER, OPERATOR, ADMIN = ROLES
@@ -41,9 +42,9 @@ class Forward(NamedTuple):
 def _whoami(node: Node, request: Request) -> Table:
     if not _needs_key(node):
         return {"principal": "anonymous", "authorizationRole": VIEWER, "authenticated": False}
-    name, role = _caller(node, request)
-    answer = {"principal": "api-key:" + name, "authorizationRole": role, "roles": ["service"]}
-    return dict(answer, authenticated=True)
+    key = caller(node, request)
+    answer = {"principal": "api-key:" + key.name, "authorizationRole": key.role}
+    return dict(answer, roles=list(key.app_roles), authenticated=True)
 
 
 ENDPOINTS = {
@@ -169,20 +170,8 @@ def _needs_key(node: Node) -> bool:
     return node.settings.needs_key and not node.switches.ignores_keys
 
 
-def _caller(node: Node, request: Request) -> tuple[str, str]:
-    key = request.headers.get("x-api-key")
-    if key is None:
-        raise Failure(401, "X-API-Key header required")
-    if key in node.settings.keys:
-        return node.settings.keys[key]
-    is_registered = node.state.voters and not node.switches.no_derived_key
-    if is_registered and key == derived_key(node.settings.secret):
-        return "bootstrap-admin", ADMIN
-    raise Failure(403, "Invalid API key")
-
-
 def _check_key(node: Node, request: Request, needed: str) -> None:
-    role = _caller(node, request)[1] if _needs_key(node) else ADMIN
+    role = caller(node, request).role if _needs_key(node) else ADMIN
     if ROLES.index(role) < ROLES.index(needed):
         raise Failure(403, "Access denied: role %s cannot access %s endpoint" % (role, needed))
 

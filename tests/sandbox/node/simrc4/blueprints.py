@@ -14,7 +14,7 @@ from urllib.parse import quote
 from simnode.application import MIGRATION
 from simnode.http import Request
 
-from . import repository, slices
+from . import preflight, repository, slices, targets
 from .answers import Failure, body_of, number_in_query
 from .slices import base_of, having
 from .state import Table, without
@@ -57,6 +57,8 @@ def deploy(node: Node, request: Request) -> Table:
 def validate(node: Node, request: Request) -> Table:
     try:
         identity, entries = _parsed(node, request.body.decode(errors="replace"))
+        if node.switches.validates_jars:
+            preflight.check(node, entries)
     except Failure as failure:
         return {"valid": False, "sliceCount": 0, "errors": [str(failure)]}
     return {"valid": True, "id": identity, "sliceCount": len(entries)}
@@ -68,13 +70,13 @@ def listed(node: Node, request: Request) -> Table:
 
 
 def one(node: Node, request: Request, identity: str) -> Table:
-    shown = [dict(without(e, "min"), isDependency=False) for e in _entries(node, identity)]
+    shown = [dict(without(e, "min", "max"), isDependency=False) for e in _entries(node, identity)]
     return {"id": identity, "slices": shown}
 
 
 def delete(node: Node, request: Request, identity: str) -> Table:
     _check_coordinates(identity)
-    slices.remove_blueprint(node, identity)
+    targets.remove_blueprint(node, identity)
     node.event("BLUEPRINT_DELETED", "Blueprint deleted: %s" % identity, artifactId=identity)
     return {"status": "deleted", "id": identity}
 
@@ -82,9 +84,9 @@ def delete(node: Node, request: Request, identity: str) -> Table:
 def status(node: Node, request: Request, identity: str) -> Table:
     outcome = node.state.outcomes.get(identity)
     if outcome:
-        failed = {"cause": outcome["cause"], "failingSlices": [outcome["slice"]]}
+        failed = {"cause": outcome["cause"], "failingSlices": outcome["slices"]}
         at = node.milliseconds(outcome["at"])
-        return {"id": identity, "overallStatus": "FAILED", **failed, "timestampMs": at}
+        return {"id": identity, "overallStatus": outcome["status"], **failed, "timestampMs": at}
     shown = [_slice_status(node, entry) for entry in _entries(node, identity)]
     found = {entry["status"] for entry in shown}
     overall = "DEPLOYED" if found == {"DEPLOYED"} else "IN_PROGRESS"
@@ -113,16 +115,16 @@ def cluster_slices(node: Node, request: Request) -> Table:
 
 
 def scale(node: Node, request: Request) -> Table:
-    body, targets = body_of(request, artifact=str, instances=int), node.state.targets
+    body, known = body_of(request, artifact=str, instances=int), node.state.targets
     count = body["instances"]
     _check_count(node, count)
-    artifact = next((a for a in targets if base_of(a) == base_of(body["artifact"])), None)
-    if artifact is None:
+    artifact = targets.running_as(node, body["artifact"])
+    if not artifact:
         raise Failure(500, "Slice is not part of any active blueprint. Deploy via blueprint.")
-    least = targets[artifact]["min"]
+    least = known[artifact]["min"]
     if count < least and not node.switches.accepts_few_instances:
         raise Failure(400, "Requested %d instances but minAvailable is %d" % (count, least))
-    node.write(targets={**targets, artifact: dict(targets[artifact], instances=count)})
+    node.write(targets={**known, artifact: dict(known[artifact], instances=count)})
     return {"status": "scaled", "artifact": body["artifact"], "instances": count}
 
 
@@ -205,28 +207,16 @@ def _parsed(node: Node, text: str) -> tuple[str, list[Table]]:
         least = entry.get("minAvailable", (count + 1) // 2)
         if least not in range(1 if node.switches.accepts_few_instances else 2, count + 1):
             raise Failure(400, "minAvailable must be from 2 to the instances, not %s" % least)
-        entries.append({"artifact": entry["artifact"], "instances": count, "min": least})
+        most = entry.get("maxInstances")
+        if most is not None and (not isinstance(most, int) or most < count):
+            raise Failure(400, "maxInstances must be >= instances: %s" % most)
+        entries.append(dict(artifact=entry["artifact"], instances=count, min=least, max=most))
     return document["id"], entries
 
 
 def _publish(node: Node, identity: str, entries: list[Table]) -> Table:
-    state, targets = node.state, dict(node.state.targets)
-    for entry in entries:
-        artifact = entry["artifact"]
-        if repository.find(node, artifact, node.settings.repositories[:1]) is None:
-            raise Failure(500, "Artifact not found: %s" % artifact)
-        targets = {a: t for a, t in targets.items() if base_of(a) != base_of(artifact)}
-        targets[artifact] = dict(without(entry, "artifact"), owner=identity)
-    bases = {base_of(entry["artifact"]) for entry in entries}
-    owners = {base_of(t["owner"]) for a, t in state.targets.items() if base_of(a) in bases}
-    if owners - {base_of(identity)}:
-        node.say("Blueprint '%s' rejected: an artifact is already owned by another" % identity)
-        targets = state.targets
-    node.write(
-        blueprints={**state.blueprints, identity: {"slices": entries, "succeeded": False}},
-        outcomes=without(state.outcomes, identity),
-        targets=targets,
-    )
+    preflight.check(node, entries)
+    targets.store_blueprint(node, identity, entries)
     node.event("BLUEPRINT_DEPLOYED", "Blueprint deployed: %s" % identity, artifactCoords=identity)
     shown = [_slice_status(node, entry) for entry in entries]
     counted = ("targetInstances", "activeInstances", "failedInstances")

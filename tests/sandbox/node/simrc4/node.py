@@ -16,7 +16,7 @@ from typing import Any
 
 from simnode.tls import realm
 
-from . import replacements, seats, slices
+from . import replacements, seats, slices, targets
 from .answers import Failure
 from .disk import Disk
 from .membership import BOOT_GRACE, Membership
@@ -28,6 +28,7 @@ BOOT, SYNC, DRAIN, STOP = 3.0, 1.0, 3.0, 2.0  # seconds; none of them was measur
 STOP_LIMIT, FLUSH = 30.0, 5.0
 KEPT_EVENTS = 200
 LIVE = ("JOINING", "ACTIVE")
+DUTIES = (replacements.advance, seats.assign, seats.drain_surplus, slices.place, targets.watch)
 
 
 class Node:
@@ -140,6 +141,8 @@ class Node:
             self.state = self.state._replace(index=self.state.index + 1, **changes)
 
     def event(self, kind: str, summary: str, severity: str = "INFO", **details: str) -> None:
+        if kind.startswith("BLUEPRINT_") and not self.switches.leader_owns_events:
+            return
         at = {"packed": self.milliseconds(self.now) << 16, "nodeId": {"id": self.id}}
         event = dict(type=kind, at=at, severity=severity, summary=summary, details=details)
         self.write(events=[*self.state.events[1 - KEPT_EVENTS :], event])
@@ -190,7 +193,7 @@ class Node:
         if self.id in self.state.drains:
             self._drain("COMMANDED")
         slices.load(self)
-        for duty in (replacements.advance, seats.assign, seats.drain_surplus, slices.place):
+        for duty in DUTIES:
             if self.can_write():
                 duty(self)
 

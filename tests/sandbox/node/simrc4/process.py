@@ -21,7 +21,7 @@ from typing import Any
 from simnode.__main__ import end_with_the_parent
 from simnode.http import Request, Response
 
-from . import api, slices
+from . import api, serving
 from .answers import problem
 from .datagrams import Datagrams, Source, resolved
 from .disk import Disk
@@ -149,7 +149,7 @@ class Process:
             self._answers[message["number"]] = Response(status, body, kind)
 
     async def _serve(self, request: Request) -> Response:
-        return slices.serve(self.node, request)
+        return serving.serve(self.node, request)
 
     async def _manage(self, request: Request) -> Response:
         result = await self._committed(api.receive, request)

@@ -54,6 +54,12 @@ class Refusal(Exception):
         self.code = code
 
 
+class Key(NamedTuple):
+    name: str = ""
+    app_roles: Sequence[str] = ("service",)
+    role: str = "VIEWER"
+
+
 class Limits(NamedTuple):
     """Of the phases of a replacement, in seconds."""
 
@@ -80,7 +86,8 @@ class Settings:
     app_port: int  # 0: none
     tls: bool
     needs_key: bool
-    keys: dict[str, tuple[str, str]]  # key -> name, role
+    keys: dict[str, Key]
+    app_mode: str
     repositories: list[str]
     local_repository: str
     split_timeout: float
@@ -132,6 +139,7 @@ def read(
         tls=file["cluster.tls"],
         needs_key=_needs_key(document, file, switches),
         keys=_keys(file, environ) if has_app else {},
+        app_mode=file["app-http.security_mode"].lower().replace("_", "-"),
         repositories=file["slice.repositories"],
         local_repository=properties.get("maven.repo.local", home + "/.m2/repository"),
         split_timeout=_seconds(file["membership.split_timeout"]),
@@ -272,13 +280,20 @@ def _limits(text: str) -> Limits:
     return Limits()
 
 
-def _keys(file: dict, environ: Mapping[str, str]) -> dict[str, tuple[str, str]]:
+def _keys(file: dict, environ: Mapping[str, str]) -> dict[str, Key]:
     """The first of three places that has any."""
     given = [entry.strip().split(":", 3) for entry in environ.get("AETHER_API_KEYS", "").split(";")]
-    keys = {e[0]: ("".join(e[1:2]), "".join(e[3:])) for e in given if e[0]}
+    keys = {key: _key(*parts) for key, *parts in given if key}
     keys = keys or {
-        key: (table.get("name", ""), table.get("authorization_role", ""))
+        key: _key(
+            table.get("name", ""),
+            ",".join(table.get("roles", ["service"])),
+            table.get("authorization_role", ""),
+        )
         for key, table in file["app-http.api-keys"].items()
     }
-    keys = keys or dict.fromkeys(file["app-http.api_keys"], ("", ""))
-    return {k: (name, role if role in ROLES else "VIEWER") for k, (name, role) in keys.items()}
+    return keys or dict.fromkeys(file["app-http.api_keys"], Key())
+
+
+def _key(name: str = "", app_roles: str = "service", role: str = "") -> Key:
+    return Key(name, app_roles.split(","), role if role in ROLES else "VIEWER")

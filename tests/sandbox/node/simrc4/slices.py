@@ -10,18 +10,16 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from simnode.application import HOLDING, ROUTE, Route
-from simnode.http import Request, Response
+from simnode.application import HOLDING, Route
 
-from . import repository, seats
-from .answers import problem
-from .state import Table, without
+from . import preflight, repository, seats
+from .state import Table
 
 if TYPE_CHECKING:
     from .node import Node
 
 ACTIVATION, MIGRATION = 1.0, 1.0  # seconds
-RETRY, GIVES_UP = 4.0, 31.0  # for a JAR that no repository has
+PAUSES = (1, 2, 4, 8, 16)  # seconds before each retry; the next failure counts
 
 
 def load(node: Node) -> None:
@@ -35,16 +33,23 @@ def _loaded(node: Node, artifact: str) -> Table:
     if known and ("retry" not in known or not node.is_due(known["retry"])):
         return known
     found = repository.find(node, artifact, node.settings.repositories)
+    attempt = known["attempt"] + 1 if known else 1
     if found is None:
-        node.is_due(node.now + RETRY)
-        return {"error": "Artifact not found: %s" % artifact, "retry": node.now + RETRY}
+        return _retried(node, attempt, "Artifact not found in any repository: %s" % artifact)
+    if attempt <= node.switches.failed_loads:
+        return _retried(node, attempt, node.switches.failed_load_reason)
     if node.switches.slice_fail and node.switches.slice_fail in artifact:
-        return {"error": "The slice cannot start (simulated)"}
-    routes: Table = {}
-    for name, text in found.items():
-        for number, key, value in ROUTE.findall(text):
-            routes.setdefault(name + number, {})[key] = value.replace("\\", "").strip()
-    return {"routes": [{"security": "public", **route} for route in routes.values()]}
+        return {"error": "The slice cannot start (simulated)", "attempt": attempt}
+    for section in preflight.missing_sections(node, found):
+        return {"error": "Failed to load config for resource: " + section, "attempt": attempt}
+    routes = preflight.declared(found, "route")
+    return {"routes": [[r["method"], r["path"], r.get("security", "unspecified")] for r in routes]}
+
+
+def _retried(node: Node, attempt: int, error: str) -> Table:
+    retry = node.now + PAUSES[(attempt - 1) % len(PAUSES)]
+    node.is_due(retry)
+    return {"error": error, "attempt": attempt, "retry": retry}
 
 
 def place(node: Node) -> None:
@@ -69,9 +74,6 @@ def place(node: Node) -> None:
         instances[artifact].update({h: {"state": "LOADING", "since": node.now} for h in added})
     routes = {a: found for a, found in node.state.routes.items() if a in instances}
     node.write(instances=instances, routes=routes)
-    for identity, blueprint in state.blueprints.items():
-        if not blueprint["succeeded"]:
-            _judge(node, identity, blueprint)
 
 
 def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
@@ -80,14 +82,30 @@ def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
     if instance["state"] == "ACTIVE" or loaded is None:
         return instance
     if "error" in loaded:
-        if not node.is_due(instance["since"] + (GIVES_UP if "retry" in loaded else ACTIVATION)):
-            return instance
-        return dict(instance, state="FAILED", reason=loaded["error"])
+        is_noticed = node.is_due(instance["since"] + ACTIVATION / 2)
+        return _failed(node, artifact, host, instance, loaded) if is_noticed else instance
     is_due = node.is_due(instance["since"] + ACTIVATION + node.switches.slice_delay)
     if not is_due or _is_held(node, artifact):
         return {"state": "LOADED", "since": instance["since"]}
     node.write(routes={**node.state.routes, artifact: loaded["routes"]})
+    _note_cooldown(node, artifact)
     return {"state": "ACTIVE", "since": instance["since"]}
+
+
+def _failed(node: Node, artifact: str, host: str, instance: Table, loaded: Table) -> Table:
+    attempt, reason = loaded["attempt"], loaded["error"]
+    if instance.get("attempt") != attempt:
+        details = {"artifact": artifact, "nodeId": host, "reason": reason}
+        node.event("DEPLOYMENT_FAILED", "%s failed" % artifact, "WARNING", **details)
+    is_retried = "retry" in loaded and attempt <= len(PAUSES)
+    state = "LOADING" if is_retried else "FAILED"
+    return dict(instance, state=state, attempt=attempt, reason=reason)
+
+
+def _note_cooldown(node: Node, artifact: str) -> None:
+    known = node.state.overrides
+    note = {"scaling-cooldown/" + artifact: str(node.milliseconds(node.now))}
+    node.write(overrides={**known, "": {**known.get("", {}), **note}})
 
 
 def _is_held(node: Node, artifact: str) -> bool:
@@ -107,28 +125,8 @@ def base_of(artifact: str) -> str:
     return artifact.rpartition(":")[0]
 
 
-def _judge(node: Node, identity: str, blueprint: Table) -> None:
-    """A failure costs the whole blueprint, unless it has run before."""
-    state = node.state
-    artifacts = [entry["artifact"] for entry in blueprint["slices"]]
-    for artifact in artifacts:
-        for host, instance in state.instances.get(artifact, {}).items():
-            if instance["state"] == "FAILED":
-                cause = instance["reason"]
-                details = {"artifact": artifact, "nodeId": host, "reason": cause}
-                node.event("DEPLOYMENT_FAILED", "%s failed" % artifact, "WARNING", **details)
-                remove_blueprint(node, identity)
-                outcome = {"cause": cause, "slice": artifact, "at": node.now}
-                node.write(outcomes={**state.outcomes, identity: outcome})
-                return
-    counts = [(len(having(node, a, "ACTIVE")), len(state.instances.get(a, ()))) for a in artifacts]
-    if all(0 < active == placed for active, placed in counts):
-        node.write(blueprints={**state.blueprints, identity: dict(blueprint, succeeded=True)})
-
-
-def remove_blueprint(node: Node, identity: str) -> None:
-    targets = {a: t for a, t in node.state.targets.items() if t["owner"] != identity}
-    node.write(blueprints=without(node.state.blueprints, identity), targets=targets)
+def version_of(artifact: str) -> str:
+    return artifact.rpartition(":")[2]
 
 
 def _migrate(node: Node) -> None:
@@ -136,7 +134,8 @@ def _migrate(node: Node) -> None:
         is_running = schema["status"] == "MIGRATING" and not node.switches.stuck_migration
         if is_running and node.is_due(schema["since"] + MIGRATION):
             bad = node.switches.bad_migration
-            status = "FAILED" if bad and bad in schema["lastMigration"] else "COMPLETED"
+            is_bad = bad and bad in schema["lastMigration"]
+            status = "FAILED" if is_bad or not preflight.has_section(node, name) else "COMPLETED"
             node.write(schemas={**node.state.schemas, name: dict(schema, status=status)})
 
 
@@ -150,20 +149,4 @@ def routes(node: Node) -> Iterator[tuple[Route, list[str]]]:
     for artifact, entries in node.state.routes.items():
         hosts = having(node, artifact, "ACTIVE")
         for entry in entries if hosts else ():
-            yield Route(artifact, **entry), hosts
-
-
-def serve(node: Node, request: Request) -> Response:
-    """The application's port."""
-    if (request.method, request.path) == ("GET", "/health"):
-        return Response(200, {"status": "UP", "nodeId": node.id})
-    matching = [(route, hosts) for route, hosts in routes(node) if route.matches(request)]
-    if not matching:
-        return problem(404, "No route found for %s %s" % request[:2], request.path)
-    ready = set(node.ready())
-    served = [route.artifact for route, hosts in matching if ready.intersection(hosts)]
-    if not served or node.runtime != "ACTIVE":
-        return problem(503, "No instance takes requests", request.path)
-    if node.switches.app_errors and node.switches.app_errors in served[0]:
-        return problem(500, "it broke (simulated)", request.path)
-    return Response(200, {"from": served[0]})
+            yield Route(artifact, *entry), hosts

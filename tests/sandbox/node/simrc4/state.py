@@ -29,9 +29,9 @@ class State(NamedTuple):
     reserved: list[str] = []
     drains: list[str] = []
     replacements: Table = {}  # old id -> record
-    blueprints: Table = {}  # id -> slices, succeeded
-    outcomes: Table = {}  # id of a blueprint that failed -> cause, slice, at
-    targets: Table = {}  # artifact -> instances, min, owner
+    blueprints: Table = {}  # id -> slices, succeeded, previous
+    outcomes: Table = {}  # id of a blueprint that failed -> status, cause, slices, at
+    targets: Table = {}  # artifact -> instances, min, owner, previous, since
     instances: Table = {}  # artifact -> node -> state, since
     routes: Table = {}  # artifact -> list of method, path, security
     schemas: Table = {}

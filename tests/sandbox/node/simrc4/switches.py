@@ -29,6 +29,10 @@ class Switches:
     build_version: str = "1.0.0-rc4"  # rc1 and rc2 have their paths below /api
 
     # The open questions of docs/product-rc4.md 11, with the likelier answers.
+    config_shows_file: bool = False
+    keeps_instance_count: bool = True  # False: each apply sets the blueprint's number
+    validates_jars: bool = False
+    leader_owns_events: bool = False  # False: BLUEPRINT_DEPLOYED and BLUEPRINT_DELETED are lost
     founder_retires: bool = False
     address_reusable: bool = True
     remembers_dead: bool = True  # False: it forgets a member a minute after its death
@@ -62,6 +66,9 @@ class Switches:
     slice_fail: str = ""  # artifacts that contain this text cannot start
     slice_delay: float = 0.0
     app_errors: str = ""  # artifacts that contain this text answer with 500
+    app_throws: str = ""  # the same by an exception, under steady traffic: the leader rolls back
+    failed_loads: float = 0.0  # each instance fails so often, for a reason that is retried
+    failed_load_reason: str = "Slice not present in SliceStore during activation"
     bad_migration: str = ""  # migrations with this text in their name fail
     stuck_migration: bool = False
     artifacts: str = ""  # artifacts that begin so need no file, and serve no route

@@ -39,10 +39,15 @@ def delete_threshold(node: Node, request: Request, metric: str) -> Table:
 
 
 def config(node: Node, request: Request) -> Table:
-    return {**node.settings.shown, **overrides(node, request)}
+    file = node.settings.shown if node.switches.config_shows_file else {}
+    return {**file, **overrides_of(node)}
 
 
 def overrides(node: Node, request: Request) -> Table:
+    return overrides_of(node)
+
+
+def overrides_of(node: Node) -> Table:
     """Those of the cluster, and of this node."""
     known = node.state.overrides
     found = {**known.get("", {}), **known.get(node.id, {})}

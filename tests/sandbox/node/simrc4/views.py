@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from .node import Node
 
 BUILT = "2026-10-01T00:00:00Z"
+EVENTS_LAST = 86400.0  # seconds
 HEAP = float(2**28)
 
 
@@ -184,11 +185,16 @@ def routes(node: Node, request: Request, peer: str = "") -> Table:
             "method": route.method,
             "path": route.path.partition("{")[0].rstrip("/") + "/",
             "nodes": hosts,
-            "security": route.security.upper(),
+            "security": _policy(route.security),
         }
         for route, hosts in slices.routes(node)
     ]
     return {"routes": shown}
+
+
+def _policy(security: str) -> str:
+    kind, colon, role = security.partition(":")
+    return kind.upper() + colon + role
 
 
 def metrics(node: Node, request: Request) -> Table:
@@ -219,5 +225,5 @@ def certificate(node: Node, request: Request) -> Table:
 
 
 def events(node: Node, request: Request) -> list[Table]:
-    since = number_in_query(request, "sinceSeq", 0)
+    since = max(number_in_query(request, "sinceSeq", 0), node.milliseconds(node.now - EVENTS_LAST))
     return [event for event in node.state.events if event["at"]["packed"] >> 16 > since]

@@ -17,7 +17,7 @@ from typing import Any
 
 from simnode.http import Request, Response
 
-from . import api, slices
+from . import api, serving
 from .disk import MemoryDisk
 from .node import Node
 from .settings import Refusal, derived_key, read
@@ -273,7 +273,7 @@ class World:
         if node.switches.hang and not request.path.startswith("/sim/"):
             raise TimeoutError("%s does not answer." % host)
         node.now = self.now
-        result = slices.serve(node, request) if application else api.receive(node, request)
+        result = serving.serve(node, request) if application else api.receive(node, request)
         if isinstance(result, api.Forward):
             token = node.membership.heard[result.peer].token
             host, node = next((h, n) for h, n in self.running.items() if n.token == token)
