@@ -197,7 +197,7 @@ def test_the_life_of_an_application_of_twenty_slices(tmp_path):
 
 @pytest.mark.parametrize("keeps", [True, pytest.param(False, marks=pytest.mark.slow)])
 def test_the_number_in_the_blueprint_counts_and_the_outage_is_announced(tmp_path, keeps):
-    with FiveMembers(tmp_path, keeps_instance_count=keeps).start_all() as cluster:
+    with FiveMembers(tmp_path, keeps_instance_count=keeps, slice_delay=9).start_all() as cluster:
         cluster.task(deploy, **cluster.build("1.0.0") | UNCHECKED)
         more = cluster.build("1.0.0", "instances = 5\nminAvailable = 4\n") | UNCHECKED
         assert "outage" not in cluster.task(deploy, check_mode=True, **more)["msg"]

@@ -88,7 +88,7 @@ def answers(result):
 LIKELIER = {
     "open_without_app_port": "No",
     "open_with_public_app": "Yes",
-    "config_shows_file": "Yes",
+    "config_shows_file": "No",
     "second_replacement": "No",
     "has_replace": "Yes",
     "leader_in_lifecycle": "No",

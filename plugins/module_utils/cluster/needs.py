@@ -17,7 +17,6 @@ from typing import NamedTuple
 from ..basics.findings import ERROR, WARNING, Finding
 from ..basics.names import base
 from .libraries import Library, lowest
-from .report import some
 
 VALUES = "ConfigurationSection"  # a slice starts without it, if its values are optional
 # Kinds of resources that Aether 1.0.0-rc1 can make.
@@ -194,10 +193,10 @@ def doubts_about(
     routes = [r for m in manifests for r in m.routes if r.users in ("authenticated", "role")]
     if routes and any(member.access == "open" for member in known):
         text = (
-            "%s would refuse all users: the application's port knows none. Set aether_api_keys with"
-            " aether_app_access: api_key or jwt, and run full_restart."
+            "%s would refuse all users: the application's port knows none. Set aether_api_keys, do"
+            " not set aether_app_access: public, and run full_restart."
         )
-        names = some(sorted("%s %s" % route[:2] for route in routes))
+        names = ", ".join(sorted("%s %s" % route[:2] for route in routes))
         yield Finding("closed_route", text % names, OPEN_ROUTES, level=WARNING)
 
 

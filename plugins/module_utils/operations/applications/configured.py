@@ -20,6 +20,7 @@ from ..session import Session
 from ..through import able, ask, ask_members
 
 Values = Mapping[str, str]  # by names such as app-http.port
+DEFAULTS = {"app-http.security_mode": "api-key"}  # of 1.0.0-rc4
 
 
 def member_settings(session: Session) -> tuple[list[MemberSettings], dict[str, str]]:
@@ -29,7 +30,7 @@ def member_settings(session: Session) -> tuple[list[MemberSettings], dict[str, s
         told, troubles = ask_members(session, members, dialect.member_settings)
         return list(told.values()), troubles
     files, shown = _files(session, members), ask(session, dialect.configuration)
-    found = [settings_in(m, {**shown, **files.get(m, {})}) for m in members]
+    found = [settings_in(m, {**DEFAULTS, **shown, **files.get(m, {})}) for m in members]
     return [one._replace(is_known=one.member in files) for one in found], {}
 
 
