@@ -10,6 +10,7 @@ import hashlib
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from pathlib import Path
 from typing import Any
@@ -122,9 +123,10 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         if inventory.variable("aether__reboots") and "aether__maintenance" in variables:
             member["maintenance"] = maintenance_in_words(variables["aether__maintenance"])
         if check and not errors and "digests" in seen:
-            member["wanted"] = wanted_node(variables, member["id"], seen)
-            if changes_keys(seen, member["wanted"]):
-                member["lockout"] = lockout(inventory, variables)
+            with suppress(ValueError):  # the variables may fit only the generation that starts
+                member["wanted"] = wanted_node(variables, member["id"], seen)
+        if "wanted" in member and changes_keys(seen, member["wanted"]):
+            member["lockout"] = lockout(inventory, variables)
     for member in retired:
         member.update(in_play=False, seen={}, installed=False, retired=True, errors=[])
         member.update(wanted_release="", wanted_jar={}, wanted_generation="")

@@ -63,7 +63,9 @@ def test_rolling_reboot(lab, play):
     with Requests([lab.ips[host] + ":8070" for host in MEMBERS], "/notes/count") as requests:
         text = play.works(MEMBERS, **graceful)
     assert requests.failures == [] and lab.pool.init_pid("app-01") != before
-    assert lab.active("app-02") == 3 and re.search(r"\b0 of \d+ probes of /notes/count failed", text)
+    assert lab.active("app-02") == 3 and re.search(
+        r"\b0 of \d+ probes of /notes/count failed", text
+    )
 
 
 def test_slices(play):

@@ -125,7 +125,7 @@ def test_a_default_threshold_that_was_deleted_is_deleted_again():
 NAMES = st.sampled_from([SHOP, OLD])
 ANY = st.builds(
     State,
-    st.lists(st.builds(Kept, NAMES, st.just((Part(CART, 2, 1),))), max_size=2, unique_by=lambda b: b.id).map(tuple),
+    st.lists(st.builds(Kept, NAMES, st.just((Part(CART, 2, 1),))), max_size=2, unique_by=lambda b: b.id).map(lambda found: tuple(sorted(found, key=lambda b: b.id))),
     st.one_of(st.none(), st.dictionaries(st.sampled_from([CART, RELIC]), st.integers(1, 5))),
     st.dictionaries(st.sampled_from(["cpu.usage", "heap.usage", "x"]), st.tuples(st.just(0.5), st.just(0.9))),
     st.dictionaries(st.sampled_from(["a", "b"]), st.sampled_from(["INFO", "DEBUG"])),

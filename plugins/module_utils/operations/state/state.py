@@ -33,7 +33,7 @@ from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, slices_of
-from ...saving.state import State, summary
+from ...saving.state import summary
 from ..applications.configured import has_backup
 from ..applications.follow import wait_until_removed
 from ..applications.jars import Jars, unlisted_members
