@@ -47,6 +47,15 @@ def test_a_shared_folder_is_refused_or_left_as_it_is(lab):
     assert on_all(lab, OF_OTHERS) == before and on_all(lab, "ls -A /data") == {"uploads\n"}
 
 
+def test_another_user_gets_the_jars_and_another_folder_is_named(lab):
+    lab.form(THREE)
+    assert "aether_user changes" in lab.play("rolling_restart", aether_user="shop").text
+    assert on_all(lab, "find /var/lib/aether ! -user shop") == {""} and lab.active("n1") == 5
+    moved = {"aether_user": "shop", "aether_data_dir": "/srv/aether"}
+    plan = lab.play("rolling_restart", THREE, "--check", ok=None, **moved)
+    assert "stay in /var/lib/aether" in plan.text
+
+
 def test_a_scratch_node_gets_the_log_folder_of_a_drop_in(lab):
     on_all(lab, LOGS)
     lab.variables["aether_java_options"] = ["-Xlog:gc:file=/var/log/aether/gc.log"]

@@ -54,7 +54,7 @@ class Disk(JarFolder):
     def read_drains(self) -> list[str]:
         """The texts of the notes."""
         found = []
-        with as_user(self.user):
+        with as_user(self._owner):
             for path in Path(self.data, "drains").glob("*.json"):
                 with suppress(OSError, ValueError):
                     found.append(path.read_text(encoding="utf-8"))
@@ -62,7 +62,7 @@ class Disk(JarFolder):
 
     def write_drain(self, note: Data) -> None:
         path = Path(self.data, "drains", quote(note["node"], safe="") + ".json")
-        with as_user(self.user):
+        with as_user(self._owner):
             path.parent.mkdir(0o700, exist_ok=True)
             write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o600)
 

@@ -72,7 +72,7 @@ class JarFolder:
         """Those that the node can read. A new host has none, and no user."""
         found = {}
         if os.path.isdir(self._present()):
-            with as_user(self.user):
+            with as_user(self._owner):
                 for artifact in artifacts:
                     with suppress(OSError):
                         found[artifact] = facts_of(self._present() / path_of(artifact))
@@ -83,7 +83,7 @@ class JarFolder:
         umask = os.umask(0o022)  # the keeper reads them, as another user
         try:
             for artifact, file in files.items():
-                with open(file, "rb") as source, as_user(self.user):
+                with open(file, "rb") as source, as_user(self._owner):
                     self._create()
                     jar = Path(self.path, path_of(artifact))
                     jar.parent.mkdir(parents=True, exist_ok=True)
@@ -95,7 +95,7 @@ class JarFolder:
     def export_jars(self, files: Mapping[str, str], may_link: bool = False) -> None:
         """``files``: artifact -> a new file."""
         for artifact, file in files.items():
-            with as_user(self.user):
+            with as_user(self._owner):
                 source = (self._present() / path_of(artifact)).open("rb")
             with source:
                 hand_over(source, Path(file), may_link)
@@ -109,7 +109,7 @@ class JarFolder:
         for state in Path(self.saved).rglob("state.json"):
             with suppress(FileNotFoundError):  # the keeper has just removed it
                 states.append(state.read_text(encoding="utf-8", errors="replace"))
-        with as_user(self.user):
+        with as_user(self._owner):
             for artifact in needed:
                 with suppress(FileNotFoundError):
                     os.utime(Path(self.path, path_of(artifact)).with_name(COPIED))
@@ -120,6 +120,15 @@ class JarFolder:
                 is_saved = any(quoted in state for state in states)
                 if is_old and not is_saved and any(map(_is_slice, mark.parent.glob("*.jar"))):
                     shutil.rmtree(mark.parent)
+
+    @property
+    def _owner(self) -> str:
+        """After a change of aether_user, the previous user has the folder until the next start."""
+        with suppress(OSError, KeyError):
+            number = os.lstat(self.path).st_uid
+            if self.user and number != 0:
+                return pwd.getpwuid(number).pw_name
+        return self.user
 
     @property
     def _in_home(self) -> Path:

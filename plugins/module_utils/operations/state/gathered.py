@@ -148,16 +148,15 @@ class Gathered:
 
     def why_without_jar(self) -> str:
         """Why ``find_jars`` may have found nothing, and what helps."""
-        disks = self.session.disks
-        if disks is None:
+        if self.session.disks is None:
             return (
                 "This task does not reach the disks of the hosts. Save again on a controller that"
                 " has them in its inventory."
             )
-        failed = sorted(set(disks.folders) - set(self._jars.folders if self._jars else ()))
+        failed = self._jars.unreachable if self._jars else {}
         if failed:
-            text = "The hosts of %s cannot be reached or read. Fix that, and save again."
-            return text % ", ".join(failed)
+            text = "The hosts of %s cannot be reached or read (%s). Fix that, and save again."
+            return text % (", ".join(sorted(failed)), failed[min(failed)])
         return "No host has it. Copy it with aether_artifact, and save again."
 
     def _read(self, client: Client, endpoint: Endpoint) -> State:
