@@ -172,6 +172,14 @@ def test_site_waits_for_a_halt_and_forms_anew(formed):
     assert site.ids() == ["n1-2", "n2-2", "n3-2"] and site.is_whole()
 
 
+def test_site_stops_no_nodes_that_are_about_to_form():
+    site = Site()
+    site.cut("n3")
+    assert failure(site.play).kind == "not_formed"
+    site.world.heal()
+    assert site.play() == [] and site.ids() == ["n1-1", "n2-1", "n3-1"]
+
+
 # --- replacing
 
 

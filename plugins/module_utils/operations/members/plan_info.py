@@ -145,6 +145,9 @@ def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Pl
             refusals += migrating(session)
         plans.append(Planned(look, replace(plan, refusals=tuple(refusals)), began, generation))
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
+        is_forming = stays_down and all(v.answers and not v.core_nodes for v in look.views)
+        if is_forming and plan.steps and not plan.restore:
+            passing.append("All nodes run, and may still form their cluster.")
         return not passing, " ".join(passing)
 
     session.wait(poll, PATIENCE)
