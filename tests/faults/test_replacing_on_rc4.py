@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from client import failure
 from lab_rc4 import Rc4Lab
 
 THREE = ["n1", "n2", "n3"]
@@ -24,6 +25,21 @@ def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
         assert not lab.runs("n2")
         lab.play("site")
         assert [*map(lab.node_id, THREE)] == ["n1-2", "n2-3", "n3-2"] and lab.is_cluster(THREE)
+
+
+def test_a_graceful_restart_and_the_health_check(tmp_path):
+    with Rc4Lab("t-ready", THREE, tmp_path) as lab:
+        lab.variables.update(aether_graceful=True, aether_balancer_delay=0)
+        lab.play("site")
+        refused = lab.play("rolling_reboot", ok=False)
+        assert "[no_rolling_reboot]" in refused.text and refused.changes == []
+        hook = tmp_path / "is_out.yml"
+        hook.write_text("- uri: {url: 'http://127.0.0.1:9186/ready', status_code: 503}")
+        lab.play("rolling_restart", THREE, "--limit", "n2", aether_after_member=str(hook))
+        assert lab.node_id("n2") == "n2-2"
+        lab.pool.exec("n3", "systemctl", "stop", "aether")
+        answers = [failure(lab.ips[host] + ":9186", "GET", "/ready") for host in THREE]
+        assert answers[:2] == [None, None] and "not running" in answers[2]
 
 
 def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_path):
