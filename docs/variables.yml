@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # The variables that no role has in its argument spec, because plays or plugins alone read them. In the form of such a spec: plugins read the types
-# here (plugin_utils/variables.py).
+# here (plugin_utils/inventory/variables.py).
 # The page of variables is made from this file and the roles' specs (tests/tools/docs.py); tests/tree fails when one is used and in neither.
 every play:
   aether_group:

@@ -26,7 +26,7 @@ action_groups:
 # The modules that look at a host share one action plugin. Those that ask the cluster each have a file in plugins/action: Ansible
 # would load a plugin that is only routed to, and the collection with it, again for every task.
 # The other names are those of release 0.1.0. Its roles and plays are in roles/ and playbooks/, its options and variables in
-# plugins/plugin_utils/former_names.py. tests/tree/test_public_names.py fails if a name is missing.
+# plugins/plugin_utils/legacy/names.py. tests/tree/test_public_names.py fails if a name is missing.
 plugin_routing:
   modules:
     aether_database_info: &host

@@ -18,8 +18,10 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.v
     extra_variables,
     variables_in_play,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory_check import own_variables
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.ignored_input import (
+    own_variables,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     NAMES,
     correct_answers,
     corrected,

@@ -22,15 +22,17 @@ from typing import Any
 from ansible import context
 from ansible.release import __version__
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import Redactor
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import change_report
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.results import (
     parts_of,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.known_secrets import known_secrets
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.known_secrets import (
+    known_secrets,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.reasons import reason
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import change_report
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.failure_reasons import reason
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.task_results import (
     CHANGES_A_MEMBER,
     TaskResults,
     module_of,

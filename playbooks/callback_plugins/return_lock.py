@@ -37,13 +37,13 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.v
     Rendered,
     rendered_in_task,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.task_results import (
+    TaskResults,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.lifetime import (
     has_tasks,
     name_of,
     tasks_have_ended,
-)
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import (
-    TaskResults,
 )
 
 PATIENCE = 10.0  # seconds for all hosts together

@@ -15,7 +15,9 @@ from typing import Any
 
 from ansible import context
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import with_code
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.task_results import TaskResults
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.task_results import (
+    TaskResults,
+)
 
 PLAYBOOKS = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))
 BAD_OPTIONS = 5  # Ansible's own exit code

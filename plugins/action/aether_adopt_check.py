@@ -12,8 +12,8 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.basics.errors import Data, with_code
-from ..plugin_utils.adoption import Adoption
-from ..plugin_utils.inventory import Inventory
+from ..plugin_utils.adopt.adoption import Adoption
+from ..plugin_utils.inventory.cluster import Inventory
 
 
 class ActionModule(ActionBase):

@@ -19,12 +19,12 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.reachability import reach_targets
 from ..module_utils.host.sections import Database
-from ..plugin_utils import generations
 from ..plugin_utils.ansible_compat.connections import LOCAL
-from ..plugin_utils.host_facts import wanted
-from ..plugin_utils.inventory import Inventory
-from ..plugin_utils.node_files import databases_of
-from ..plugin_utils.task_results import module_of
+from ..plugin_utils.hosts.facts import wanted
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.render import generations
+from ..plugin_utils.render.node_files import databases_of
+from ..plugin_utils.report.task_results import module_of
 
 REASON = 140  # characters
 

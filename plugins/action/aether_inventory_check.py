@@ -17,21 +17,21 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
-from ..plugin_utils import inventory_check as check
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables, raw_variables
-from ..plugin_utils.change_report import why_not_writable
-from ..plugin_utils.cluster_group import GROUP, cluster_group, given_by_command
-from ..plugin_utils.command import Command
 from ..plugin_utils.core_version import too_old
-from ..plugin_utils.former_names import CHANGE_OF, VARIABLES, hidden_names, present
-from ..plugin_utils.inventory import RETIRED, Inventory, members, needed
-from ..plugin_utils.jobs import job_of
-from ..plugin_utils.node_files import NodeFiles
-from ..plugin_utils.own_files import wrong_files
-from ..plugin_utils.variables import EMPTY, corrected, options, wrong_variables
-from ..plugin_utils.window import window
-from ..plugin_utils.wishes import wishes_of
+from ..plugin_utils.inventory import ignored_input as check
+from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
+from ..plugin_utils.inventory.cluster_group import GROUP, cluster_group, given_by_command
+from ..plugin_utils.inventory.command_line import Command
+from ..plugin_utils.inventory.controller_files import wrong_files
+from ..plugin_utils.inventory.jobs import job_of
+from ..plugin_utils.inventory.play_variables import wishes_of
+from ..plugin_utils.inventory.variables import EMPTY, corrected, options, wrong_variables
+from ..plugin_utils.inventory.window import window
+from ..plugin_utils.legacy.names import CHANGE_OF, VARIABLES, hidden_names, present
+from ..plugin_utils.render.node_files import NodeFiles
+from ..plugin_utils.report.change_report import why_not_writable
 
 
 class ActionModule(ActionBase):

@@ -16,7 +16,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..plugin_utils.runs import dead, name_of, part_of_run
+from ..plugin_utils.run.lifetime import dead, name_of, part_of_run
 
 
 class ActionModule(ActionBase):

@@ -23,14 +23,14 @@ from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host.node_jar import of_jar
 from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
-from ..plugin_utils.change_report import why_not_writable
-from ..plugin_utils.inventory import Inventory
-from ..plugin_utils.jobs import job_of
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.jobs import job_of
+from ..plugin_utils.inventory.variables import Variables, refusing, value_of
 from ..plugin_utils.plain import plain
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.rehearsal import Rehearsal
-from ..plugin_utils.runs import part_of_run
-from ..plugin_utils.variables import Variables, refusing, value_of
+from ..plugin_utils.render.rehearsal import Rehearsal
+from ..plugin_utils.report.change_report import why_not_writable
+from ..plugin_utils.report.failure_reasons import reason
+from ..plugin_utils.run.lifetime import part_of_run
 
 NO_FOLDER = (
     "%s cannot take the JAR. A rehearsal needs root, systemd, and room for the JAR in /run: %s"

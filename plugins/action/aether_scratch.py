@@ -13,11 +13,11 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data, explain, with_code
 from ..module_utils.host.scratch import last_words
 from ..plugin_utils.ansible_compat.connections import use_pipelining
-from ..plugin_utils.inventory import Inventory
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.variables import refusing
 from ..plugin_utils.plain import plain
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.scratch_node import ScratchNode
-from ..plugin_utils.variables import refusing
+from ..plugin_utils.render.scratch_node import ScratchNode
+from ..plugin_utils.report.failure_reasons import reason
 
 FAILED = (
     "Refused, this run has stopped no node. A scratch node was started with the new release and"

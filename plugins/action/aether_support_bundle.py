@@ -27,13 +27,13 @@ from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.times import stamp
 from ..module_utils.host import support
 from ..module_utils.host.machine import read_text
-from ..plugin_utils.change_report import why_not_writable
-from ..plugin_utils.host_facts import for_plan
-from ..plugin_utils.inventory import Inventory
-from ..plugin_utils.jobs import job_of
-from ..plugin_utils.known_secrets import known_secrets
+from ..plugin_utils.hosts.facts import for_plan
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.jobs import job_of
+from ..plugin_utils.inventory.known_secrets import known_secrets
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.plain import plain
+from ..plugin_utils.report.change_report import why_not_writable
 
 
 class ActionModule(OperationAction):

@@ -36,8 +36,8 @@ from ansible.plugins.callback.default import CallbackModule as Default
 
 from ..plugin_utils.ansible_compat.results import parts_of
 from ..plugin_utils.plain import plain
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.task_results import module_of, name_of
+from ..plugin_utils.report.failure_reasons import reason
+from ..plugin_utils.report.task_results import module_of, name_of
 
 try:
     from rich.console import Console

@@ -32,8 +32,8 @@ from ansible import constants as C
 from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ..plugin_utils.reasons import reason
-from ..plugin_utils.task_results import CHANGING, TaskResults, module_of, name_of
+from ..plugin_utils.report.failure_reasons import reason
+from ..plugin_utils.report.task_results import CHANGING, TaskResults, module_of, name_of
 
 PLAY = "pragmatica.aether.support_bundle"
 BY_HAND = "To gather a support bundle, run the same command with %s instead of its playbook." % PLAY

@@ -15,22 +15,22 @@ from ansible.plugins.loader import test_loader
 from ..module_utils.api import redaction
 from ..module_utils.generations.session import Session
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
-from ..plugin_utils.alert_rules import alert_rules
-from ..plugin_utils.belonging import wrong_old_host
-from ..plugin_utils.cluster_group import watching
-from ..plugin_utils.earlier_results import results_of
-from ..plugin_utils.former_filters import machines, node_service, preflight_hosts, retired
-from ..plugin_utils.host_facts import jar_checksum, jar_refusal
-from ..plugin_utils.inventory import members, needed
-from ..plugin_utils.locking import lock_verdict
-from ..plugin_utils.newest_state import newest_state
-from ..plugin_utils.node_files import node_secrets
-from ..plugin_utils.once_per_task import once_per_task
-from ..plugin_utils.program_files import exporter_files, keeper_files
-from ..plugin_utils.steps_left import pauses, planned, starts_at_once, steps_left
-from ..plugin_utils.uninstalling import uninstall_plan
-from ..plugin_utils.variables import HostVariables, refusing, wrong_variables
-from ..plugin_utils.way_back import note_for_way_back, way_back
+from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
+from ..plugin_utils.hosts.newest_state import newest_state
+from ..plugin_utils.hosts.old_host import wrong_old_host
+from ..plugin_utils.hosts.uninstall import uninstall_plan
+from ..plugin_utils.inventory.cluster import members, needed
+from ..plugin_utils.inventory.cluster_group import watching
+from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
+from ..plugin_utils.legacy.filters import machines, node_service, preflight_hosts, retired
+from ..plugin_utils.render.alert_rules import alert_rules
+from ..plugin_utils.render.node_files import node_secrets
+from ..plugin_utils.render.program_files import exporter_files, keeper_files
+from ..plugin_utils.run.earlier_results import results_of
+from ..plugin_utils.run.locking import lock_verdict
+from ..plugin_utils.run.once_per_task import once_per_task
+from ..plugin_utils.run.rollback import note_for_way_back, way_back
+from ..plugin_utils.run.steps_left import pauses, planned, starts_at_once, steps_left
 
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:

@@ -6,7 +6,7 @@
 
 It finds the cluster in the inventory. The host, the connection and ``become`` of the task do not
 matter. That saves 0.3 to 0.5 s per task, and can show progress. If the controller does not reach
-the members, its connections go through hosts (way.py). With ``delegate_to`` or ``async``, the
+the members, its connections go through hosts (tunnel/routing.py). With ``delegate_to`` or ``async``, the
 module runs on a host.
 """
 
@@ -37,22 +37,22 @@ from .ansible_compat.connections import delegate, environment_of, runs_on_host, 
 from .ansible_compat.remote_host import RemoteHost
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
-from .carried_jars import CarriedJars
 from .core_version import too_old
-from .former_names import tolerated, with_present_options
-from .host_disks import HostDisks, disks_behind, fetch_file
-from .host_facts import HOSTS_FOR, options_for
-from .inventory import SERVICE_OPTIONS, Inventory, members_of
-from .jobs import job_of
-from .option_names import for_reader
+from .hosts.disks import HostDisks, disks_behind, fetch_file
+from .hosts.facts import HOSTS_FOR, options_for
+from .hosts.jar_transfer import CarriedJars
+from .hosts.state_copies import from_hosts, kept_for_later
+from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
+from .inventory.jobs import job_of
+from .inventory.variables import as_list
+from .legacy.names import tolerated, with_present_options
 from .plain import plain
-from .reasons import reason
-from .relay_hosts import are_of_members, way_of
-from .runs import part_of_run
-from .state_copies import from_hosts, kept_for_later
-from .task_results import module_of
-from .variables import as_list
-from .via import can_only_ask_there, has_notes_there, lacks_files, via_of
+from .report.failure_reasons import reason
+from .report.option_names import for_reader
+from .report.task_results import module_of
+from .run.lifetime import part_of_run
+from .tunnel.relay_hosts import are_of_members, way_of
+from .tunnel.via import can_only_ask_there, has_notes_there, lacks_files, via_of
 
 SHORTEST_SECRET = 6  # as the value of a header
 

@@ -21,7 +21,7 @@ from pathlib import Path
 import environments
 import pytest
 import watching
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.alert_rules import GROUPS, alert_rules
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import GROUPS, alert_rules
 from simnode.testing import SimCluster, free_ports
 
 SECRET = "sesame-of-the-cluster-4711"

@@ -15,12 +15,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection i
     CONNECTION_SPEC,
     environment_names,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.former_names import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.names import (
     CHANGES,
     OPTIONS,
     VARIABLES,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import options
 from watching import load, rules
 
 ROOT = Path(__file__).resolve().parents[2]

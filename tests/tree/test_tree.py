@@ -91,7 +91,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
     read, described = set(), set(of_roles) | set(of_plays) | BETWEEN_PLAYS | FOR_HOOKS
     for path in tracked():
         place = path.relative_to(ROOT).parts
-        if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2") or path.name == "former_names.py":
+        if place[0] not in ("playbooks", "roles", "plugins") or {"meta", "defaults", "doc_fragments"} & set(place) or path.suffix not in (".py", ".yml", ".j2") or place[-2:] == ("legacy", "names.py"):
             continue
         text = re.sub(r"(?m)^\s*#.*", "", path.read_text(encoding="utf-8"))
         read |= set(re.findall(r"(?<![\w./])aether_(?!_)[a-z0-9_]*[a-z0-9]\b", text))
@@ -102,7 +102,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
             read |= set(re.findall(r"{{ ([a-z]\w+) \| default\(omit\b", text))
             lists = [m["aether__options"] for m in mappings(yaml.safe_load(text)) if "aether__options" in m] if path.suffix == ".yml" else []
             read |= {name for names in lists for name in names}
-    # Each option of the connection has a variable of its name (plugin_utils/inventory.py).
+    # Each option of the connection has a variable of its name (plugin_utils/inventory/cluster.py).
     connection = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
     read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_retired"}
     # So have the options of the modules that look at hosts.

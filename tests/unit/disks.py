@@ -18,7 +18,7 @@ from simnode.testing import with_application
 
 
 class LocalDisks(OwnDisks):
-    """As plugin_utils/host_disks.py. ``down``: nodes whose hosts are unreachable.
+    """As plugin_utils/hosts/disks.py. ``down``: nodes whose hosts are unreachable.
 
     ``journal``: what the nodes have logged.
     """

@@ -32,7 +32,7 @@ def run(task, cluster, /, check_mode=False, progress=None, ids=None, on_host=Non
 
 
 def host(cluster, node, /, peers=(), **seen):
-    """What plugin_utils/host_facts.py tells aether_plan_info of a node's host. ``seen``: what differs in aether_host_info's answer."""
+    """What plugin_utils/hosts/facts.py tells aether_plan_info of a node's host. ``seen``: what differs in aether_host_info's answer."""
     port, management_port = cluster.ports[node]
     socket = "127.0.0.1:%d" % port
     return {

@@ -181,7 +181,7 @@ def operations(folder: Path) -> Dict[str, Tuple[Any, Dict[str, Any], bool]]:
 
 
 def _host(member: str) -> Dict[str, Any]:
-    """As plugin_utils/host_facts.py tells it."""
+    """As plugin_utils/hosts/facts.py tells it."""
     socket = "%s:8090" % member
     return {
         "id": member,

@@ -10,7 +10,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import program_files
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
+    program_files,
+)
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 

@@ -26,7 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
     quorum_check,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from fakes import parameters
 from simrc4.world import World
 
@@ -119,7 +119,7 @@ class Site:
         )
 
     def host(self, name):
-        """As plugin_utils/host_facts.py has it."""
+        """As plugin_utils/hosts/facts.py has it."""
         unit, seen = self.units.get(name, {}), {"active": name in self.world.running}
         seen.update(enabled=False, last_id=unit.get("starts_as", ""))
         seen.update(peers=unit.get("entries", []), release=unit.get("release", ""))

@@ -10,13 +10,13 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import trust_as_template
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     HostVariables,
     corrected,
     options,
     typed,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from test_variables import HostVars
 
 SUM = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"

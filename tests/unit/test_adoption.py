@@ -12,9 +12,11 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.adoption import Adoption
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import HostVariables
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.adopt.adoption import Adoption
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
+    HostVariables,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 
 PEERS = "n1:h1:8090,n2:h2:8090,n3:h3:8090"
 TOML = '[cluster]\nenvironment = "local"\n[app-http]\nenabled = true\n'

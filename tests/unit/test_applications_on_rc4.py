@@ -37,7 +37,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import node_secrets
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    node_secrets,
+)
 from disks import LocalDisks, run
 from fakes import run as run_without_disks
 from keeper_hosts import Hosts, keeper_program

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import strangers
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.belonging import wrong_old_host
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.old_host import wrong_old_host
 
 HERE = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090", "n3:10.0.0.3:8090"]
 THERE = [peer.replace("10.0.0", "10.9.9") for peer in HERE]

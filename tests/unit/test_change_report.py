@@ -10,7 +10,7 @@ import re
 from html.parser import HTMLParser
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.change_report import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.change_report import (
     Report,
     page,
     path_of,

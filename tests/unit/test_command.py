@@ -13,11 +13,23 @@ import pytest
 from ansible.cli.playbook import PlaybookCLI
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.command import Command
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory, members
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.own_files import wrong_files
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import ROOT, options
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.wishes import WISHES
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
+    Inventory,
+    members,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.command_line import (
+    Command,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.controller_files import (
+    wrong_files,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.play_variables import (
+    WISHES,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
+    ROOT,
+    options,
+)
 from readme import commands
 from test_inventory_in_a_play import NOWHERE, command
 from test_variables import HostVars

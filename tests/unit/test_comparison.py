@@ -26,9 +26,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_status
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.wanted_node import wanted_node
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_status
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    NO_STEP,
+    NodeFiles,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
+    wanted_node,
+)
 from disks import LocalDisks, run, start
 from fakes import host, parameters
 from simnode.testing import SimCluster

@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import configure
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.sections import repositories_in
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.earlier_results import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
     NO_PLAN,
     results_of,
 )

@@ -78,7 +78,7 @@ def test_a_failure_has_the_former_kind_and_codes():
 
 
 def test_the_filter_planned_takes_the_former_arguments():
-    from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import planned
+    from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import planned
 
     steps = [{"node": "n1", "host": "a"}, {"node": "n2", "host": "b"}]
     plan = {"plan": {"at": 1.0, "steps": steps, "to_add": ["n2"], "to_roll": ["n1"]}}

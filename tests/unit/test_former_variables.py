@@ -15,13 +15,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
     Keepers,
     Version,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.former_filters import node_service
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     correct_answers,
     corrected,
     options,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.filters import node_service
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NO_STEP
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 MAY_BE_EMPTY = [n for n, o in options().items() if "empty if" in str(o.get("description")).lower()]

@@ -11,14 +11,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging i
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
     interrupted,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import (
-    planned,
-    starts_at_once,
-)
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.way_back import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.rollback import (
     note_for_way_back,
     way_back,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import (
+    planned,
+    starts_at_once,
 )
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]

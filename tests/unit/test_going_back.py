@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import (
     WrittenFiles,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.scratch_node import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.scratch_node import (
     ScratchNode,
 )
 

@@ -10,7 +10,10 @@ import threading
 from types import SimpleNamespace
 
 from ansible.errors import AnsibleConnectionFailure
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import NO_NODE, HostDisks
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import (
+    NO_NODE,
+    HostDisks,
+)
 from test_command import inventory_of
 
 

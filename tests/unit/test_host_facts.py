@@ -12,12 +12,12 @@ from types import SimpleNamespace
 import pytest
 from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.action.aether_host_info import ActionModule
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
     jar_checksum,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from test_preflight import entry
 
 SHOWN = {"active": True, "enabled": True, "release": "0123456789ab", "peers": []}

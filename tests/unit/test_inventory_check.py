@@ -14,15 +14,19 @@ import sys
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import cluster_group as groups_of
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.cluster_group import cluster_group
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory_check import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import (
+    cluster_group as groups_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster_group import (
+    cluster_group,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.ignored_input import (
     leaves_out_everything,
     only_this_collection,
     typing_errors,
     unread_folders,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from test_inventory_in_a_play import NOWHERE, ROOT, Play
 
 NODES = ["n1", "n2", "n3"]

@@ -11,8 +11,8 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import state_copies
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.jobs import job_of
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import state_copies
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.jobs import job_of
 from disks import LocalDisks
 from test_refused_changes import checked
 

@@ -20,7 +20,9 @@ from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import keeper_files
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
+    keeper_files,
+)
 from keeper_hosts import CART, QUICK, SHOP, TOML, Hosts, keeper_program, newest_path
 from programs import imported, lay_out
 from simnode.testing import SimCluster, free_ports

@@ -15,11 +15,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import state_folder
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import value_of
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     KEEPER,
     program_files,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import value_of
 
 ROLE = Path(__file__).resolve().parents[2] / "roles" / "aether_keeper"
 # In a process of its own: Ansible finds filters only if nothing has imported the collection before.

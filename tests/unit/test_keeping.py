@@ -39,7 +39,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
     Version,
     mark,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.newest_state import newest_state
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.newest_state import (
+    newest_state,
+)
 from builders import cluster, gone, member
 from hypothesis import given, settings
 from hypothesis import strategies as st

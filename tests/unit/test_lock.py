@@ -12,8 +12,8 @@ import subprocess
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import locking
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import runs as controller
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.locking import lock_verdict
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import lifetime as controller
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.locking import lock_verdict
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from modules import call

@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     exporter_files,
 )
 

@@ -11,7 +11,7 @@ import shutil
 
 import pytest
 import yaml
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from watching import CASES, ROOT, alert_rules, check_configuration, check_rules, load, rules
 
 PAGE = ROOT / "docs" / "site" / "watch-it.md"

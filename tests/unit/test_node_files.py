@@ -11,13 +11,13 @@ from base64 import b64decode
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
     options_for,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from test_host_facts import inventory, task_vars
 
 ENTRIES = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090"]

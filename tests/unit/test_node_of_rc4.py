@@ -23,15 +23,17 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     comparison,
     start_check,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NodeFiles,
     node_findings,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.wanted_node import wanted_node
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
+    wanted_node,
+)
 from fakes import run
 from node_jars import node_jar
 from rc4_plays import environment_of

@@ -15,9 +15,14 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import (
     CONNECTION_SPEC,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import option_names as names
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import ROOT, options
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.wishes import plays_for
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.play_variables import (
+    plays_for,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
+    ROOT,
+    options,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import option_names as names
 
 UTILS = ROOT / "plugins" / "module_utils"
 PLAYS = {path.stem for path in (ROOT / "playbooks").glob("*.yml")}

@@ -19,7 +19,7 @@ from ansible.vars.manager import VariableManager
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import (
     delegate,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
     OperationAction,
 )

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.action import aether_inventory_check
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import Inventory
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from test_refused_changes import checked
 
 FORMER = {

@@ -10,7 +10,7 @@ import ast
 from pathlib import PurePosixPath
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.program_files import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     EXPORTER,
     KEEPER,
     SHARED,

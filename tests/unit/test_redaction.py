@@ -26,7 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd imp
     environment_lines,
     read_environment,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.known_secrets import known_secrets
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.known_secrets import known_secrets
 from hypothesis import given
 from hypothesis import strategies as st
 from test_host_facts import inventory

@@ -17,8 +17,8 @@ from ansible_collections.pragmatica.aether.plugins.action.aether_inventory_check
     ActionModule,
 )
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import members
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     HostVariables,
     value_of,
 )

@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.recording import RecordingClient
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import rehearsal
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.rehearsal.rows import Row
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.rehearsal import Rehearsal
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.rehearsal import Rehearsal
 from rc4_plays import environment_of
 from simrc4.world import World
 

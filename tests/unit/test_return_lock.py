@@ -22,8 +22,8 @@ import pytest
 from ansible.playbook.task import Task
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import ending
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import SIGNALS
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import runs
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.runs import name_of
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import lifetime as runs
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.lifetime import name_of
 
 CALLBACKS = Path(__file__).resolve().parents[2] / "playbooks" / "callback_plugins"
 SUDO = """#!/bin/sh

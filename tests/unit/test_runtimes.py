@@ -16,7 +16,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings 
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import machine, runtimes
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    NO_STEP,
+    NodeFiles,
+)
 from test_preflight import hosts, jdk, one, open_network
 
 

@@ -16,8 +16,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_facts import for_preflight
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import node_secrets
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_preflight
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
 from fakes import parameters

@@ -21,9 +21,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import MARK
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.node_files import NO_STEP, NodeFiles
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.uninstalling import uninstall_plan
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.units import EXPORTER, unit
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.uninstall import (
+    uninstall_plan,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    NO_STEP,
+    NodeFiles,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.units import EXPORTER, unit
 from test_stored_states import CART, GREETER, STORED
 
 STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"

@@ -13,18 +13,22 @@ from types import SimpleNamespace
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import cluster_group
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.cluster_group import watching
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import members
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.java_options import java_options
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import cluster_group
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster_group import (
+    watching,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.java_options import (
+    java_options,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     FACTS,
     TYPES,
     correct_answers,
     options,
     typed,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 
 
 def test_a_value_that_is_no_choice_is_refused():

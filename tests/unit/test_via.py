@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.host_disks import NO_NODE
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.via import lacks_files
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import NO_NODE
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel.via import lacks_files
 
 HERE = {"my shop.toml", "jars", "state"}
 

@@ -35,7 +35,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     support_bundle,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import ask_keepers
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import relay, way
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import relay
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import routing as way
 from fakes import run
 from simnode.testing import SimCluster
 from test_tls import node_context, served

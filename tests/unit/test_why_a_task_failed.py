@@ -13,7 +13,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.reasons import reason
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.failure_reasons import reason
 
 UNREADABLE = "Module result deserialization failed. See stdout/stderr for the returned output."
 

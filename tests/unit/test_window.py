@@ -9,14 +9,14 @@ from __future__ import annotations
 from datetime import datetime, timedelta, timezone
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.plugin_utils import steps_left as module
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import typed
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.window import window
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import steps_left as module
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import (
     needs_window,
     pauses,
     steps_left,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.variables import typed
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.window import window
 
 NOW = datetime.now(timezone.utc)
 

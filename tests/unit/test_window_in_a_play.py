@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
     Intents,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.steps_left import steps_left
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import steps_left
 from simnode.testing import SimCluster
 from test_window import CLOSED, hostvars
 

@@ -13,7 +13,9 @@ import sys
 from pathlib import Path
 
 import programs
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.alert_rules import alert_rules
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import (
+    alert_rules,
+)
 
 ROOT = Path(__file__).resolve().parents[2]
 CASES = sorted((ROOT / "tests" / "monitoring").glob("*_test.yml"))

@@ -5,7 +5,7 @@
 """The way that connections take from here to the members, their keepers and their applications.
 
 Only the bytes take it. Keys, TLS and deadlines stay with the client. Without a way, connections
-are direct. The controller has one that leads through hosts (plugin_utils/way.py).
+are direct. The controller has one that leads through hosts (plugin_utils/tunnel/routing.py).
 """
 
 from __future__ import annotations

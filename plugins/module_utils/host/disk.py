@@ -4,7 +4,7 @@
 
 """What operations read and write on a member's host. Each public method of ``Disk`` is a request.
 
-The module _aether_disk serves them for the controller (plugin_utils/host_disks.py), and
+The module _aether_disk serves them for the controller (plugin_utils/hosts/disks.py), and
 ``OwnDisks`` for a keeper.
 """
 
@@ -113,7 +113,7 @@ class Answers(NamedTuple):
 
 
 class OwnDisks:
-    """As plugin_utils/host_disks.py, for disks of this machine."""
+    """As plugin_utils/hosts/disks.py, for disks of this machine."""
 
     is_whole_cluster = False
 

@@ -4,7 +4,7 @@
 
 """Reads a node that was installed by hand: its process, its unit and its configuration.
 
-What it returns has secrets. plugin_utils/node_variables.py makes variables of it.
+What it returns has secrets. plugin_utils/adopt/node_variables.py makes variables of it.
 """
 
 from __future__ import annotations

@@ -16,7 +16,7 @@ from .startup import Facts
 
 
 class Setup(Protocol):
-    """What the inventory says about one node (plugin_utils/node_files.py).
+    """What the inventory says about one node (plugin_utils/render/node_files.py).
 
     ``wanted``: its ``aether_config``. ``nodes``: the value of ``cluster.nodes``.
     """
@@ -45,7 +45,7 @@ class Membership(NamedTuple):
 
 
 class Node(Protocol):
-    """``UNIT``: its lines, with the fields that plugin_utils/node_files.py fills.
+    """``UNIT``: its lines, with the fields that plugin_utils/render/node_files.py fills.
 
     ``SIZES``: what ``cluster.nodes`` may be. ``RETURNS``: whether a node comes back by itself, with
     its id, after a crash or a boot. ``HAS_CONFIG``: whether it reads ``aether_config``.

@@ -4,7 +4,7 @@
 
 """Checks whether hosts are ready for a cluster or for new nodes.
 
-Pure functions. They get one dict ("entry") for each host, from plugin_utils/host_facts.py:
+Pure functions. They get one dict ("entry") for each host, from plugin_utils/hosts/facts.py:
 
 * ``host``: inventory name; ``in_play``: False if --limit leaves it out; ``unreachable``: the reason
   if it is unreachable, else "".

@@ -4,7 +4,7 @@
 
 """The files of a support bundle, and the problems on its first page.
 
-Pure functions. A host is a dict of plugin_utils/host_facts.py with the results of aether_host_info
+Pure functions. A host is a dict of plugin_utils/hosts/facts.py with the results of aether_host_info
 (``look``) and aether_support_info (``report``), which may have failed. ``cluster`` is the result of
 operations/status/support_bundle.py, or only ``msg`` if that failed.
 """

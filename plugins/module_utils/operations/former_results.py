@@ -4,7 +4,7 @@
 
 """Results keep the names that they had in release 0.1.0, beside the present ones.
 
-The names of options and variables are in plugin_utils/former_names.py, those of plugins in
+The names of options and variables are in plugin_utils/legacy/names.py, those of plugins in
 meta/runtime.yml.
 """
 

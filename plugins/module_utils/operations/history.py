@@ -4,7 +4,7 @@
 
 """What an operation saw while it ran: how the cluster was, and what was waited for.
 
-A report of the change shows it afterwards (plugin_utils/change_report).
+A report of the change shows it afterwards (plugin_utils/report/change_report).
 """
 
 from __future__ import annotations

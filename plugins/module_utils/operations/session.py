@@ -56,7 +56,7 @@ class Session(ABC):
     ``params``: the module's parameters, with the connection options. ``check_mode``: nothing is
     written, and ``actions`` lists the writes. ``progress``: prints one line for the user.
     ``folder``: a folder on the controller that lasts as long as the play. ``disks``: the JARs on
-    the hosts' disks (plugin_utils/host_disks.py); None without an inventory. ``on_host``: runs a
+    the hosts' disks (plugin_utils/hosts/disks.py); None without an inventory. ``on_host``: runs a
     module on the host of the task, ``(name, arguments) -> result``; None if there is no such host.
     ``watches``: go on beside a node whose release the collection cannot operate, while another
     member answers. Otherwise such a node ends the operation.

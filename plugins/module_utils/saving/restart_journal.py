@@ -34,7 +34,7 @@ def phase_of(path: str) -> str:
 def interrupted(hosts: Sequence[Mapping[str, Any]]) -> tuple[str, str] | None:
     """(name of the state of an interrupted full restart, a host with a copy), None without one.
 
-    ``hosts``: from plugin_utils/host_facts.py. If a majority of hosts does not have a name, their
+    ``hosts``: from plugin_utils/hosts/facts.py. If a majority of hosts does not have a name, their
     nodes still run with the state, or the others were unreachable when the restart ended.
     Hosts that never had a node do not count: they have nothing to go on with.
     """

@@ -4,8 +4,8 @@
 
 """Compares what runs on each host with the inventory, for ``status``, ``site`` and every plan.
 
-A host is a dictionary of plugin_utils/host_facts.py: ``seen`` is what aether_host_info has found,
-and ``wanted`` what the inventory makes of the node (plugin_utils/wanted_node.py).
+A host is a dictionary of plugin_utils/hosts/facts.py: ``seen`` is what aether_host_info has found,
+and ``wanted`` what the inventory makes of the node (plugin_utils/render/wanted_node.py).
 """
 
 from __future__ import annotations

@@ -119,7 +119,7 @@ class ScratchCluster:
         return {**done, "start": start}
 
     def _host(self, name: str) -> Data:
-        """What a plan needs of plugin_utils/host_facts.py."""
+        """What a plan needs of plugin_utils/hosts/facts.py."""
         port = next(w for w in self.nodes[name]["command"] if w.startswith("--port="))
         socket = "127.0.0.1:" + port.partition("=")[2]
         return {

@@ -36,7 +36,7 @@ SLICES_START = 20.0
 
 
 class Host:
-    """``config``: what role aether_keeper has written (plugin_utils/program_files.py).
+    """``config``: what role aether_keeper has written (plugin_utils/render/program_files.py).
 
     ``me``: the id of the own node. ``shelf``: the states that are saved here. ``ignored``: a member
     that is not asked for a while. ``has_trouble``: whether something keeps this keeper from saving

@@ -1,0 +1,310 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Gives operations what they need of the hosts: from the inventory, and from earlier tasks."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import cache, partial
+from pathlib import Path
+from typing import Any
+
+from ansible.errors import AnsibleError
+
+from ...module_utils.api.redaction import without_credentials
+from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.release import refusal
+from ...module_utils.generations.nodes import api_of
+from ...module_utils.host.node import Membership
+from ...module_utils.host.node_jar import generation_on, of_jar
+from ...module_utils.operations.members.hosts import UPGRADES
+from ...module_utils.saving.restart_journal import UNFINISHED, interrupted
+from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
+from ..inventory.key_rotation import changes_keys, lockout
+from ..inventory.variables import (
+    HostVariables,
+    as_list,
+    of_nodes,
+    refusing,
+    value_of,
+    wrong_variables,
+)
+from ..plain import plain
+from ..render import generations
+from ..render.node_files import NodeFiles, node_findings
+from ..render.wanted_node import wanted_node
+
+Host = Data
+# What the preflight compares with the hosts, without the beginning "aether_".
+WANTED = (
+    "app_http_port",
+    "cluster_port",
+    "cluster_protocol",
+    "disk_mb",
+    "heap",
+    "jar",
+    "jar_sha256",
+    "jar_url",
+    "java",
+    "java_install",
+    "java_package",
+    "java_version",
+    "management_port",
+    "profile",
+)
+
+
+JAR = ("jar", "jar_url", "jar_sha256")
+
+
+@refusing
+def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) -> Data:
+    """The arguments of an operation, with what the inventory has for it besides the connection."""
+    hosts_for = HOSTS_FOR.get(operation)
+    if operation == "plan_info":
+        hosts_for = partial(for_plan, check=True, change=given.get("change", ""))
+    if hosts_for and given.get("hosts") is None:
+        given = {**given, "hosts": plain(hosts_for(inventory))}
+        # Every plan that forms anew goes on with the state of an interrupted one.
+        goes_on = operation == "plan_info" and given.get("change") != "full_restart"
+        if goes_on and not given.get("phase") and interrupted(given["hosts"]):
+            given["phase"] = UNFINISHED[0]
+        return given
+    if operation == "info" and given.get("compare") and given.get("hosts") is None:
+        return {**given, "hosts": plain(for_status(inventory))}
+    step = given.get("step") or {}
+    if operation == "node" and "repositories" in step and given.get("service") is None:
+        node = NodeFiles(inventory.here, step)
+        step = {**step, "wanted": node.wanted_start()}
+        return {**given, "service": node.service(), "step": step}
+    return dict(given)
+
+
+def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Host]:
+    """One dictionary per host of the cluster: its member data (inventory/cluster.py), and in ``seen`` the
+    result of aether_host_info.
+
+    ``seen`` is empty for a host that was not reached, or is not in the play (``in_play`` false).
+    ``wanted_release``: the first digits of the checksum of the JAR in the inventory, empty without
+    one. ``wanted_jar``, ``wanted_generation``: which Aether that is, empty if unknown.
+    ``installed``: the hosts must have this release already (aether_release). Removed nodes that
+    stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
+    sentences about variables that are wrong for this ``change``, and ``wanted`` (wanted_node.py).
+    """
+    retired, found = inventory.retired_members(), members_of(inventory.nodes)
+    looks = [node.get("aether__host") or {} for node in inventory.nodes]
+    leaving = as_list(inventory.variable("aether_remove") or [])
+    names = [member["id"] for member in found + retired]
+    to_be = Membership(names, former_size(looks), leaving)
+    of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
+    for member in found:
+        variables = inventory.variables_of(member["host"])
+        seen, installed = variables.get("aether__host") or {}, value_of("aether_release", variables)
+        jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
+        named = generations.of_inventory(variables, looks)
+        starts = of_hosts or named.get("generation") or generation_on(seen)
+        errors = wrong_settings(variables, starts, to_be) if check else []
+        if jar["problem"] and not installed:
+            errors.append(jar["problem"])
+        member.update(
+            in_play=variables.host in inventory.play_hosts(),
+            seen=seen if "active" in seen else {},
+            wanted_release=(installed or jar["sha256"])[:12].lower(),
+            wanted_jar=named,
+            wanted_generation=named.get("generation", ""),
+            installed=bool(installed),
+            adoption=(variables.get("aether__adoption") or {})
+            .get("members", {})
+            .get(member["host"]),
+            retired=False,
+            errors=errors,
+            graceful=not errors and value_of("aether_graceful", variables),
+            has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
+        )
+        if inventory.variable("aether__reboots") and "aether__maintenance" in variables:
+            member["maintenance"] = maintenance_in_words(variables["aether__maintenance"])
+        if check and not errors and "digests" in seen:
+            with suppress(ValueError):  # the variables may fit only the generation that starts
+                member["wanted"] = wanted_node(variables, member["id"], seen)
+        if "wanted" in member and changes_keys(seen, member["wanted"]):
+            member["lockout"] = lockout(inventory, variables)
+    for member in retired:
+        member.update(in_play=False, seen={}, installed=False, retired=True, errors=[])
+        member.update(wanted_release="", wanted_jar={}, wanted_generation="")
+    return found + retired
+
+
+def maintenance_in_words(needs: Mapping[str, Any]) -> str:
+    """``needs``: as role aether_reboot has noted them. Empty if the host needs nothing."""
+    chosen = {"upgrade packages": needs["packages"], "run your tasks": needs["tasks"]}
+    work = [words for words, is_chosen in chosen.items() if is_chosen]
+    if needs["reboot_is_due"]:
+        work.append("reboot")
+    elif work and needs["reboot"] == "if_required":
+        work.append("reboot if required")
+    return ", ".join(work)
+
+
+def former_size(looks: Sequence[Mapping[str, Any]]) -> int:
+    """How many members the peer lists have: those of the running nodes, if there are any."""
+    running = [seen for seen in looks if seen.get("active")] or looks
+    addresses = [{p.partition(":")[2] for p in seen.get("peers") or ()} for seen in running]
+    return max(map(len, addresses), default=0)
+
+
+def for_status(inventory: Inventory) -> list[Host]:
+    """As for a plan. ``not_seen``: why a host is not compared.
+
+    Those who only watch a cluster may lack its JAR, or the password of a vault.
+    """
+    found = members_of(inventory.nodes)
+    for member in found:
+        variables = inventory.variables_of(member["host"])
+        seen = variables.get("aether__host") or {}
+        member.update(seen={}, not_seen=seen.get("not_seen", ""), in_play=True, retired=False)
+        if "digests" not in seen:
+            continue
+        try:
+            jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
+            release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
+            node = wanted_node(variables, member["id"], seen)
+            member.update(seen=seen, wanted=node, wanted_release=release)
+        except (AnsibleError, ValueError):
+            member["not_seen"] = "a variable of the node cannot be used; preflight names it"
+    unseen = {"seen": {}, "in_play": False, "retired": True}
+    return found + [{**member, **unseen} for member in inventory.retired_members()]
+
+
+def wrong_settings(variables: HostVariables, generation: str, members: Membership) -> list[str]:
+    """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
+    if "aether__inventory" not in variables:  # a play without check_inventory.yml
+        wrong = wrong_variables([variables], of_nodes())
+        if wrong:
+            return [sentence + "." for sentence in wrong]
+    return node_findings(variables, api_of(generation, value_of("aether_api", variables)), members)
+
+
+@cache
+def _jar(path: str, url: str, sha256: str) -> Data:
+    """``sha256`` of the JAR that the inventory names, and its ``size``, 0 for a download.
+
+    ``problem``: why it cannot be used.
+    """
+    wanted = found = sha256.lower()
+    size, problem = 0, ""
+    if path:
+        try:
+            content = Path(path).expanduser().read_bytes()
+            found, size = hashlib.sha256(content).hexdigest(), len(content)
+        except OSError as error:
+            problem = (
+                "The JAR '%s' cannot be read on the controller (%s). Set aether_jar to the path of"
+                " aether-node.jar there, or aether_jar_url and aether_jar_sha256."
+                % (path, error.strerror)
+            )
+    if url and (path or not re.fullmatch(r"[0-9a-f]{64}", wanted)):
+        problem = (
+            "Set either aether_jar (a path on the controller), or aether_jar_url with"
+            " aether_jar_sha256 (64 hexadecimal digits)."
+        )
+    elif wanted and wanted != found:
+        problem = (
+            "The sha256 of %s is %s, but aether_jar_sha256 is %s. Use the right file, or correct"
+            " the checksum." % (path, found, sha256)
+        )
+    return {"sha256": found, "size": size, "problem": problem}
+
+
+def jar_checksum(jar: str, url: str = "", sha256: str = "") -> str:
+    """The sha256 of the JAR that the inventory names. Raises AnsibleError if it cannot be used."""
+    found = _jar(jar, url, sha256)
+    problem = found["problem"] or ("" if jar or url else "Set aether_jar or aether_jar_url.")
+    if problem:
+        raise AnsibleError(with_code("%s No changes were made." % problem, "jar"))
+    return str(found["sha256"])
+
+
+def jar_refusal(jar: str) -> str:
+    """Why the collection cannot operate the release of a JAR on the controller. Else empty."""
+    return refusal("The JAR of the inventory is", of_jar(os.path.expanduser(jar)))
+
+
+def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
+    """The JAR with its ``release``. ``download``: the result of the task that downloads it."""
+    jar = _jar(*(wants[name] for name in JAR))
+    if wants["jar_url"] and download.get("failed"):
+        why = without_credentials(str(download.get("response") or download.get("msg"))).rstrip(".")
+        text = (
+            "The JAR cannot be downloaded from %s: %s. Correct aether_jar_url or aether_jar_sha256."
+        )
+        return {**jar, "problem": jar["problem"] or text % (wants["jar_url"], why)}
+    release = of_jar(
+        os.path.expanduser(download.get("dest", "") if wants["jar_url"] else wants["jar"])
+    )
+    return {**jar, "release": release._asdict()} if release else jar
+
+
+def for_preflight(inventory: Inventory) -> list[Host]:
+    """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
+    hosts = inventory.nodes
+    wrong = wrong_members([member_of(host) for host in hosts])
+    found = [preflight_entry(h, h.host in inventory.play_hosts(), hosts) for h in hosts]
+    for entry in found:
+        if entry["host"] in wrong:
+            entry["errors"].append("In the inventory, %s." % wrong[entry["host"]])
+    return found
+
+
+def preflight_entry(
+    variables: HostVariables, in_play: bool, hosts: Sequence[HostVariables]
+) -> Host:
+    """``hosts``: all of the cluster."""
+    looks = [host.get("aether__host") or host.get("aether__look") or {} for host in hosts]
+    names = [str(host.get("aether_node_id") or host.host) for host in hosts]
+    leaving = as_list(variables.get("aether_remove") or [])
+    look = variables.get("aether__look") or {}
+    wants = look.get("wants") or wanted(variables)
+    jar = _jar_to_check(wants, variables.get("aether__download") or {})
+    named = jar["release"]["generation"] if "release" in jar else generation_on(look)
+    # Most changes start a new node with the release of the members.
+    plan = (variables.get("aether__plan") or {}).get("plan") or {}
+    starts = (
+        "" if plan.get("change") in (None, *UPGRADES) else generations.of_hosts(looks)
+    ) or named
+    return {
+        "host": variables.host,
+        "in_play": in_play,
+        "unreachable": str(look.get("msg", "")) if look.get("unreachable") else "",
+        "wants": wants,
+        "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
+        "jar": jar,
+        "facts": generations.with_names(look, looks) if "clock" in look else None,
+        "probes": (variables.get("aether__probed") or {}).get("probes") or [],
+        "databases": variables.get("aether__databases") or {},
+    }
+
+
+def wanted(variables: HostVariables) -> Data:
+    """What the preflight compares with the host. A default stands for a wrong value."""
+    member = member_of(variables)
+    found = {name: member[name] for name in ("id", "address", "endpoint")}
+    for option in WANTED:
+        name = "aether_" + option
+        found[option] = value_of(name, {} if variables.wrong(name) else variables)
+    return {**found, "jar_url": without_credentials(found["jar_url"])}
+
+
+# These operations get the facts in their option ``hosts``.
+HOSTS_FOR: dict[str, Callable[[Inventory], list[Host]]] = {
+    "capacity_info": for_plan,
+    "plan_info": partial(for_plan, check=True),
+    "preflight": for_preflight,
+    "state_info": for_plan,
+    "support_bundle": for_plan,
+}

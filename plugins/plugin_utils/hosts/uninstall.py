@@ -1,0 +1,176 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decides what the play uninstall removes from which host, or why it must not begin."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.generations.rc4.ids import name_in
+from ...module_utils.host.belonging import names_one_of
+from ...module_utils.host.running import NOT_OURS
+from ..inventory.cluster import Inventory, Member, members_of
+from ..inventory.variables import as_list
+
+Looks = Mapping[str, Mapping[str, Data]]  # host -> the result ``parts`` of aether_uninstall
+DONE = "Nothing of the cluster %s is left to remove."
+ENDS = "The cluster %s and its applications end for good."
+
+
+def uninstall_plan(
+    hostvars: Any,
+    groups: Mapping[str, Sequence[str]],
+    group: str,
+    play_hosts: Sequence[str],
+    cluster: str,
+    dead: Any = "",
+) -> Data:
+    """See uninstall_plan.yml."""
+    inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
+    answers = {host: hostvars[host].get("aether__installed") or {} for host in play_hosts}
+    looks = {host: answer["parts"] for host, answer in answers.items() if "parts" in answer}
+    members, retired = members_of(inventory.nodes), inventory.retired_members()
+    whole = Cluster(cluster, members, retired, as_list(dead or []), looks)
+    parts = {host: whole.parts_on(host) for host in looks}
+    done = not any(looks[host][part]["changes"] for host in looks for part in parts[host])
+    refusals = " ".join(whole.refusals(play_hosts))
+    return {
+        "msg": "No changes were made. " + refusals if refusals else "",
+        "parts": parts,
+        "members": inventory.hosts,
+        "done": done,
+        "summary": [*whole.going(), *whole.staying(play_hosts), (DONE if done else ENDS) % cluster],
+    }
+
+
+class Cluster:
+    """``dead``: ids of members that are gone for good."""
+
+    def __init__(
+        self, name: str, members: list[Member], retired: list[Member], dead: list[str], looks: Looks
+    ):
+        self.name, self.members, self.dead, self.looks = name, members, dead, looks
+        self.nodes = {member["host"]: member for member in (*retired, *members)}
+
+    def refusals(self, play_hosts: Sequence[str]) -> Iterator[str]:
+        """A member that is left over would run on, or bring the cluster back."""
+        for member in self.members:
+            host = member["host"]
+            if host in self.looks:
+                yield from self._not_ours(member)
+            elif member["id"] in self.dead:
+                continue
+            elif host in play_hosts:
+                text = (
+                    "%(host)s is unreachable. Fix it. If it is gone for good, add"
+                    " -e aether_confirm_dead=%(id)s."
+                )
+                yield with_code(text % member, "unreachable")
+            else:
+                text = (
+                    "--limit leaves %(host)s out, and uninstall removes the whole cluster. Run it"
+                    " without --limit. The play remove_node removes single members."
+                )
+                yield with_code(text % member, "left_out")
+        missing = ",".join(self._missing())
+        if missing:
+            text = (
+                "The peer lists name %s, and the inventory does not. Put all members into it. If"
+                " they are gone for good, add -e aether_confirm_dead=%s."
+            )
+            yield with_code(text % (missing, missing), "lists")
+
+    def parts_on(self, host: str) -> list[str]:
+        """Those that belong to this cluster."""
+        look, node = self.looks[host], self.nodes.get(host)
+        own = {"%(address)s:%(management_port)d" % member for member in self.nodes.values()}
+        asked = {endpoint.partition("://")[2] for endpoint in look["exporter"]["endpoints"]}
+        parts = ["exporter"] if asked & own or not asked else []
+        return [*parts, "keeper", "node"] if node and not any(self._not_ours(node)) else parts
+
+    def going(self) -> list[str]:
+        things = {host: self._of_parts(host, "removes") for host in self.looks}
+        return _lists("This is removed from %s:", things)
+
+    def staying(self, play_hosts: Sequence[str]) -> list[str]:
+        things = {host: ["everything: the play does not reach it"] for host in play_hosts}
+        for host, look in self.looks.items():
+            own = self.parts_on(host)
+            kinds = ("node", "exporter") if host in self.nodes else ("exporter",)
+            others = [part for part in kinds if part not in own and look[part]["changes"]]
+            things[host] = self._of_parts(host, "stays")
+            things[host] += ["the %s, which belongs to another cluster" % part for part in others]
+        return _lists("This stays on %s:", things)
+
+    def _of_parts(self, host: str, name: str) -> list[str]:
+        return [
+            thing for part in self.parts_on(host)[::-1] for thing in self.looks[host][part][name]
+        ]
+
+    def _not_ours(self, member: Member) -> Iterator[str]:
+        host = member["host"]
+        node, saves = self.looks[host]["node"], self.looks[host]["keeper"].get("cluster")
+        if node["foreign"]:
+            text = "On %s, %s" % (host, NOT_OURS % " and ".join(node["foreign"]))
+            yield with_code(text, "not_ours")
+        elif node["node_id"] and member["id"] != _name(node["node_id"], node):
+            text = "%s has the node %s, not %s. Correct the inventory."
+            yield with_code(text % (host, node["node_id"], member["id"]), "other_node")
+        elif self._is_stranger(member):
+            text = (
+                "The node on %s belongs to another cluster: its peers are %s. Correct the"
+                " inventory. If all hosts have got new addresses, set aether_address to the former"
+                " ones."
+            )
+            yield with_code(text % (host, ", ".join(node["peers"])), "other_node")
+        elif saves not in (None, self.name):
+            text = (
+                "%s belongs to the cluster %s, not to %s. Correct the inventory. If the cluster has"
+                " got another name, add -e aether_cluster_name=%s."
+            )
+            yield with_code(text % (host, saves, self.name, saves), "other_node")
+
+    def _is_stranger(self, member: Member) -> bool:
+        """Its peer list names no other host of the cluster."""
+        node = self.looks[member["host"]]["node"]
+        others = [other for other in self.nodes.values() if other is not member]
+        unknown = [peer for peer in node["peers"] if _name(peer, node) not in self.dead]
+        return len(unknown) > 1 and not names_one_of(node["peers"], others)
+
+    def _missing(self) -> list[str]:
+        """Names in the peer lists of the members: of those that run, if there are any."""
+        seen = [m for m in self.members if m["host"] in self.looks and not any(self._not_ours(m))]
+        nodes = [self.looks[member["host"]]["node"] for member in seen]
+        # A member may have got another address. A host without a node stands for no member.
+        empty = [m for m in seen if not self.looks[m["host"]]["node"]["node_id"]]
+        known = [*self.dead, *(node["id"] for node in self.nodes.values() if node not in empty)]
+        names = {
+            _name(peer, node)
+            for node in [node for node in nodes if node["active"]] or nodes
+            for peer in node["peers"]
+            if not names_one_of([peer], self.nodes.values())
+        }
+        return sorted(names - set(known))
+
+
+def _name(peer: str, node: Data) -> str:
+    """Of ID:ADDRESS:PORT. With the API of the runbook a peer has no id, and this is its address."""
+    node_id = peer.partition(":")[0]
+    return name_in(node_id) if node["fresh_ids"] else node_id
+
+
+def _lists(heading: str, things: Mapping[str, Sequence[str]]) -> list[str]:
+    """Hosts with the same things are named together."""
+    hosts = defaultdict(list)
+    for host in filter(things.get, things):
+        hosts[tuple(things[host])].append(host)
+    return [
+        line
+        for same, names in hosts.items()
+        for line in (heading % ", ".join(names), *("  " + thing for thing in same))
+    ]

@@ -1,0 +1,222 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the cluster in the inventory: its members, their endpoints, and the keys for them.
+
+It reads only inventory variables. With ``--limit``, other hosts have no gathered facts.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from functools import cache, partial
+from itertools import combinations, product
+from typing import Any
+
+from ansible.errors import AnsibleError
+
+from ...module_utils.api.connection import CONNECTION_SPEC
+from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.basics.names import is_host, is_node_id
+from ..legacy.names import name_in_use
+from ..plain import plain
+from ..report.option_names import option_of
+from .cluster_group import GROUP, cluster_group, own_group
+from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
+
+Member = Data
+
+RETIRED = "aether_retired"
+REFUSED = "The inventory is refused: %s."
+MEMBER_VARIABLES = (
+    "aether_address",
+    "ansible_host",
+    "aether_cluster_port",
+    "aether_management_port",
+    "aether_node_id",
+    "aether_tls",
+)
+LOOPBACK = re.compile(r"(ip6-)?localhost(\..*)?|127\..*|0\.0\.0\.0", re.I)
+# Options of aether_service that are the same for every task on a host.
+SERVICE_OPTIONS = ("service", "install_dir", "cluster_port", "management_port")
+# Options of modules whose variables have other names than theirs.
+OTHER_NAMES = {
+    "group": "aether_user_group",
+    "lines": "aether_bundle_lines",
+    "service": "aether_service_name",
+    "state_dir": "aether_keeper_dir",
+}
+
+
+def variable_of(option: str) -> str:
+    return OTHER_NAMES.get(option, "aether_" + option)
+
+
+def needed(change: bool) -> Collection[str]:
+    """The variables that a play needs: all of a node for a change, else those of its address."""
+    return [*dict.fromkeys([*MEMBER_VARIABLES, *of_nodes()])] if change else MEMBER_VARIABLES
+
+
+class Inventory:
+    """The inventory as one task sees it.
+
+    ``task_vars``: the task's variables; ``template``: renders a value of them. ``here``: the
+    variables of the task, the play and the current host, each in its type. ``variables_of(host)``:
+    the same of any host, from ``hostvars``.
+    """
+
+    def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any] = plain):
+        host = str(task_vars.get("inventory_hostname", ""))
+        self.here = HostVariables({host: task_vars}, host, template)
+        self.hostvars: Any = task_vars.get("hostvars") or {}
+        # Ansible would merge all variables of a host each time.
+        self.variables_of = cache(partial(HostVariables, self.hostvars))
+        self.groups = task_vars.get("groups") or {}
+        self.group = cluster_group(self.variable("aether_group"), self.groups, host)
+        self.hosts = list(self.groups.get(self.group, ()))
+
+    @property
+    def nodes(self) -> list[HostVariables]:
+        """The variables of each host of the cluster."""
+        return [self.variables_of(host) for host in self.hosts]
+
+    def variable(self, name: str) -> Any:
+        """A variable of ``here``. None if it is undefined or empty."""
+        return self.here.get(name)
+
+    def play_hosts(self) -> list[str]:
+        """Every host at the start of the play, after --limit."""
+        return list(self.here.get("ansible_play_hosts_all") or ())
+
+    def cluster_of(self, host: str) -> str:
+        """The group of the cluster that a host belongs to. Empty if it is in no cluster."""
+        group = self._group_of(host)
+        return group if host in self.groups.get(group, ()) else ""
+
+    def _group_of(self, host: str) -> str:
+        return cluster_group(self.variables_of(host).get("aether_group"), self.groups, host)
+
+    def access(self) -> Data:
+        """The connection options that all members share: API, keys, TLS and time limits.
+
+        The first member that has one counts for localhost, which lacks them.
+        """
+        return self.options_of(CONNECTION_SPEC, *self.nodes)
+
+    def options_of(self, names: Iterable[str], *others: HostVariables) -> Data:
+        """Those options of a module that the inventory has for the current host, or ``others``."""
+        found: Data = {}
+        for option, variables in product(names, (self.here, *others)):
+            name = variable_of(option)
+            if option not in found and name in options() and variables.get(name) is not None:
+                found[option] = variables[name]
+        return found
+
+    def named_options(self, spec: Collection[str]) -> Data:
+        """The variables that the task lists in ``aether__options``, as options of its module.
+
+        A variable ends with the name of its option: ``aether_scale_timeout`` is ``timeout``.
+        """
+        return {
+            option_of(name, spec): self.variable(name_in_use(name, self.here))
+            for name in self.variable("aether__options") or ()
+        }
+
+    def command(self) -> str:
+        """The command for plays of this cluster, without the name of the play."""
+        words = ["ansible-playbook"]
+        for source in self.variable("ansible_inventory_sources") or ():
+            words += ["-i", os.path.relpath(source)]
+        if self.group != GROUP:
+            words += ["-e", "aether_group=" + self.group]
+        return shlex.join(words)
+
+    def retired(self) -> list[str]:
+        """Ids of the nodes that were removed from this cluster and stay in its peer lists."""
+        return [member["id"] for member in self.retired_members()]
+
+    def retired_members(self) -> list[Member]:
+        hosts = [
+            self.variables_of(host)
+            for host in self.groups.get(RETIRED, ())
+            if (own_group(self.hostvars, host) or self._group_of(host)) == self.group
+        ]
+        return members_of(hosts)
+
+
+def members(hostvars: Any, hosts: Iterable[str]) -> list[Member]:
+    """As :func:`members_of`, for a cluster that must have a host."""
+    found = members_of([HostVariables(hostvars, host) for host in hosts])
+    if not found:
+        text = REFUSED % "the group of the cluster, aether_group, has no host"
+        raise AnsibleError(with_code(text, "bad_inventory"))
+    return found
+
+
+def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
+    """One dictionary per host, in the order given. Raises AnsibleError with all mistakes."""
+    wrong = wrong_variables(hosts, MEMBER_VARIABLES)
+    found = [] if wrong else [member_of(host) for host in hosts]
+    wrong += wrong_members(found).values()
+    ids = [member["id"] for member in found]
+    twice = "%(host)s and another host have the node id %(id)s. Set aether_node_id"
+    wrong += [twice % member for member in found if ids.count(member["id"]) > 1]
+    wrong += [
+        "%s and %s have the same address, %s, and the same port. Correct ansible_host or"
+        " aether_address" % (one["host"], other["host"], one["address"])
+        for one, other in combinations(found, 2)
+        if all(one[name] == other[name] for name in ("address", "management_port"))
+        and not LOOPBACK.fullmatch(one["address"])
+    ]
+    if wrong:
+        raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
+    return found
+
+
+def member_of(variables: HostVariables) -> Member:
+    """``endpoint``: ``ID=http://ADDRESS:PORT``, https with ``aether_tls``.
+
+    ``peer``: ``ID:ADDRESS:PORT``. ``socket``: ``ADDRESS:PORT``, a peer in the dialect runbook.
+    """
+    identity = variables.get("aether_node_id") or variables.host
+    address = variables.get("aether_address") or variables.get("ansible_host") or variables.host
+    port = value_of("aether_cluster_port", variables)
+    management_port = value_of("aether_management_port", variables)
+    scheme = "https" if variables.get("aether_tls") else "http"
+    return {
+        "id": identity,
+        "host": variables.host,
+        "address": address,
+        "cluster_port": port,
+        "management_port": management_port,
+        "endpoint": "%s=%s://%s:%d" % (identity, scheme, address, management_port),
+        "peer": "%s:%s:%d" % (identity, address, port),
+        "socket": "%s:%d" % (address, port),
+    }
+
+
+def wrong_members(found: Sequence[Member]) -> dict[str, str]:
+    """Host -> what is wrong with the form of its id, or with its address."""
+    wrong = {}
+    are_apart = not all(LOOPBACK.fullmatch(member["address"]) for member in found)
+    for member in found:
+        address, text = member["address"], ""
+        if not is_node_id(member["id"]):
+            text = "aether_node_id of %(host)s is '%(id)s'. Use letters, digits, '.', '_' and '-'"
+        elif ":" in address or not is_host(address):
+            text = (
+                "the address of %(host)s is '%(address)s'. Set aether_address to a host name or an"
+                " IPv4 address: the product cannot read an IPv6 address in a peer list"
+            )
+        elif are_apart and LOOPBACK.fullmatch(address):
+            text = (
+                "the address of %(host)s is %(address)s, where no other host reaches it. Set"
+                " aether_address"
+            )
+        if text:
+            wrong[member["host"]] = text % member
+    return wrong

@@ -1,0 +1,81 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Makes a scratch node of the node that a step starts, and says what is wrong with its start."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Mapping
+from typing import Any
+
+from ...module_utils.basics.errors import Data
+from ...module_utils.basics.findings import Finding
+from ...module_utils.host.startup import KEY_DEMANDED, placeholders
+from ..inventory.variables import Variables
+from .node_files import NodeFiles
+from .units import HARDENED
+
+# Lines of the node's unit that count for a scratch node, too. Others restart it, or ask members.
+KEPT = ("WorkingDirectory=", "Environment=", "EnvironmentFile=", "LimitNOFILE=")
+FIRST_PORT = 21000  # of the other members, which do not run
+
+
+class ScratchNode:
+    """``step``: of a plan, from earlier_results.py."""
+
+    def __init__(self, variables: Variables, step: Mapping[str, Any]):
+        self.name, self.release = step["node"], step["release"]
+        self.node = NodeFiles(variables, step)
+        entries = [self._on_loopback(n, entry) for n, entry in enumerate(step["entries"])]
+        self.node.step = {**step, "entries": entries}
+
+    def _on_loopback(self, number: int, entry: str) -> str:
+        """``entry``: ID:ADDRESS:PORT, or ADDRESS:PORT."""
+        *node, _address, port = entry.split(":")
+        port = port if node == [self.node.node_id] else str(FIRST_PORT + number)
+        return ":".join([*node, "127.0.0.1", port])
+
+    def options(self) -> Data:
+        """Of aether_scratch."""
+        node, unit = self.node, self.node.unit().splitlines()
+        runtime = "=-/run/%s/" % node["service_name"]  # belongs to the node that runs
+        kept = [line for line in unit if line.startswith(KEPT) and runtime not in line]
+        hardened = [line for line in HARDENED.splitlines() if not line.startswith("#")]
+        scratch = {
+            "name": self.name,
+            "command": self._command(unit),
+            "port": node["management_port"],
+            "probe_path": node.kind.GUARDED_PATH if node.has_keys else "",
+            "tls": node["tls"],
+            "user": node["user"],
+            "group": node.group,
+            "properties": kept + hardened,
+            "folders": [node["data_dir"]],
+            "files": [f for f in node.files() if f["path"].startswith(node["config_dir"] + "/")],
+        }
+        scratch["files"] = [file for file in scratch["files"] if not file.get("directory")]
+        timeout = node["ready_timeout"]
+        return {"nodes": [scratch], "service": node["service_name"], "timeout": timeout}
+
+    def _command(self, unit: list[str]) -> list[str]:
+        """That of the unit, with the release that the link ``current`` does not lead to yet."""
+        line = next(line for line in unit if line.startswith("ExecStart="))
+        words = shlex.split(re.sub(r"([%$])\1", r"\1", line.partition("=")[2]))
+        folder = self.node["install_dir"]
+        release = "%s/releases/%s/" % (folder, self.release)
+        return [w.replace(folder + "/current/", release) if self.release else w for w in words]
+
+    def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
+        """``outcome``: what aether_scratch returned for the node."""
+        node = self.node
+        wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step["entries"]}
+        wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
+        start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
+        found = node.kind.check_start(start, wanted)
+        if outcome["running"] and not outcome["answered"]:
+            text = "%s runs, but has not answered on its management port within %g s."
+            found.append(Finding("no_answer", text % (self.name, node["ready_timeout"])))
+        return found

@@ -1,0 +1,119 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The way back of a full restart: what a host notes for it, and what the play does with that.
+
+form_anew.yml sets ``aether__failure`` where the restart fails. On the way back it registers
+the note of each host as ``aether__former``, and sets ``aether__back_failure`` where a host fails.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Sequence
+from dataclasses import asdict
+from typing import Any
+
+from ...module_utils.basics.errors import AetherError, Data
+from ...module_utils.cluster.way_back import Former, plan_way_back
+from ...module_utils.generations.nodes import NODES
+from ..inventory.cluster import member_of
+from ..inventory.variables import HostVariables
+from ..plain import plain
+from ..render.generations import with_names
+from ..render.node_files import NodeFiles
+from .earlier_results import results_of
+
+# The first writes of a new cluster may hang for good (docs/product.md 2). It has no state yet, so
+# forming it once more loses nothing.
+TRIES = 3
+
+
+def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
+    """See note_for_way_back.yml."""
+    variables, earlier = HostVariables(hostvars, host), results_of(hostvars, host)
+    api, looks = earlier["plan"]["api"], _looks(hostvars, earlier["plan"])
+    node, seen = member_of(variables)["id"], with_names(variables["aether__host"], looks.values())
+    entries = seen["peers"]
+    # The host of a member that was removed still has its unit. Where no unit is ever enabled, the
+    # list tells the members.
+    is_wanted = seen["active"] or seen["enabled"] or not NODES[api].RETURNS
+    is_member = seen["node_id"] == node and is_wanted and _has(entries, node)
+    former = Former(
+        node=node,
+        entries=tuple(entries) if is_member and not seen["fenced"] else (),
+        endpoint=next(e for e in endpoints if e.startswith(node + "=")),
+        api=api,
+        release=seen["release"],
+        enabled=seen["enabled"],
+        at=time.time(),
+    )
+    paths = []
+    if earlier["step"]:
+        files = NodeFiles(variables, earlier["step"])
+        service = files.service()
+        paths = [file["path"] for file in service["files"] if not file.get("directory")]
+        paths += [*service["absent"], files["install_dir"] + "/current"]
+    return {"paths": paths, "note": {**asdict(former), "entries": list(former.entries)}}
+
+
+def _looks(hostvars: Any, plan: Data) -> dict[str, Data]:
+    """What aether_host_info has found before the first stop, by host."""
+    return {host: hostvars[host]["aether__host"] for host in plan["everyone"]}
+
+
+def _has(entries: Sequence[str], node: str) -> bool:
+    return any(entry.startswith(node + ":") for entry in entries)
+
+
+def _used_ids(hostvars: Any, plan: Data) -> list[str]:
+    """Of the former processes, and of those that this run may have started."""
+    looks = _looks(hostvars, plan).values()
+    listed = [entry.partition(":")[0] for look in looks for entry in look["peers"]]
+    noted = [look["last_id"] for look in looks]
+    return [*listed, *noted, *(step["node_id"] for step in plan["steps"])]
+
+
+def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
+    """See way_back.yml."""
+    known = {host: hostvars[host] for host in hosts}
+    notes = {host: (known[host].get("aether__former") or {}).get("note") for host in hosts}
+    noted = {host: Former(**plain(note)) for host, note in notes.items() if note}
+    first = known[hosts[0]]
+    stops = (first.get("aether__noted") or {}).get("journal") or map(asdict, noted.values())
+    since = min((stop["at"] for stop in stops), default=0)
+    down = "The cluster has been down for %.0f s." % (time.time() - since)
+    found: dict[str, Any] = {
+        "steps": {},
+        "tries": 1,
+        "since": since,
+        "down": down if since else "The cluster is down.",
+    }
+    usable = [host for host in hosts if not known[host].get("aether__back_failure")]
+    left_out = list(filter(None, (known[host].get("aether__back_failure") for host in hosts)))
+    plan = first["aether__plan"]["plan"]
+    try:
+        steps = [step.as_data() for step in plan_way_back(noted, usable)]
+        steps = NODES[noted[steps[0]["host"]].api].once_more(steps, _used_ids(hostvars, plan))
+    except AetherError as error:
+        return {**found, "obstacle": " ".join([*left_out, error.message])}
+    members, formers = [step["node"] for step in steps], [noted[step["host"]] for step in steps]
+    endpoints = [former.endpoint for former in formers]
+    own = [member_of(HostVariables(hostvars, step["host"]))["endpoint"] for step in steps]
+    missing = [node for node in steps[0]["peers"] if node not in members]
+    lost = [host for host in plan["everyone"] if host not in usable]
+    text = "The former release (%s) and configuration are back on %s."
+    text %= (", ".join(sorted({former.release for former in formers})), ", ".join(members))
+    if lost:
+        text += " %s failed or is unreachable, and may have the new ones." % ", ".join(lost)
+    connection = {"members": members, "retired": missing, "api": formers[0].api}
+    return {
+        **found,
+        "obstacle": "",
+        "tries": 1 if any(step.get("node_id") for step in steps) else TRIES,  # an id starts once
+        "steps": {s["host"]: {**s, "port": noted[s["host"]].cluster_port} for s in steps},
+        # A task with endpoints of its own cannot copy JARs between the hosts.
+        "connection": connection if endpoints == own else {**connection, "endpoints": endpoints},
+        "msg": " ".join([text, *left_out]),
+    }
