@@ -6,6 +6,8 @@
 many members can the cluster lose, and where are the slices?
 
 A member is judged by its own answers, compared with those of the others (docs/product.md 3).
+
+A single member that names another leader breaks no majority, and is not counted on either.
 """
 
 from __future__ import annotations

@@ -8,6 +8,9 @@ One transient unit holds a network with nothing but loopback, and a folder in me
 this process does, also by SIGKILL. Then systemd stops the nodes and removes the folder.
 
 Nothing here knows a release of Aether: a node is files, a command, and a port that answers.
+
+systemd confines them, because no list of settings could name all that a later release connects to.
+In their own network they also keep their real ports.
 """
 
 from __future__ import annotations

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes a scratch node of the node that a step starts, and says what is wrong with its start."""
+"""Makes a scratch node of the node that a step starts, and says what is wrong with its start.
+
+One runs on each host, because Java and variables differ by host.
+"""
 
 from __future__ import annotations
 

@@ -2,7 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Counts the hosts that hold the cluster's lock."""
+"""Counts the hosts that hold the cluster's lock.
+
+A majority is not enough if any host shows another run: while a cluster grows, two inventories may
+differ, and their majorities need not overlap.
+"""
 
 from __future__ import annotations
 

@@ -6,6 +6,10 @@
 
 form_anew.yml sets ``aether__failure`` where the restart fails. On the way back it registers
 the note of each host as ``aether__former``, and sets ``aether__back_failure`` where a host fails.
+
+A rollback starts the files that the hosts had, because the inventory describes only the new
+cluster. Nothing records a rollback: the next run tries the inventory again, which may have been
+corrected.
 """
 
 from __future__ import annotations

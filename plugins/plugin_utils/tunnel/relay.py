@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The controller's end of a session in which a host makes connections (host/relay.py)."""
+"""The controller's end of a session in which a host makes connections (host/relay.py).
+
+The host makes them with a few lines of Python, because many sshd forward no ports.
+"""
 
 from __future__ import annotations
 

@@ -2,7 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A node of 1.0.0-rc4: its files, and why it does not start (docs/product-rc4.md 2, 3 and 7)."""
+"""A node of 1.0.0-rc4: its files, and why it does not start (docs/product-rc4.md 2, 3 and 7).
+
+The unit, not the play, records an id before its process starts, and refuses a used one. So no boot
+or systemctl restart can bring an id back.
+"""
 
 from __future__ import annotations
 

@@ -5,6 +5,9 @@
 """Plans every change of members on 1.0.0-rc4: it replaces them one by one, or forms anew.
 
 A pure function of one look. Every run plans again, so an interrupted change goes on.
+
+The play site never stops a cluster that has its majority, so it can run every minute. A unit lists
+the members as they were at its start: the process that started last tells who they are now.
 """
 
 from __future__ import annotations

@@ -2,7 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A cluster of scratch nodes. The operations of the plays change it, as they change a real one."""
+"""A cluster of scratch nodes. The operations of the plays change it, as they change a real one.
+
+A rehearsal runs as one module on its host: only there can their network be reached, and everything
+ends with one process.
+"""
 
 from __future__ import annotations
 

@@ -2,7 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The saved state of a full restart: where it is, and whether it is still that of the cluster."""
+"""The saved state of a full restart: where it is, and whether it is still that of the cluster.
+
+It is compared with the cluster right before the first stop, and trusted from then on. A run that
+resumes saves nothing again, because it might save half of the state.
+"""
 
 from __future__ import annotations
 

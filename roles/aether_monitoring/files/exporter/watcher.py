@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Asks all members of the cluster when somebody wants the metrics."""
+"""Asks all members of the cluster when somebody wants the metrics.
+
+With a timer of its own, its numbers could be two intervals old.
+"""
 
 from __future__ import annotations
 
