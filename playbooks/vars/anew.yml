@@ -7,9 +7,8 @@ aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aethe
 # On each host, until the state is restored: a copy of it, and its name once the node is stopped.
 aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
 aether__has_hook: "{{ aether_change == 'full_restart' and aether_restart_hook | default('') | length > 0 }}"
-aether__maintains: >-
-  {{ aether_change == 'full_restart' and aether_reboot | default('', true) | length > 0
-  and not aether_recover | default(false) | bool }}
+aether__maintains: "{{ aether__is_planned_restart and aether_reboot | default('', true) | length > 0 }}"
+aether__is_planned_restart: "{{ aether_change == 'full_restart' and not aether_recover | default(false) | bool }}"
 # Relative to the working folder, or to this playbook.
 aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
 aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"

@@ -6,8 +6,8 @@
 
 It finds the cluster in the inventory. The host, the connection and ``become`` of the task do not
 matter. That saves 0.3 to 0.5 s per task, and can show progress. If the controller does not reach
-the members, its connections go through hosts (tunnel/routing.py). With ``delegate_to`` or ``async``, the
-module runs on a host.
+the members, its connections go through hosts (tunnel/routing.py). With ``delegate_to`` or
+``async``, the module runs on a host.
 """
 
 from __future__ import annotations

@@ -59,9 +59,12 @@ def test_rolling_reboot(lab, play):
     """Gracefully, behind HAProxy. tests/faults/test_maintenance.py reboots all hosts."""
     play.options += ["--limit", "app-01"]
     graceful = {"aether_graceful": True, "aether_check_path": "/notes/count"}
+    (lab.folder / "hook.yml").write_text("- import_tasks: say.yml")
+    (lab.folder / "say.yml").write_text("- debug: msg='{{ aether_hook }} the {{ aether_action }}'")
     before = lab.pool.init_pid("app-01")
     with Requests([lab.ips[host] + ":8070" for host in MEMBERS], "/notes/count") as requests:
-        text = play.works(MEMBERS, **graceful)
+        text = play.works(MEMBERS, aether_after_member="hook.yml", **graceful)
+    assert "after the reboot" in text
     assert requests.failures == [] and lab.pool.init_pid("app-01") != before
     assert lab.active("app-02") == 3 and re.search(
         r"\b0 of \d+ probes of /notes/count failed", text

@@ -48,7 +48,7 @@ def files_of_node(folder: str) -> list[str]:
     """In its data folder. ``.m2`` counts if it has only the link that jar_folder.py makes."""
     maven = os.path.join(folder, ".m2")
     link = Path(maven, "repository")
-    is_linked = link.is_symlink() and link.readlink() == Path(folder, "repository")
+    is_linked = os.path.islink(link) and link.readlink() == Path(folder, "repository")
     is_ours = is_linked and len(entries(maven)) == 1
     return inside(folder, *OF_NODE) + ([maven] if is_ours else [])
 

@@ -87,8 +87,8 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
 
 
 def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Host]:
-    """One dictionary per host of the cluster: its member data (inventory/cluster.py), and in ``seen`` the
-    result of aether_host_info.
+    """One dictionary per host of the cluster: its member data (inventory/cluster.py), and in
+    ``seen`` the result of aether_host_info.
 
     ``seen`` is empty for a host that was not reached, or is not in the play (``in_play`` false).
     ``wanted_release``: the first digits of the checksum of the JAR in the inventory, empty without

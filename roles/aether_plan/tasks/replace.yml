@@ -74,12 +74,13 @@
 
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
-    that: aether__old.secret_digest in ['', aether_cluster_secret | default('') | string | trim(aether__file_ends) | hash('sha256')]
+    that: aether__old.secret_digest in ['', aether__secret | hash('sha256')]
     fail_msg: >-
       No changes were made. {{ aether_replace }} runs with another aether_cluster_secret than the inventory has, so its
       successor could not connect. Put the previous secret back. Only full_restart changes it. [other_secret]
     quiet: true
   vars:
+    aether__secret: "{{ aether_cluster_secret | default('') | string | trim(aether__file_ends) }}"
     aether__file_ends: "\uFEFF\r\n"  # the node gets the secret without them
   run_once: true
   when: aether__old.last_id | default('') | length > 0

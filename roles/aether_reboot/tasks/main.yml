@@ -22,7 +22,9 @@
 
 - name: Run the tasks of aether_maintenance_tasks
   ansible.builtin.include_tasks:
-    file: "{{ aether_maintenance_tasks | expanduser | realpath }}"
+    file: "{{ aether__task_file | expanduser | realpath }}"
+  loop: ["{{ aether_maintenance_tasks }}"]
+  loop_control: {loop_var: aether__task_file}
   when: aether_maintenance_tasks | default('', true) | length > 0
 
 - name: Ask the system whether a reboot is required

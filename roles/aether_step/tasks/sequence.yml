@@ -7,9 +7,12 @@
     - name: Take the member out of the load balancer
       ansible.builtin.import_tasks: mark.yml
 
+    # With the name from the inventory instead of a loop, ansible-core 2.18 fails at an import_tasks in the file.
     - name: Run the tasks of aether_before_member
       ansible.builtin.include_tasks:
-        file: "{{ aether_before_member | expanduser | realpath }}"
+        file: "{{ aether__task_file | expanduser | realpath }}"
+      loop: ["{{ aether_before_member }}"]
+      loop_control: {loop_var: aether__task_file}
       vars: {aether_hook: before}
       when: aether__has_before_hook
 
@@ -35,13 +38,19 @@
       ansible.builtin.import_tasks: mark.yml
       when: aether__has_before_hook or aether__drains
 
-    - name: Change the member, or reboot its host
-      ansible.builtin.include_tasks:
-        file: "{{ 'reboot' if aether_action == 'reboot' else 'change' }}.yml"
+    - name: Change the member
+      ansible.builtin.import_tasks: change.yml
+      when: aether_action != 'reboot'
+
+    - name: Stop the member, and reboot its host
+      ansible.builtin.include_tasks: reboot.yml
+      when: aether_action == 'reboot'
 
     - name: Run the tasks of aether_after_member
       ansible.builtin.include_tasks:
-        file: "{{ aether_after_member | expanduser | realpath }}"
+        file: "{{ aether__task_file | expanduser | realpath }}"
+      loop: ["{{ aether_after_member }}"]
+      loop_control: {loop_var: aether__task_file}
       vars: {aether_hook: after}
       when: aether__has_after_hook
 

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the hosts of a cluster mean for a plan (plugin_utils/hosts/facts.py): what is wanted, what is
-in the way, and what each step needs.
+"""What the hosts of a cluster mean for a plan (plugin_utils/hosts/facts.py): what is wanted, what
+is in the way, and what each step needs.
 """
 
 from __future__ import annotations
