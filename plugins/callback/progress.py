@@ -21,7 +21,7 @@ requirements:
 extends_documentation_fragment:
   - default_callback
   - result_format_callback
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 import sys

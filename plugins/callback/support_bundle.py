@@ -17,7 +17,7 @@ description:
   - Set the variable C(aether_bundle) to V(false) to go without.
   - Set C(callbacks_enabled=pragmatica.aether.support_bundle) in C(ansible.cfg) to use it. It works
     beside each callback that prints.
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 import json

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: alert_rules
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.4.0
   short_description: Part of role aether_monitoring - make the alert rules for Prometheus
   description:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: command_line
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
   short_description: For older plays - the value of ExecStart for a program and its arguments
   description:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: jar_checksum
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
   short_description: Part of role aether_install - the sha256 of the JAR that the hosts get
   description:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: node_secrets
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.3.0
   short_description: Part of role aether_tls - make the environment file with the secrets of a node
   description:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 DOCUMENTATION:
   name: planned
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
   short_description: Part of several plays - the hosts that have a step in the newest plan, in its order
   description:

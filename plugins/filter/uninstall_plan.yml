@@ -4,7 +4,7 @@
 ---
 DOCUMENTATION:
   name: uninstall_plan
-  author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+  author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
   short_description: Part of play uninstall - what is removed from which host
   description:

@@ -31,7 +31,7 @@ attributes:
   diff_mode:
     support: none
     description: Its callers report what has changed.
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

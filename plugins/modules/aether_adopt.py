@@ -25,7 +25,7 @@ attributes:
     description: The files may have secrets.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

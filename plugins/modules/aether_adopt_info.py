@@ -23,7 +23,7 @@ attributes:
     description: Has no differences to show.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

@@ -37,7 +37,7 @@ extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts
   - pragmatica.aether.results
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

@@ -50,7 +50,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

@@ -230,7 +230,7 @@ attributes:
   diff_mode:
     support: full
     description: Shows the differences of files without secrets.
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

@@ -43,7 +43,7 @@ options:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

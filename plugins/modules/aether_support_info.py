@@ -63,7 +63,7 @@ attributes:
   diff_mode:
     support: none
     description: Has no differences to show.
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""

@@ -44,7 +44,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""
