@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Every play of README's table from a controller that reaches only the ssh of a jump host.
+"""Every play of the manual's table from a controller that reaches only the ssh of a jump host.
 
 The hosts' sshd forwards nothing.
 """
@@ -51,7 +51,7 @@ SHOWS = {
 
 
 def play(lab, name, hosts, *more, **variables):
-    """As README shows it."""
+    """As the manual shows it."""
     result = lab.play(name, hosts, *commands()[name], *more, **variables)
     may_not_say = name in ONLY_HOSTS or "aether_via" in variables
     assert result.text.count(SAID) in ((0, 1) if may_not_say else (1,)), result.tail()

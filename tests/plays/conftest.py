@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A test of a play has its name, and runs it as README shows it."""
+"""A test of a play has its name, and runs it as the manual shows it."""
 
 from __future__ import annotations
 

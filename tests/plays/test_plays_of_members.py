@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""README's plays that change members, in this order on one cluster.
+"""The manual's plays that change members, in this order on one cluster.
 
 A witness that shares no code with the collection watches its majority.
 """

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""README's play for a majority that is lost for good. It takes as long as many others."""
+"""The manual's play for a majority that is lost for good. It takes as long as many others."""
 
 from __future__ import annotations
 

@@ -59,9 +59,9 @@ PARTS = (
     Part("sanity", "ansible-lint, and the quick checks of ansible-test sanity", ("pytest", LINT, SANITY, "-n", "2", "--timeout=3600"), beside=True),
     Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
     Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core and not slow", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "5", "--dist", "worksteal", *ONCE_MORE)),
-    Part("plays", "each play of README once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *ONCE_MORE)),
+    Part("plays", "each play of the manual once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *ONCE_MORE)),
     Part(
-        "again", "no play of README changes anything with --check, or in a second run",
+        "again", "no play of the manual changes anything with --check, or in a second run",
         ("pytest", *OF_README, *THREE_AT_A_TIME, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
     ),
     Part("slow", "long series, and further runs of plays", ("pytest", "tests/unit", "tests/released", "tests/plays", "-m", "slow", "-n", "3", *ONCE_MORE), always=False),

@@ -1,0 +1,77 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+name: Test
+
+"on":
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: |
+            3.9
+            3.11
+            3.12
+            3.13
+      - name: Run the tests, as root for the sandbox hosts
+        run: sudo env "PATH=$PATH" bin/test
+
+  supported-cores:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: |
+            3.9
+            3.11
+            3.12
+            3.13
+      - name: Run the checks on each supported ansible-core
+        run: sudo env "PATH=$PATH" bin/test ecosystem
+
+  pre-release:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version: |
+            3.9
+            3.11
+            3.12
+            3.13
+      - name: Install the test tools
+        run: sudo env "PATH=$PATH" bin/test tests/unit/test_quorum.py
+      - name: Install the newest pre-release of ansible-core
+        run: sudo .dev/venv/bin/pip install --upgrade --pre ansible-core
+      - name: Run the unit tests
+        run: sudo env "PATH=$PATH" bin/test unit

@@ -1,0 +1,3 @@
+---
+minor_changes:
+  - The manual is grouped by task, and has a production checklist and one page on backup and recovery.
