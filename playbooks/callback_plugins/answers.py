@@ -33,7 +33,7 @@ type: aggregate
 short_description: Take an empty variable of the command for one that is not set
 description:
   - Ansible loads it by itself for the playbooks of this collection.
-author: Contributors to the pragmatica.aether project (@pragmaticalabs)
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 
