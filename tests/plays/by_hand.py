@@ -110,8 +110,11 @@ def _have_a_leader(lab, hosts):
 def paste(lab, output):
     """Arguments for a play: the printed variables as a further inventory, and the secret."""
     printed = re.search(r"^aether_nodes:\n( .*\n)+", output, re.M)[0]
-    assert "vars" in yaml.safe_load(printed)["aether_nodes"]
-    path = lab.folder / "printed.yml"
+    path = lab.folder / "printed" / "hosts.yml"
+    # The group_vars of the first inventory would win over variables in an inventory file.
+    of_group = path.parent / "group_vars" / "aether_nodes.yml"
+    of_group.parent.mkdir(parents=True, exist_ok=True)
+    of_group.write_text(yaml.safe_dump(yaml.safe_load(printed)["aether_nodes"]["vars"]))
     path.write_text(printed, encoding="utf-8")
     return ["-i", str(path), "-e", json.dumps({"vault_app_greet_password": PASSWORD})]
 

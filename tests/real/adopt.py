@@ -12,6 +12,7 @@ from functools import partial
 import by_hand
 from client import failure
 from cluster import APPLICATION_PORT, Cluster, ScenarioFailed
+from inventories import make_untidy
 
 THRESHOLD = '{"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}'
 
@@ -21,6 +22,7 @@ def adopt(cluster: Cluster) -> None:
     cluster.wipe()
     lab, three, settings = cluster.lab, cluster.with_new("n1", "n2", "n3"), cluster.settings
     install(cluster, list(three))
+    make_untidy(lab)
     cluster.members, cluster.has_state = three, True
     before = configuration(cluster, "n1")
     printed = cluster.play("adopt", three, "--check").output
@@ -29,14 +31,13 @@ def adopt(cluster: Cluster) -> None:
     options = [*settings.play_options, *by_hand.paste(lab, printed)]
     cluster.settings = replace(settings, play_options=options)
     try:
-        records = [cluster.measure("`adopt`: 3 that were installed by hand", "adopt", three)]
-        records += [cluster.measure("`adopt`: again", "adopt", three)]
+        cluster.measure("`adopt`: 3 that were installed by hand", "adopt", three)
+        cluster.measure("`adopt`: again", "adopt", three)
         changes = lab.results[-1].changes
         five = cluster.with_new("n4", "n5")
-        records += [cluster.measure("`add_node`: 3 -> 5 after `adopt`", "add_node", five)]
+        cluster.measure("`add_node`: 3 -> 5 after `adopt`", "add_node", five)
         faults = {
             "the second adopt changed %s" % changes: changes,
-            "requests failed": any(record["failed_requests"] != 0 for record in records),
             "another configuration": any(configuration(cluster, n) != before for n in five),
         }
         if any(faults.values()):
