@@ -8,6 +8,7 @@ import contextlib
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import eviction
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
@@ -161,3 +162,26 @@ def test_a_member_that_does_not_serve_stops_the_play(tmp_path, monkeypatch):
         made.defaults["app_errors"] = "cart"  # from the next start on
         restart(made, "n2", check_path="/cart")
     assert caught.value.kind == "not_serving"
+
+
+def test_the_autoscaler_raises_a_minimum_right_before_the_count_is_lowered(tmp_path, monkeypatch):
+    allow, pending = eviction.Eviction._allow, [TAX]
+
+    def interfering(self, wanted):
+        allow(self, wanted)
+        if pending:
+            made.autoscale("n1", pending.pop(), 3)
+            made.wait(lambda: counts(made)[2] == (3, 3, 3), "the new minimum")
+
+    monkeypatch.setattr(eviction.Eviction, "_allow", interfering)
+    with shop(tmp_path) as made:
+        assert restart(made, "n2")[0] == []
+        assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_surplus_instances_do_not_raise_the_count():
+    five = [*THREE, "n4", "n5"]
+    members = {"peers": frozenset(five), "lifecycle": dict.fromkeys(five, "ON_DUTY")}
+    instances = tuple(Instance(TAX, name, "ACTIVE") for name in five)
+    view = View("n1", instances=instances, targets={TAX: 3}, **members)
+    assert eviction.without_room(view, "n3") == {TAX: 3}

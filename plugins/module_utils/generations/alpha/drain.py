@@ -263,7 +263,7 @@ class Drain:
                 now = seen.targets.get(artifact, 0)
                 if not self._is_member(node):  # nobody can run its instance
                     before = min(before, len(seen.on_duty))
-                if now == counts["to"] != before:  # else something has changed it since
+                if counts["to"] <= now < before:  # else something has set another count since
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
             for artifact, count in wanted.items():  # many starts at once leave stale entries

@@ -48,7 +48,7 @@ def without_room(view: View, node: str) -> dict[str, int]:
         live = {i.node for i in instances if i.state not in GONE}
         free = others - {i.node for i in instances}
         if node in live and len(live) > 1 and artifact in view.targets and not free:
-            found[artifact] = len(live) - 1
+            found[artifact] = min(len(live) - 1, view.targets[artifact])
     return found
 
 
@@ -111,7 +111,12 @@ class Eviction:
             self._allow(counts)
             if counts:
                 self._activate(self.node)
-                self._make_room(counts)
+                try:
+                    self._make_room(counts)
+                except AetherError as error:
+                    if "blueprint minimum" not in error.message:
+                        raise
+                    continue  # the autoscaler has just raised it
             if self._drain(self.node):
                 return
         raise AetherError("not_drained", "No other member stays free for its slices.")
@@ -123,8 +128,9 @@ class Eviction:
         numbers, reasons = wanted_numbers(self.session.last), {}
         for artifact in counts.keys() & numbers.keys():
             count, (wanted, minimum) = counts[artifact], numbers[artifact]
-            first = {"from": min(wanted, self.room), "minimum": minimum}
-            self.lowered[artifact] = {**self.lowered.get(artifact, first), "to": count}
+            first = self.lowered.get(artifact, {"from": wanted, "minimum": minimum})
+            highest = max(first["from"], wanted)  # the autoscaler may have raised it since
+            self.lowered[artifact] = {**first, "from": min(highest, self.room), "to": count}
             if minimum > count:
                 numbers[artifact] = [wanted, count]
                 reasons[artifact] = "The minimum of %s leaves no room for a drain." % artifact
@@ -145,8 +151,8 @@ class Eviction:
                 if routes.keys() - self._routes().keys():
                     raise AetherError("not_drained", LOSES_ROUTES)
             self._republish(shared)
-        except AetherError:
-            for artifact in reversed(done):
+        except AetherError as error:
+            for artifact in reversed(done) if error.kind == "not_drained" else ():
                 self._scale(artifact, counts[artifact] + 1)
             raise
 
