@@ -54,7 +54,7 @@ def how(result, again=False):
         end = "refused, no changes"
     else:
         end = "stopped in %s" % result.phase
-    return "%s: %s" % (result.name, end)
+    return "%s: %s" % ("a play with the lock" if result.name == "inside" else result.name, end)
 
 
 def read(path):

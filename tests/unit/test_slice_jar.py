@@ -134,3 +134,10 @@ def test_a_slice_of_alpha_names_its_factory_only_among_its_classes(tmp_path):
         for name in ("BigCart", "Cart"):
             jar.writestr("META-INF/slice/%s.manifest" % name, text % (name, name, name))
     assert read_slice(path).routes == (Route("GET", "/Cart", "public"),)
+
+
+@pytest.mark.parametrize("folder", ["target", "cart/target", "slices/cart/target"])
+def test_the_root_of_a_maven_project_is_searched(tmp_path, folder):
+    artifact = "org.example:cart:1.0.0"
+    jar = slice_jar(tmp_path / folder / "cart-1.0.0.jar", artifact)
+    assert find_jars([artifact], [tmp_path]) == ({artifact: jar}, [])

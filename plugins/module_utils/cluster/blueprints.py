@@ -85,6 +85,10 @@ def coordinate_findings(text: Any, where: str) -> list[str]:
     """Whether it is no ``group:artifact:version``."""
     if isinstance(text, str) and is_artifact(text):
         return []
+    if text is None:
+        return [
+            "%s is missing. Give group:artifact:version, such as org.example:shop:1.0.0." % where
+        ]
     rule = (
         "%s: %r is not group:artifact:version, such as org.example:my-slice:1.0.0 or 1.0.0-rc1. Use"
         " small letters, digits and '-'. The group has two or more names."

@@ -33,7 +33,7 @@ REFUSALS = {
     "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.yml.",
     # Nodes that must not run
     "not_in_inventory": (
-        "%s is in the peer lists of the running members and not in the inventory. Put it back"
+        "The peer lists of the running members have %s, and the inventory does not. Put each back"
         " into aether_nodes. remove_node.yml removes a member; replace_node.yml replaces one"
         " whose host is gone for good, and full_restart.yml leaves out those that"
         " aether_confirm_dead names."

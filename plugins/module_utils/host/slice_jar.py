@@ -30,6 +30,7 @@ MIGRATION = re.compile(r"schema/(?:([^/]+)/)?([^/]+\.sql)")
 MADE_AT = (2000, 1, 1, 0, 0, 0)  # the same content gives the same file
 # Bytes: what hosts and members send is not trusted. The largest manifest seen has 2 KB.
 LARGEST_TEXT, LARGEST_CONTENT = 2**20, 2**31
+BUILD_FOLDERS = ("target/", "*/target/", "*/*/target/", "*/*/*/target/")  # of a Maven project
 MOST_IN_A_FOLDER = 500  # JARs that are read to find one with an unusual name
 # The method by which the factory of a slice reads a value that is not optional.
 REQUIRED = re.compile(rb"\x01\x00[\x00-\x20]require(String|Int|Long|Double|Boolean|StringList)")
@@ -72,7 +73,7 @@ def find_jars(
 ) -> tuple[dict[str, Path], list[str]]:
     """(artifact -> its JAR, sentences about files that have the name of one and cannot be used).
 
-    A folder may be a Maven repository.
+    A folder may be a Maven repository, or the root of a Maven project.
     """
     named = [path for artifact in artifacts for path in files_of(artifact, folders)]
     paths = named + [p for f in folders for p in sorted(f.glob("*.jar"))[:MOST_IN_A_FOLDER]]
@@ -94,7 +95,8 @@ def find_jars(
 def files_of(artifact: str, folders: Sequence[Path]) -> list[Path]:
     """The files that have the name of its JAR, however they write its version."""
     group, name, _version = artifact.split(":")
-    patterns = ("%s/%s/*/%s-*.jar" % (group.replace(".", "/"), name, name), name + "-*.jar")
+    places = ("%s/%s/*/" % (group.replace(".", "/"), name), "", *BUILD_FOLDERS)
+    patterns = [place + name + "-*.jar" for place in places]
     paths = [p for pattern in patterns for folder in folders for p in sorted(folder.glob(pattern))]
     versions = {path: path.stem.removeprefix(name + "-") for path in paths}
     return [

@@ -74,7 +74,7 @@ def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
         ),
         (
             removed,
-            "%s is in the peer lists, and not in the inventory. Put its host back into the"
+            "The peer lists have %s, and the inventory does not. Put each host back into the"
             " inventory, and remove the member.",
             "remove_node -e aether_remove=%s" % ",".join(removed),
         ),
