@@ -32,6 +32,9 @@ The play `rehearse` tries its JAR in minutes.
 * *failed requests*: of all runs together. A client sent 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. To the product's example
   `pricing-engine`, whose slices call each other, they are POSTs.
+* Rows whose play ends in *pricing-engine* are the scenarios `graceful-...`. They have keepers, and
+  `aether_graceful: true` unless their conditions say otherwise. Then a run with more than 2 failed
+  requests for each member that stops has not ended well.
 * *with retries*: these rows had a client that sent 20 requests a second and tried every member.
   **It hides most failures.** In brackets: requests that one member failed and another one answered.
 * *outage*: the failed requests of an average run, as seconds. A dash: no client asked.
