@@ -58,7 +58,7 @@ def test_everything_that_is_wrong_is_said_at_once():
     blueprint, findings, _ = blueprints.from_toml(text)
     told = "\n".join(findings)
     assert blueprint is None and len(findings) == 6
-    for part in ("id: 'Shop'", "'example:Cart:1'", "instances: is 0", "slices[2].artifact: None", "slices[2].minAvailable: is 3", "org.example:cart is given 2 times"):
+    for part in ("id: 'Shop'", "'example:Cart:1'", "instances: is 0", "slices[2].artifact is missing", "slices[2].minAvailable: is 3", "org.example:cart is given 2 times"):
         assert part in told
 
 

@@ -31,7 +31,7 @@ def test_three_of_five_members_get_nothing_new(tmp_path):
         return run(task, cluster, three, endpoints=cluster.endpoint_list()[:3], **options)
 
     def is_refused(task, **options):
-        with pytest.raises(AetherError, match=r"n4, n5 .*\[not_in_inventory\]"):
+        with pytest.raises(AetherError, match=r"n4, n5, .*\[not_in_inventory\]"):
             with_three(task, **options)
 
     with SimCluster(5) as cluster:
