@@ -175,7 +175,8 @@ deploy:
   aether_jars:
     type: list
     elements: path
-    description: Directories on the controller with the JARs of the slices, also Maven repositories and projects. By default the directory of O(aether_blueprint).
+    description: >-
+      Directories on the controller with the JARs of the slices, also Maven repositories and projects. By default the directory of O(aether_blueprint).
   aether_min_healthy_time:
     type: float
     default: 10
