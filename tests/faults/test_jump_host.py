@@ -131,6 +131,11 @@ class TestOneCluster:
         play(lab, "rolling_restart", THREE, aether_via="n1")
         assert lab.started("n1") != before
 
+    def test_rolling_reboot(self, lab):
+        before = lab.pool.init_pid("n2")
+        play(lab, "rolling_reboot", THREE, "--limit", "n2", aether_graceful=True)
+        assert lab.pool.init_pid("n2") != before and lab.has_state("n2")
+
     def test_upgrade(self, lab):
         lab.jar, before = sandbox.jar("other"), lab.release("n1")
         play(lab, "upgrade", THREE)
