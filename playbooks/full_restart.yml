@@ -22,7 +22,7 @@
   gather_facts: false
   max_fail_percentage: 0
   vars: {aether_change: full_restart}
-  vars_files: vars/anew.yml
+  vars_files: vars/full_restart.yml
   tasks:
     - name: Check that aether_restart_hook is a file
       ansible.builtin.assert:

@@ -21,7 +21,7 @@ from .basics.brevity import brief, brief_progress
 from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
 from .operations.ending import end_with_reader
-from .operations.former_results import of_failure
+from .operations.legacy_results import of_failure
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")

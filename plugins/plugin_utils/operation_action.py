@@ -30,7 +30,7 @@ from ansible.utils.display import Display
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
-from ..module_utils.api.way import OUT_OF_REACH, taking
+from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.run_operation import failure, needs_cluster, run_operation
 from .ansible_compat.connections import delegate, environment_of, runs_on_host, use_pipelining

@@ -11,9 +11,9 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.way_back import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.rollback import (
     Former,
-    plan_way_back,
+    plan_rollback,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch import (
     Scratch,
@@ -41,7 +41,7 @@ def noted(**entries):
 
 def test_former_members_start_in_the_order_of_their_list_and_new_hosts_do_not():
     hosts = noted(n4=(), n3=ENTRIES, n2=ENTRIES, n1=ENTRIES)
-    steps = plan_way_back(hosts, set(hosts) - {"host-n2"})
+    steps = plan_rollback(hosts, set(hosts) - {"host-n2"})
     assert [(s.host, s.earlier) for s in steps] == [("host-n1", ()), ("host-n3", ("n1",))]
     assert {(s.peers, s.entries, s.release) for s in steps} == {(("n1", "n2", "n3"), ENTRIES, "")}
 
@@ -56,7 +56,7 @@ def test_former_members_start_in_the_order_of_their_list_and_new_hosts_do_not():
 )
 def test_there_is_no_way_back_without_a_former_majority(hosts, reason):
     with pytest.raises(AetherError, match=reason):
-        plan_way_back(hosts, hosts)
+        plan_rollback(hosts, hosts)
 
 
 class Failed(Exception):

@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
     Endpoint,
     EndpointTrouble,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.api.way import taking
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.routing import taking
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     runbook_program,

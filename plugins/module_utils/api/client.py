@@ -35,9 +35,9 @@ from ..basics.errors import AetherError, Data
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
+from .routing import Way, current_way
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner
-from .way import Way, current_way
 
 # httpx does without its command line, whose libraries take longer to load than httpx itself.
 sys.modules.setdefault("httpx._main", None)  # type: ignore[arg-type]

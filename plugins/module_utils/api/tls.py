@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from ..basics.errors import AetherError
 from . import minting
 from .endpoints import Endpoint, EndpointTrouble
-from .way import Way, connect_directly
+from .routing import Way, connect_directly
 
 # Texts of OpenSSL and of answers, and their meaning. The first match counts. Alerts come from the
 # node, other texts from this side.

@@ -94,6 +94,6 @@ class Node(Protocol):
     def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
         """The steps that form a former cluster with the files that it had.
 
-        ``steps``: of cluster/way_back.py, with names in their ``entries``. ``used``: all ids that
+        ``steps``: of cluster/rollback.py, with names in their ``entries``. ``used``: all ids that
         a process may have had. Raises AetherError (``no_way_back``).
         """

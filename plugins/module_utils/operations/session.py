@@ -25,7 +25,7 @@ from ..api.deadlines import leave, within
 from ..api.endpoints import parse_endpoints
 from ..api.management.api import Api
 from ..api.node_release import not_operated, refusal_of
-from ..api.way import OUT_OF_REACH
+from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
 from ..basics.times import utc
@@ -35,9 +35,9 @@ from ..cluster.failures import Event, past_their_start
 from ..cluster.look import Look, separate_clusters
 from ..cluster.model import Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
-from .former_results import of_cluster
 from .generation import Generation
 from .history import History
+from .legacy_results import of_cluster
 
 SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0

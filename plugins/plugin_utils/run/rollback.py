@@ -20,7 +20,7 @@ from dataclasses import asdict
 from typing import Any
 
 from ...module_utils.basics.errors import AetherError, Data
-from ...module_utils.cluster.way_back import Former, plan_way_back
+from ...module_utils.cluster.rollback import Former, plan_rollback
 from ...module_utils.generations.nodes import NODES
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables
@@ -98,7 +98,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     left_out = list(filter(None, (known[host].get("aether__back_failure") for host in hosts)))
     plan = first["aether__plan"]["plan"]
     try:
-        steps = [step.as_data() for step in plan_way_back(noted, usable)]
+        steps = [step.as_data() for step in plan_rollback(noted, usable)]
         steps = NODES[noted[steps[0]["host"]].api].once_more(steps, _used_ids(hostvars, plan))
     except AetherError as error:
         return {**found, "obstacle": " ".join([*left_out, error.message])}

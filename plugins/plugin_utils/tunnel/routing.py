@@ -22,7 +22,7 @@ from urllib.parse import quote
 
 from ...module_utils.api.deadlines import not_counted
 from ...module_utils.api.endpoints import EndpointTrouble
-from ...module_utils.api.way import OUT_OF_REACH, connect_directly
+from ...module_utils.api.routing import OUT_OF_REACH, connect_directly
 from .relay import Lost, Relay
 
 # Seconds.
@@ -101,7 +101,7 @@ class Tried(NamedTuple):
 
 
 class Way:
-    """The way of one task (module_utils/api/way.py). ``say``: prints a line."""
+    """The way of one task (module_utils/api/routing.py). ``say``: prints a line."""
 
     def __init__(self, hosts: Hosts, notes: Notes, say: Callable[[str], None]):
         self._hosts, self._notes, self._say = hosts, notes, say

@@ -34,7 +34,7 @@ from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY
 from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ...operations.session import Session, common_result
-from ...operations.through import ask, key_refusals, write_through
+from ...operations.via_leader import ask, key_refusals, write_through
 from .host_notes import HostNotes
 from .intents import Intents
 from .missing_instances import align_blueprints

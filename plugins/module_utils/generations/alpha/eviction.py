@@ -24,7 +24,7 @@ from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
 from ...operations.members.traffic import Mark
 from ...operations.session import Session
-from ...operations.through import ask, ask_members, write_through
+from ...operations.via_leader import ask, ask_members, write_through
 from .api import v1
 from .drain import OFF_DUTY, PATIENCE, PER_SLICE, intents_of
 from .missing_instances import align_blueprints, apply_again

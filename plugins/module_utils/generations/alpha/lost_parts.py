@@ -13,7 +13,7 @@ from ...cluster.placement import given_up, wanted_numbers
 from ...operations.applications.jars import upload_through
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
-from ...operations.through import key_refusals
+from ...operations.via_leader import key_refusals
 from .missing_instances import apply_again, downgraded, start_missing
 
 # Seconds until lost parts are applied again: first, and at most.

@@ -21,7 +21,7 @@ from ...cluster.succession import former_versions
 from ...operations.applications.races import keep_from_removal
 from ...operations.applications.released import former_blueprint, kept_file, read_documents
 from ...operations.session import Session
-from ...operations.through import write_through
+from ...operations.via_leader import write_through
 
 
 def start_missing(session: Session, look: Look) -> list[str]:

@@ -40,7 +40,7 @@ from ...operations.members.start import verify_start
 from ...operations.members.traffic import Mark
 from ...operations.members.trial import application_of, try_out
 from ...operations.session import Session, common_result
-from ...operations.through import write_through
+from ...operations.via_leader import write_through
 from . import drain
 from .api import v1
 from .changes import check_step

@@ -16,7 +16,7 @@ from ...cluster.model import Trouble, View
 from ...host.booting import is_locked
 from ...operations.session import Session
 from ...operations.state.upkeep import RENEWAL, KeeperHost, log
-from ...operations.through import accepts_writes
+from ...operations.via_leader import accepts_writes
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1

@@ -17,7 +17,7 @@ from ...cluster.placement import only_host_of
 from ...cluster.refusals import found
 from ...operations.members.quorum_check import refuse_strangers
 from ...operations.session import Session, common_result
-from ...operations.through import bad_input, refused, write_through
+from ...operations.via_leader import bad_input, refused, write_through
 from .api import rc4
 from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, Seats

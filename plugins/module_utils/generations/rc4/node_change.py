@@ -28,13 +28,13 @@ from ...operations.members.hosts import migrating
 from ...operations.members.start import verify_start
 from ...operations.members.trial import application_of, try_out
 from ...operations.session import Session, common_result
-from ...operations.through import write_through
+from ...operations.via_leader import write_through
 from .api import rc4
 from .drain import send_drain
 from .planner import Step
 from .refusals import ANEW, never_ends, refusal
+from .replacement_check import Turn, turn_of
 from .seats import DONE, KEPT_BOTH, ROLLED_BACK, Seats
-from .turn import Turn, turn_of
 
 # Seconds. The product tries a new node for 30 s before the next one may come.
 TURN_TIMEOUT = 90.0

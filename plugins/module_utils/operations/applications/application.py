@@ -15,7 +15,7 @@ from ...cluster.migrations import COMPLETED, FAILED, UNFINISHED
 from ...cluster.report import WIDTH, columns
 from ...cluster.slice_table import slice_table
 from ..session import Session, common_result
-from ..through import ask, bad_input, key_refusals, nobody_answers, refused, write_through
+from ..via_leader import ask, bad_input, key_refusals, nobody_answers, refused, write_through
 from .migrate import UNKNOWN, wait_for, why_failed
 from .released import Record, read_documents
 

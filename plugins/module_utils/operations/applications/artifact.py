@@ -16,7 +16,7 @@ from ...basics.options import options, required
 from ...cluster.blueprints import coordinate_findings
 from ...cluster.refusals import unsafe_to_write
 from ..session import Session, common_result
-from ..through import bad_input, failing_with, key_refusals, refused
+from ..via_leader import bad_input, failing_with, key_refusals, refused
 from .jars import Jars, sha1_of, unlisted_members
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play

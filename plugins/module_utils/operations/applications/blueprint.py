@@ -47,7 +47,7 @@ from ...cluster.slice_plan import (
     too_few,
 )
 from ..session import Session, common_result
-from ..through import (
+from ..via_leader import (
     ask,
     bad_input,
     failing_with,
@@ -57,6 +57,7 @@ from ..through import (
 )
 from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed
 from .jars import Jars, unlisted_members
+from .messages import continued, listed, outcome, refused, still_unloading
 from .races import keep_from_removal
 from .released import (
     Record,
@@ -66,7 +67,6 @@ from .released import (
     read_documents,
 )
 from .runbook_program import scale_with_program
-from .words import continued, listed, outcome, refused, still_unloading
 
 SLICE_SPEC = {
     **required(artifact="str"),

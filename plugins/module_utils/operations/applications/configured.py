@@ -17,7 +17,7 @@ from ...basics.text_files import toml
 from ...cluster.needs import MemberSettings, settings_in
 from ...host.configuration import values
 from ..session import Session
-from ..through import able, ask, ask_members
+from ..via_leader import able, ask, ask_members
 
 Values = Mapping[str, str]  # by names such as app-http.port
 DEFAULTS = {"app-http.security_mode": "api-key"}  # of 1.0.0-rc4

@@ -18,15 +18,15 @@ from ...cluster.failures import BEGUN
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short, some
 from ..session import Session
-from ..through import failing_with, refused
+from ..via_leader import failing_with, refused
 from . import stand_in
 from .blueprint import once_more, restore
 from .check import Check
 from .jars import Jars
+from .messages import change_lines, once_each
 from .migrate import migrate
 from .release import PREDICTIONS, Release
 from .released import Former, Record, former_blueprint, renamed, rolled_back
-from .words import change_lines, once_each
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task

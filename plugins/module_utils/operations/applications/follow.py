@@ -23,10 +23,10 @@ from ...cluster.placement import GIVEN_UP_AFTER, left_alone
 from ...cluster.report import short, some
 from ...cluster.slice_plan import SlicePlan, has_minimum, minimums, shows
 from ..session import Session
-from ..through import write_through
+from ..via_leader import write_through
+from .messages import continued, listed
 from .new_events import NewEvents
 from .races import MOST_TRIES, TRIES_IN_AN_OUTAGE, Races, faults_in
-from .words import continued, listed
 
 # Seconds after which a change that no member shows counts as rejected. Accepted ones showed in 1.4.
 NOT_TAKEN_AFTER = 10.0

@@ -35,7 +35,7 @@ from ...host.disk import Answers
 from ...host.jar_folder import JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
 from ..session import Session
-from ..through import able, ask, ask_members, refused, write_through
+from ..via_leader import able, ask, ask_members, refused, write_through
 from .configured import repositories
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones

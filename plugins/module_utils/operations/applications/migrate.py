@@ -18,7 +18,7 @@ from ...basics.waiting import Lasting, Polled
 from ...cluster.migrations import COMPLETED, FAILED, Schema
 from ...host.slice_jar import BLUEPRINT, BlueprintJar, with_entry
 from ..session import Session
-from ..through import ask, write_through
+from ..via_leader import ask, write_through
 from .release import Release
 from .released import renamed
 

@@ -16,7 +16,7 @@ from ...basics.errors import AetherError
 from ...basics.waiting import Lasting
 from ...cluster.failures import BEGUN, Event, lasting_failures
 from ..session import Session
-from ..through import write_through
+from ..via_leader import write_through
 
 MOST_TRIES = 5  # how often a blueprint is applied
 # The same, while the version that it has replaced is gone. Such a try starts only what is missing,

@@ -31,12 +31,12 @@ from ...host.slice_jar import (
     read_slice,
 )
 from ..session import Session
-from ..through import ask, bad_input
+from ..via_leader import ask, bad_input
 from .blueprint import ARGUMENT_SPEC, Change
 from .configured import member_settings
 from .jars import Jars, sha1_of, unlisted_members
+from .messages import refused
 from .released import read_documents
-from .words import refused
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
 PREDICTIONS = (

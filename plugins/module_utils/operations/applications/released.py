@@ -22,7 +22,7 @@ from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
 from ...cluster.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
 from ..session import Session
-from ..through import ask, write_through
+from ..via_leader import ask, write_through
 
 UNJUDGED_FOR = 86400  # seconds
 LONGEST = 300  # characters of an outcome

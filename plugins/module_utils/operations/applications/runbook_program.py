@@ -13,12 +13,12 @@ from contextlib import contextmanager, suppress
 from urllib.parse import urlsplit
 
 from ...api.endpoints import EndpointTrouble
-from ...api.way import Way
+from ...api.routing import Way
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Polled
 from ...host.relay import CHUNK, in_background
 from ..session import Session
-from ..through import able
+from ..via_leader import able
 
 ENDS_WITHIN = 30.0  # seconds
 SHOWS_AFTER = 3.0  # seconds to find out whether a command that failed was applied anyway

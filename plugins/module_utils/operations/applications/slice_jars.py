@@ -18,7 +18,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...cluster.look import Look
 from ..session import Session, common_result
-from ..through import refused
+from ..via_leader import refused
 from .jars import Jars
 
 ARGUMENT_SPEC: Data = {}

@@ -20,9 +20,9 @@ from ...cluster.look import Look
 from ...cluster.membership import held_by, missing_in, unseen_by, why_no_member
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import only_host_of
-from ..former_results import of_node
+from ..legacy_results import of_node
 from ..session import Session
-from ..through import write_through
+from ..via_leader import write_through
 
 # Seconds if the task does not say; more than any measured start needed (docs/product.md 7).
 SYNC_TIMEOUT = 60.0

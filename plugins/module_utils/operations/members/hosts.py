@@ -28,7 +28,7 @@ from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
 from .comparison import listed as running_peers
 from .comparison import release_of
-from .going_on import with_trial
+from .resume import with_trial
 
 Host = Mapping[str, Any]
 

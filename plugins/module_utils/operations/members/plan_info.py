@@ -22,15 +22,14 @@ from ...cluster.model import View
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...host.config_rules import KEY_ROLES
-from ..former_results import of_plan
 from ..generation import Generation
+from ..legacy_results import of_plan
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
-from ..through import key_refusals, refused
+from ..via_leader import key_refusals, refused
 from .adopting import as_they_run, for_adoption, to_adopt
 from .compared_plan import with_comparison
 from .dead_nodes import without_dead
-from .going_on import restart_began, seconds_since
 from .hosts import (
     UPGRADES,
     Host,
@@ -45,6 +44,7 @@ from .hosts import (
     with_hosts,
 )
 from .other_releases import later_releases, other_releases
+from .resume import restart_began, seconds_since
 from .traffic import effect_on_clients
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]

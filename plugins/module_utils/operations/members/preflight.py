@@ -16,7 +16,7 @@ from ...basics.options import options
 from ...host.config_rules import KEY_ROLES
 from ...host.preflight import check_hosts, lines
 from ..session import Session
-from ..through import key_refusals
+from ..via_leader import key_refusals
 
 ARGUMENT_SPEC: Data = {
     **options("dict", hosts=[]),

@@ -18,7 +18,7 @@ from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ..session import Session, common_result
-from ..through import accepts_writes
+from ..via_leader import accepts_writes
 
 ARGUMENT_SPEC = options(
     require=("majority", "complete"),

@@ -13,7 +13,7 @@ from __future__ import annotations
 from ...api.client import EndpointTrouble
 from ...api.deadlines import within
 from ..session import Session
-from ..through import ask_members
+from ..via_leader import ask_members
 
 QUESTION_TIMEOUT = 1.0  # seconds; a health check waits for the answer
 HANGS = "the node does not answer"

@@ -26,7 +26,7 @@ from ..applications.configured import member_settings
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
-from ..through import able
+from ..via_leader import able
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.

@@ -9,7 +9,7 @@ from __future__ import annotations
 from ...basics.errors import Data
 from ...basics.waiting import Polled
 from ..state import settings, state, threshold
-from ..through import able, ask
+from ..via_leader import able, ask
 from .cluster import ScratchCluster
 from .rows import Row, expect
 

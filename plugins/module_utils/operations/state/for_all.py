@@ -17,7 +17,7 @@ from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.refusals import unsafe_to_write
 from ...host.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
-from ..through import (
+from ..via_leader import (
     able,
     ask,
     ask_members,

@@ -18,7 +18,7 @@ from pathlib import Path
 from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
 from ...saving import restart_journal, saved
-from ..former_results import of_cluster
+from ..legacy_results import of_cluster
 from ..session import Session
 from .gathered import Gathered
 

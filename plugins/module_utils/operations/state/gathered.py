@@ -36,7 +36,7 @@ from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
-from ..through import ask_each, ask_members
+from ..via_leader import ask_each, ask_members
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
 # The codes of what a saved state may lack if the user allows it.

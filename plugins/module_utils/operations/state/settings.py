@@ -18,7 +18,7 @@ from ...basics.errors import Data, Options
 from ...basics.options import options
 from ...host.configuration import is_hidden
 from ..session import Session
-from ..through import bad_input
+from ..via_leader import bad_input
 from .for_all import HIDDEN, SPEC, Shown, set_for_all
 
 ARGUMENT_SPEC = {

@@ -40,7 +40,7 @@ from ..applications.jars import Jars, unlisted_members
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
 from ..session import Session
-from ..through import able, ask, failing_with, key_refusals, refused, write_through
+from ..via_leader import able, ask, failing_with, key_refusals, refused, write_through
 from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances

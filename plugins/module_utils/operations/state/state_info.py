@@ -15,7 +15,7 @@ from ...basics.options import options
 from ...saving import restart_journal, saved
 from ..members.hosts import generation_to_start
 from ..session import Session
-from ..through import refused
+from ..via_leader import refused
 from . import full_restart
 from .gathered import Gathered, check
 from .restorable import not_restorable

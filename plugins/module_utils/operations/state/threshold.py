@@ -14,7 +14,7 @@ from ...basics.errors import Data, Options
 from ...basics.options import options, required
 from ...cluster.load import THRESHOLDS
 from ..session import Session
-from ..through import bad_input
+from ..via_leader import bad_input
 from .for_all import SPEC, Shown, set_for_all
 
 ARGUMENT_SPEC = {

@@ -13,9 +13,9 @@ from ...basics.errors import Data
 from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import short
-from ..former_results import of_cluster
+from ..legacy_results import of_cluster
 from ..session import Session, cluster_data
-from ..through import ask_each, ask_members
+from ..via_leader import ask_each, ask_members
 
 SUBSETS = (
     *("members", "lifecycle", "slices", "blueprints", "metrics", "thresholds", "alerts"),

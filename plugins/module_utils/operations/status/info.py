@@ -31,7 +31,7 @@ from ...saving.keepers import ask_keepers, sentence
 from ..members.comparison import Comparison, compare, play_for
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
-from ..through import failing_with
+from ..via_leader import failing_with
 from .attention import RELEASE, ToFix, attention_lines, needs_attention, of_slices
 from .compared_hosts import not_compared, with_hosts
 from .document import SUBSETS, gather

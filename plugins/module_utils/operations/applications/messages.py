@@ -19,7 +19,7 @@ from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base, is_artifact
 from ...cluster.report import columns, short, some
 from ...cluster.slice_plan import SlicePlan
-from .. import through
+from .. import via_leader
 
 OFTEN = 3  # from so many times on, a group is said once
 
@@ -27,10 +27,12 @@ OFTEN = 3  # from so many times on, a group is said once
 def refused(refusals: Sequence[Finding]) -> AetherError:
     """One error with a line for each reason."""
     lines = ["- " + explain([finding]) for finding in _merged(refusals)]
-    error = through.refused(refusals)
+    error = via_leader.refused(refusals)
     if len(refusals) == 1:
         return error
-    return AetherError(error.kind, "\n".join([through.REFUSED, *group_once(lines)]), **error.data)
+    return AetherError(
+        error.kind, "\n".join([via_leader.REFUSED, *group_once(lines)]), **error.data
+    )
 
 
 def listed(head: str, reasons: Sequence[str]) -> str:

@@ -60,7 +60,7 @@
         aether__back_failure: "{{ inventory_hostname }}: {{ ansible_failed_result.msg }}"
 
 - name: Form the former cluster
-  ansible.builtin.include_tasks: form_former.yml
+  ansible.builtin.include_tasks: bootstrap_previous.yml
   loop: "{{ range(1, aether__back.tries + 1) | list }}"
   loop_control: {loop_var: aether__try}
 

@@ -16,7 +16,7 @@
       when: aether__try > 1
 
     - name: Start the former members, one at a time
-      ansible.builtin.include_tasks: start_former.yml
+      ansible.builtin.include_tasks: start_previous.yml
       loop: "{{ aether__back.steps | list }}"
       loop_control: {loop_var: aether__starting}
 

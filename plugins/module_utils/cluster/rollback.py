@@ -39,7 +39,7 @@ class Former:
         return int(self.entries[self.peers.index(self.node)].rpartition(":")[2])
 
 
-def plan_way_back(noted: Mapping[str, Former], usable: Collection[str]) -> list[Step]:
+def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[Step]:
     """The starts, in the order of the former peer list.
 
     ``noted``: by host. ``usable``: the hosts that have not failed on the way back.
