@@ -110,7 +110,7 @@ full_restart:
     type: list
     elements: path
     default: []
-    description: Files on the controller with the cluster's blueprints, as they were applied; without one what it has besides its slices cannot be put back.
+    description: Files on the controller with the cluster's blueprints, as they were applied; without one what it has besides its slices cannot be restored.
   aether_overrides:
     type: dict
     default: {}
@@ -125,12 +125,12 @@ full_restart:
   aether_scratch_node:
     type: bool
     default: true
-    description: Whether a scratch node must start on each host with the new release and configuration, before a full restart stops a node,
+    description: Whether a scratch node must start on each host with the new JAR and configuration, before a full restart stops a node,
       and before a member of 1.0.0-rc4 is replaced.
   aether_go_back:
     type: bool
     default: true
-    description: Whether the former release and configuration come back, with the state, when a full restart fails.
+    description: Whether to roll back the Aether version, configuration and state when a full restart fails.
   aether_tls_before:
     type: bool
     description: Whether the nodes speak TLS now, where a full restart changes it; by default O(aether_tls).
@@ -180,7 +180,7 @@ deploy:
   aether_min_healthy_time:
     type: float
     default: 10
-    description: Seconds for which a new version must answer as well as the former one.
+    description: Seconds for which a new version must answer as well as the previous one.
   aether_healthy_deadline:
     type: float
     default: 60
@@ -192,23 +192,23 @@ deploy:
   aether_auto_revert:
     type: bool
     default: true
-    description: Whether the former version comes back if the new one is bad.
+    description: Whether to roll back a failed deployment.
   aether_stand_in:
     type: bool
     default: true
-    description: Whether a copy of the former version serves while the new one replaces it, so that hardly any request fails.
+    description: Whether a copy of the previous version serves while the new one replaces it, so that hardly any request fails.
   aether_release_file:
     type: path
-    description: A file on the controller that gets the outcome as JSON, also of a release that failed.
+    description: A file on the controller that gets the outcome as JSON, also of a failed deployment.
   aether_migration_timeout:
     type: float
     default: 600
-    description: Seconds that migrations of databases may take. The former version serves meanwhile.
+    description: Seconds that migrations of databases may take. The previous version serves meanwhile.
   aether_allow_closed_routes:
     aliases: [allow_closed_routes]
     type: bool
     default: false
-    description: Whether routes may be released that the application's port closes to their users, or opens to everybody.
+    description: Whether routes may be deployed that the application's port closes to their users, or opens to everybody.
   aether_deploy_allow:
     type: list
     elements: str
@@ -256,7 +256,7 @@ scale_slices:
     aliases: [rollback_on_failure]
     type: bool
     default: false
-    description: Whether the count or blueprint from before is put back when an instance fails or the time is over.
+    description: Whether the count or blueprint from before is restored when an instance fails or the time is over.
   aether_scale_timeout:
     type: float
     default: 60

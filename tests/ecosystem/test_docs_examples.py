@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -122,13 +123,20 @@ def on_this_machine(task):
     return {"name": task["name"], **HOST_PART[replaced.pop()]} if replaced else task
 
 
+def example(name):
+    """A file of the examples, or the play that README says to save under this name."""
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    shown = re.search(r"(?s)Save this as `%s`.*?```yaml(.*?)```" % name, readme)
+    return shown[1] if shown else (EXAMPLES / name).read_text(encoding="utf-8")
+
+
 def run(name, folder, cluster, systemd, *arguments):
     """What ansible-playbook prints; it has to end well."""
     hosts = {node: host(folder, cluster, systemd, node) for node in cluster.ids}
     (folder / "data").mkdir(exist_ok=True)
     variables = {"aether_lock_path": str(folder / "lock"), "aether_data_dir": str(folder / "data"), "aether_user": "root"}
     (folder / "inventory.json").write_text(json.dumps({"aether_nodes": {"hosts": hosts, "vars": variables}}), encoding="utf-8")
-    plays = yaml.safe_load((EXAMPLES / name).read_text(encoding="utf-8"))
+    plays = yaml.safe_load(example(name))
     for play in plays:
         if "tasks" in play:
             play["tasks"] = [on_this_machine(task) for task in play["tasks"]]
@@ -166,3 +174,11 @@ def test_a_report(cluster, systemd, tmp_path):
     run("report.yml", tmp_path, cluster, systemd)
     report = (tmp_path / "report.txt").read_text(encoding="utf-8")
     assert report.startswith("The cluster needs attention.") and "n3" in report and "can lose 0" in report
+
+
+def test_the_play_of_readme_runs_on_a_new_cluster_and_with_a_slice(cluster, systemd, tmp_path):
+    assert "MEMBER" in run("drain.yml", tmp_path, cluster, systemd)
+    cluster.request("POST", "n1", "/api/blueprint", SHOP)
+    run("drain.yml", tmp_path, cluster, systemd, "-e", "slice=org.example:cart:1.0.0")
+    (cart,) = cluster.get("n2", "/api/slices")["slices"]
+    assert sorted(i["nodeId"] for i in cart["instances"]) == ["n1", "n3"]

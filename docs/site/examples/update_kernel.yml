@@ -15,6 +15,11 @@
   roles:
     - role: pragmatica.aether.aether_lock
   tasks:
+    - name: Refuse Aether 1.0.0-rc4, where a drain cannot be undone
+      pragmatica.aether.aether_info:
+      register: cluster
+      failed_when: cluster is failed or cluster.api == 'rc4'
+
     - name: Update the packages
       ansible.builtin.apt:
         update_cache: true
@@ -52,11 +57,11 @@
         stable_for: "{{ observe_seconds }}"
       when: not ansible_check_mode
 
-- name: Return the cluster's lock
+- name: Release the cluster's lock
   hosts: aether_nodes
   gather_facts: false
   tasks:
-    - name: Return the cluster's lock
+    - name: Release the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml

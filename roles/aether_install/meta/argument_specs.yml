@@ -4,9 +4,9 @@
 ---
 argument_specs:
   main:
-    short_description: Install a verified release beside the earlier ones
+    short_description: Install a verified Aether version beside the earlier ones
     description:
-      - A running node is not affected. After a crash it starts the same release again.
+      - A running node is not affected. After a crash it starts the same version again.
       - Role C(aether_step) moves the link C(current) when it starts or restarts the node.
     options:
       aether_jar:
@@ -29,7 +29,7 @@ argument_specs:
       aether_keep_releases:
         type: int
         default: 3
-        description: How many releases stay on a host. The current and the wanted one always stay.
+        description: How many Aether versions stay on a host. The current and the wanted one always stay.
       aether_java:
         type: str
         default: java
@@ -39,7 +39,7 @@ argument_specs:
       aether_java_version:
         type: int
         default: 25
-        description: The lowest major version of Java that the release runs on.
+        description: The lowest major version of Java that Aether runs on.
       aether_java_install:
         type: bool
         default: true
@@ -75,7 +75,7 @@ argument_specs:
   verify:
     short_description: Verify the JAR on the controller
     description:
-      - For plays that refuse a wrong JAR before they begin. No host is changed. Sets C(aether__wanted_release) to the name of the release.
+      - For plays that refuse a wrong JAR before they begin. No host is changed. Sets C(aether__wanted_release) to the name of its folder in C(releases/).
     options:
       aether_jar:
         type: str

@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Install a verified release beside the earlier ones
+  description: Install a verified Aether version beside the earlier ones

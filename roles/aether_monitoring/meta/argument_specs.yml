@@ -55,7 +55,7 @@ argument_specs:
         type: float
         default: 4
         description: >-
-          Seconds that a look at the cluster may take, at most half of O(aether_monitoring_interval). A member that has not answered then counts as hanging.
+          Seconds that a status poll may take, at most half of O(aether_monitoring_interval). A member that has not answered then counts as hanging.
       aether_monitoring_cluster:
         type: str
         default: aether

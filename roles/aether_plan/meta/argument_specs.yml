@@ -7,7 +7,7 @@ argument_specs:
     short_description: Part of the plays that change members - plan the change and prepare the hosts
     description:
       - Looks at the hosts and the cluster, takes the cluster's lock, shows the ordered steps with the reason for each, and refuses harmful changes.
-      - Then installs the release and the secrets on the hosts that have a step. No running node is touched, except one that is replaced.
+      - Then installs Aether and the secrets on the hosts that have a step. No running node is touched, except one that is replaced.
     options:
       aether_change:
         type: str
@@ -67,7 +67,7 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          A release that the hosts still have: the first 12 digits of its checksum, which are the name of its folder in C(releases/). It is used instead of
+          An Aether version still on the hosts: the first 12 digits of its checksum, which are the name of its folder in C(releases/). It is used instead of
           the JAR in the inventory, so you can go back to it.
       aether_since:
         type: str
@@ -76,13 +76,13 @@ argument_specs:
       aether_trial_seconds:
         type: float
         description: >-
-          The first member that restarts is watched for so many seconds. If it is worse than the others, it gets its former release and configuration
+          The first member that restarts is watched for so many seconds. If it is worse than the others, it gets its previous version and configuration
           back, and the play stops. By default 60 for an upgrade, and 0 for other changes.
       aether_window:
         type: str
         description: >-
           When members may be changed every day, such as C(22:00-04:00) or C(22:00-04:00 Europe/Berlin). Without a name the time zone is the controller's.
-          At its end the run stops before the next member, and the same command goes on when the window is open again.
+          At its end the run stops before the next member, and the same command resumes when the window is open again.
       aether_pause:
         type: str
         description: Seconds to wait between two members, or C(key) to wait for the enter key.

@@ -18,12 +18,12 @@ argument_specs:
       aether_disk_mb:
         type: int
         default: 1024
-        description: MB that must be free for releases and data.
+        description: MB that must be free for Aether and its data.
       aether_cluster_protocol:
         type: str
         default: quic
         choices: [quic, tcp]
-        description: The protocol between the nodes. C(tcp) is for releases before QUIC.
+        description: The protocol between the nodes. C(tcp) is for Aether versions before QUIC.
       aether_preflight_accept:
         type: list
         elements: str
@@ -80,7 +80,7 @@ argument_specs:
       aether_java_version:
         type: int
         default: 25
-        description: The lowest major version of Java that the release runs on.
+        description: The lowest major version of Java that Aether runs on.
       aether_java_install:
         type: bool
         default: true

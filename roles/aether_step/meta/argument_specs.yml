@@ -154,7 +154,7 @@ argument_specs:
         elements: str
         choices: [majority, only_instance, deployment, unhealthy, unsound, unsettled, no_room]
         default: []
-        description: Refusals of a drain to override. V(unsound) is the former name of V(unhealthy).
+        description: Refusals of a drain to override. V(unsound) is the old name of V(unhealthy).
       aether_drain_timeout:
         type: float
         description: Seconds for each step of a drain; by default 30, and 5 for each slice.
