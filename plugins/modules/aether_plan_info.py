@@ -218,6 +218,7 @@ plan:
     - C(steps) in their order, each with C(number), C(host), C(node), C(action), C(reason), the C(peers) that the node starts with, and in C(play) the number
       of the play that does it.
     - C(summary), the plan as numbered sentences; C(notes); C(refusals), each with C(code), C(sentence) and the C(option) that overrides it.
+    - C(remaining), those notes that still hold after the last step.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
     - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,

@@ -11,6 +11,7 @@ import re
 import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.adopt.adoption import Adoption
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
@@ -206,7 +207,7 @@ def test_the_step_leaves_no_former_line_and_no_overruling_drop_in():
 
 def test_a_slice_whose_jar_no_host_has_is_refused():
     nodes = {"n1": node(), "n2": node("n2", jars=["org/shop/cart/1.0/cart-1.0.jar"])}
-    members = list(adoption(nodes).members().values())
+    members = [Host(adoption=runs) for runs in adoption(nodes).members().values()]
     lost = adopting.lost_jars(["org.shop:cart:1.0", "org.shop:pay:1.0"], members)
     assert [finding.sentence.split()[0] for finding in lost] == ["org.shop:pay:1.0"]
 

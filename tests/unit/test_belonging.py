@@ -7,7 +7,10 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import strangers
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    plan_checks,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.old_host import wrong_old_host
 
 HERE = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090", "n3:10.0.0.3:8090"]
@@ -77,4 +80,4 @@ def hosts(*lists, active=True):
     ],
 )
 def test_a_plan_knows_nodes_of_another_cluster(known, strange):
-    assert strangers(known) == strange
+    assert plan_checks.strangers(read_hosts(known)) == strange

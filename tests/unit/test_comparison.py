@@ -5,11 +5,13 @@
 """What runs on a host, compared with the inventory: in status, in a plan, and before a restart."""
 
 import shlex
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Plan
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host, read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
@@ -204,7 +206,8 @@ def test_most_members_at_former_addresses_need_a_full_restart(shop):
 def test_a_list_without_ids_shows_a_former_address_too(shop):
     first, second, _third = hosts = list(shop.hosts.values())
     first["seen"].update(command=[], peers=[second["socket"], "127.0.0.9:8090"])
-    assert comparison.former_addresses(first, hosts) == {"n3": "127.0.0.9:8090"}
+    hosts = read_hosts(hosts)
+    assert comparison.former_addresses(hosts[0], hosts) == {"n3": "127.0.0.9:8090"}
 
 
 # --- drop-ins, and changes that no restart has followed
@@ -269,14 +272,28 @@ def test_the_release_that_runs_counts(shop, link):
 
 def test_the_release_of_a_host_that_has_left_is_of_no_concern(shop):
     shop.seen("n3").update(release=OLDER, running_jar="")
-    hosts = list(shop.hosts.values())
+    hosts = read_hosts(shop.hosts.values())
     with Session(parameters(info, endpoints=shop.cluster.endpoint_list())) as asking:
         for removed, has_note in ((), True), (["n3"], False):
-            plan, _more = compared_plan.with_comparison(
-                asking, asking.look(), hosts, Plan("remove"), removed
-            )
-            assert ("[other_release]" in str(plan.notes)) == has_note
-    assert not list(comparison.differences({**hosts[2], "retired": True}, hosts, 0))
+            want = Want("remove", removed)
+            found = compared_plan.drift(asking, asking.look(), want, hosts, (), False)
+            assert ("[other_release]" in str(found.remaining)) == has_note
+    assert not list(comparison.differences(replace(hosts[2], retired=True), hosts, 0))
+
+
+def test_status_names_full_disks_once(shop):
+    for name, free in ("n1", 0), ("n2", 5000), ("n3", 12):
+        shop.seen(name)["machine"] = {"cores": 2, "memory_mb": 2000, "disk_mb": free}
+    ((sentence, _play),) = shop.attention()
+    assert sentence.startswith("n1, n3: the disk of aether_data_dir has less than 100 MB free.")
+
+
+def test_only_what_the_play_leaves_remains_for_its_end(shop):
+    shop.file("n2").unlink()
+    shop.seen("n3")["enabled"] = False
+    plan = shop.plan("start")
+    copies, at_boot = plan["notes"]
+    assert "This play copies it." in copies and plan["remaining"] == [at_boot]
 
 
 def test_site_copies_a_missing_jar(shop):
@@ -357,4 +374,4 @@ def test_a_variable_that_cannot_be_used_does_not_end_status():
     seen = {"active": True, **as_written("n1", ["n1:h:1"], {})}
     hosts = {"n1": {"aether__host": seen}, "n2": {"aether__host": seen, "aether_gc": "none"}}
     good, bad = for_status(inventory(hosts))
-    assert comparison.is_compared(good) and "cannot be used" in bad["not_seen"]
+    assert Host.from_data(good).is_compared and "cannot be used" in bad["not_seen"]

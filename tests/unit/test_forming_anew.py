@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import with_identity
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
     interrupted,
@@ -95,7 +96,7 @@ def test_new_hosts_do_not_hide_that_most_members_were_stopped(stopped, expected)
     for name in stopped:
         seen[name]["full_restart"] = "aether-1"
     hosts = [{"host": name, "seen": seen[name], "retired": False} for name in FIVE]
-    assert bool(interrupted(hosts)) is expected
+    assert bool(interrupted(read_hosts(hosts))) is expected
 
 
 @pytest.mark.parametrize("generation, at_once", [("alpha", 1), ("rc4", 5)])

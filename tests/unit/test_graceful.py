@@ -7,6 +7,7 @@
 import contextlib
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import eviction
@@ -185,3 +186,16 @@ def test_surplus_instances_do_not_raise_the_count():
     instances = tuple(Instance(TAX, name, "ACTIVE") for name in five)
     view = View("n1", instances=instances, targets={TAX: 3}, **members)
     assert eviction.without_room(view, "n3") == {TAX: 3}
+
+
+def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
+    def unreadable(*_asked):
+        raise EndpointTrouble("hanging", "no answer")
+
+    monkeypatch.setattr(traffic, "SERVES_WITHIN", 0.5)
+    monkeypatch.setattr(eviction.v1, "served_routes", unreadable)
+    monkeypatch.setattr(eviction.v1, "route_hosts", unreadable)
+    said = []
+    with shop(tmp_path) as made, pytest.raises(AetherError, match="its routes cannot be read"):
+        restart(made, "n2", say=said.append)
+    assert any("No other member tells its routes" in line for line in said)

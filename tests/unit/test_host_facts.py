@@ -64,7 +64,7 @@ def test_nodes_that_stay_in_the_peer_lists_come_last():
     hostvars = {"n1": {"aether__host": SHOWN}, "old": {"aether_node_id": "n9"}}
     groups = {"aether_nodes": ["n1"], "aether_retired": ["old"]}
     n1, old = for_plan(inventory(hostvars, **groups))
-    assert (n1["retired"], old["retired"], old["id"], old["seen"]) == (False, True, "n9", {})
+    assert (n1["retired"], old["retired"], old["id"]) == (False, True, "n9")
 
 
 def test_the_wanted_release_is_the_beginning_of_the_jars_checksum(tmp_path):

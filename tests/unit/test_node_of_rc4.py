@@ -12,6 +12,7 @@ import subprocess
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import (
     peers_of,
@@ -122,7 +123,8 @@ def test_a_node_with_the_shared_storage_root_of_version_0_5_needs_no_restart():
     command = [word for word in wanted if not word.startswith(new)]
     command.insert(1, "-Daether.storage.defaultRoot=/var/lib/aether/storage")
     seen = {"command": command, "peers": ENTRIES, "release": "", "changed_since_start": []}
-    assert not list(comparison.not_applied({"seen": seen, "wanted": {"arguments": wanted[1:]}}))
+    host = Host.from_data({"seen": seen, "wanted": {"arguments": wanted[1:]}})
+    assert not list(comparison.not_applied(host))
 
 
 def test_systemd_never_starts_it_by_itself():

@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, service
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import installed
@@ -159,7 +160,7 @@ def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refuse
     seen = {"active": active, "jar_releases": {"aaa": ALPHA, "bbb": RC3, "current": RC3}}
     hosts = [{"id": "n1", "seen": seen}, {"id": "n2", "seen": {}}]
     steps = [SimpleNamespace(node=host["id"], release=starts_with) for host in hosts]
-    found = other_releases.other_releases(hosts, SimpleNamespace(steps=steps))
+    found = other_releases.other_releases(read_hosts(hosts), steps)
     assert [finding.sentence.partition(" Aether 1.0.0-rc3")[0] for finding in found] == refused
 
 

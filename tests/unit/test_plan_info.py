@@ -13,6 +13,8 @@ import time
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_checks
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
@@ -150,11 +152,11 @@ def test_hosts_tell_who_is_unreachable_and_who_is_disabled(three):
     assert codes(planned(three, "add", hosts=[*reached, lost, host(three, "n5")])) == ["unreachable"]
     parameters_of = lambda **given: parameters(plan_info, change="remove", **given)
     want = on_hosts.wanted(
-        parameters_of(hosts=[*reached, lost, host(three, "n5", **ABSENT)], remove=["n4", "n5"])
+        parameters_of(remove=["n4", "n5"]), read_hosts([*reached, lost, host(three, "n5", **ABSENT)])
     )
     assert want.unreachable == ["n4"] and want.disabled == ["n5"] and want.gone == []
     assert want.remove == ["n4", "n5"]
-    want = on_hosts.wanted(parameters_of(hosts=[lost], remove=["n4", "n5"], remove_dead=True))
+    want = on_hosts.wanted(parameters_of(remove=["n4", "n5"], remove_dead=True), read_hosts([lost]))
     assert want.gone == ["n4"], "a host that is reachable is not declared dead"
 
 
@@ -191,7 +193,7 @@ def test_slices_need_a_member_for_each_instance(instances, refusals):
     """With more instances than members before, nothing gets worse."""
     cart = "org.example:cart:1.0.0"
     seen = Layout("n1", frozenset(FIVE), {}, {}, {cart: instances}, {})
-    found = plan_info.without_place(SimpleNamespace(layout=seen), ["n4", "n5"])
+    found = plan_checks.without_place(SimpleNamespace(layout=seen), ["n4", "n5"])
     assert [refusal.code for refusal in found] == refusals
 
 
@@ -270,7 +272,7 @@ def test_peer_lists_on_disk_are_read_by_address():
 
     def lists(**peers):
         return plan_info.disk_lists(
-            [{"id": i, "socket": addresses[i], "seen": {"peers": peers.get(i, [])}} for i in THREE]
+            read_hosts({"id": i, "socket": addresses[i], "seen": {"peers": peers.get(i, [])}} for i in THREE)
         )
 
     assert lists(n1=[addresses["n2"], addresses["n3"]], n2=[addresses["n1"], "10.0.0.77:8090"]) == {
@@ -344,7 +346,7 @@ def test_a_replaced_node_that_is_back_at_its_former_address_is_found():
 
 
 def test_a_member_that_is_down_starts_although_the_others_are_busy(monkeypatch):
-    monkeypatch.setattr(plan_info, "overload", lambda *_given: Finding("overload", "Busy."))
+    monkeypatch.setattr(plan_checks, "overload", lambda *_given: Finding("overload", "Busy."))
     with SimCluster(3) as made:
         made.start_all()
         made.stop("n3")

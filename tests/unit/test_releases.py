@@ -7,7 +7,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.hosts import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members.steps import (
     release_to_start,
 )
 
@@ -16,7 +17,7 @@ OLD, MID, NEW = "aaaaaaaaaaaa", "bbbbbbbbbbbb", "cccccccccccc"
 
 def host(current, wanted="", runs=True, was_member=False):
     seen = {"release": current, "active": runs, "has_states": was_member}
-    return {"seen": seen, "wanted_release": wanted}
+    return Host.from_data({"seen": seen, "wanted_release": wanted})
 
 
 CUT_OFF = host(OLD, NEW, runs=False, was_member=True)
@@ -42,10 +43,10 @@ CUT_OFF = host(OLD, NEW, runs=False, was_member=True)
     ],
 )
 def test_only_an_upgrade_changes_the_release(verb, node, others, expected):
-    forms = not any(one["seen"]["active"] for one in [node, *others])
+    forms = not any(one.state.active for one in [node, *others])
     assert release_to_start(node, [node, *others], verb, forms) == expected
 
 
 def test_with_a_limit_the_other_hosts_are_unknown():
-    node, unknown = host(OLD, NEW, runs=False), {"seen": {}, "wanted_release": ""}
+    node, unknown = host(OLD, NEW, runs=False), Host()
     assert release_to_start(node, [node, unknown], "start", forms=False) == OLD

@@ -12,6 +12,7 @@ from types import SimpleNamespace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.times import utc
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     node,
     plan_info,
@@ -39,12 +40,12 @@ def test_the_note_of_a_restart(days, uptime, in_play, counts):
     noted = utc(time.time() - days * DAY)
     hosts = [{"id": "n2", "in_play": in_play, "seen": {"restart_since": noted}}]
     look = SimpleNamespace(uptimes={"n1": 90 * DAY, "n2": uptime * DAY})
-    assert resume.restart_began("", hosts, look) == (noted if counts else "")
+    assert resume.restart_began("", read_hosts(hosts), look) == (noted if counts else "")
 
 
 def test_a_damaged_note_refuses_no_change():
     hosts = [{"id": "n2", "in_play": True, "seen": {"restart_since": "2026-0"}}]
-    assert resume.restart_began("", hosts, SimpleNamespace(uptimes={})) == ""
+    assert resume.restart_began("", read_hosts(hosts), SimpleNamespace(uptimes={})) == ""
 
 
 @pytest.fixture(scope="module")

@@ -16,6 +16,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
@@ -231,7 +232,7 @@ def test_a_state_goes_to_another_controller_in_one_file(tmp_path):
 
 def shown(**names):
     """What five hosts know of a full restart; None for one that was not reached."""
-    return [{"host": h, "retired": False, "seen": {} if names.get(h, "") is None else {"full_restart": names.get(h, "")}} for h in ("n1", "n2", "n3", "n4", "n5")]
+    return read_hosts({"host": h, "seen": {} if names.get(h, "") is None else {"full_restart": names.get(h, ""), "peers": ["n1"]}} for h in ("n1", "n2", "n3", "n4", "n5"))
 
 
 def test_the_hosts_tell_of_an_interrupted_full_restart():

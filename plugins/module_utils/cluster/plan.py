@@ -26,7 +26,7 @@ class Step:
     ``earlier``: for ``form``, the ids that the node must connect to. ``all_stopped``: every
     node of the cluster was stopped before, so none holds an old connection.
 
-    What operations/members/hosts.py adds: ``number`` in the plan, which has ``count`` steps (0
+    What operations/members/steps.py adds: ``number`` in the plan, which has ``count`` steps (0
     without a plan); ``play`` that does it; ``host`` in the inventory. ``new``: the node was no
     member before. ``drain``: its slices can move before. ``trial``: for so many seconds the member
     must be as good as the others. ``endpoints``: of the nodes in its peer
@@ -102,6 +102,7 @@ class Want:
     allow_small: bool = False
     allow_large: bool = False
     repeated_replacements: bool = False
+    trial_seconds: float = 0.0
     only: Sequence[str] = ()
     outdated: Sequence[str] = ()
     restarted_within: float = 0

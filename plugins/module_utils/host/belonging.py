@@ -4,15 +4,13 @@
 
 """Does the node on a host belong to this cluster? Two clusters often use the same ids: n1, n2, n3.
 
-So the addresses in the peer list of the node's unit decide. ``hosts``: one dictionary per host of
-the cluster, with ``id``, ``socket`` (ADDRESS:PORT) and what aether_host_info returned in ``seen``.
+So the addresses in the peer list of the node's unit decide.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
 PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
@@ -48,21 +46,6 @@ def with_identity(unit: str, node_id: str, peers: Sequence[str]) -> str:
     return re.sub(r"(?<= --peers=)\S*", ",".join(peers), unit)
 
 
-def names_one_of(peers: Sequence[str], others: Iterable[Mapping[str, Any]]) -> bool:
+def names_one_of(peers: Sequence[str], sockets: Sequence[str]) -> bool:
     """Whether a peer list, of ID:ADDRESS:PORT or ADDRESS:PORT, has one of these hosts."""
-    sockets = {other["socket"] for other in others}
     return any(peer in sockets or peer.partition(":")[2] in sockets for peer in peers)
-
-
-def strangers(hosts: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Ids of running nodes that belong to another cluster.
-
-    Their lists name no other host of this inventory. If no list does, the cluster has got new
-    addresses. A node that is stopped may have left its cluster, and its host is used again.
-    """
-    known = {
-        host["id"]: names_one_of(host["seen"]["peers"], [h for h in hosts if h is not host])
-        for host in hosts
-        if host["seen"].get("active") and len(host["seen"].get("peers") or ()) > 1
-    }
-    return [node for node in known if not known[node]] if any(known.values()) else []

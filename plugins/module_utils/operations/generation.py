@@ -6,17 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
+from ..cluster.host import Host
 from ..cluster.look import Look
-from ..cluster.plan import Plan, Want
+from ..cluster.plan import Plan, Step, Want
 from ..host.node import Node
 
 if TYPE_CHECKING:
-    from .members.hosts import Host
     from .session import Session
     from .status.attention import Advice
 
@@ -29,11 +29,13 @@ class Members(Protocol):
 
     RESTARTS_HELP: bool
 
-    def plan(self, look: Look, want: Want) -> Plan:
-        """The steps from the members as they run now to what the operator asked for."""
+    def order(self, look: Look, want: Want) -> Plan:
+        """Which node changes when, from the members as they run now to the requested change."""
 
-    def for_hosts(self, plan: Plan, look: Look, hosts: Sequence[Host], replaced: str) -> Plan:
-        """The plan with the peer list that each node starts with. ``replaced``: Want.replace."""
+    def with_peer_lists(
+        self, steps: Sequence[Step], look: Look, hosts: Sequence[Host], replaced: str
+    ) -> Iterator[Step]:
+        """Each with the peer list that its node starts with. ``replaced``: Want.replace."""
 
     def change(self, params: Options, session: Session) -> Data:
         """Start, restart or stop one member. ``params`` and the result are those of aether_node."""

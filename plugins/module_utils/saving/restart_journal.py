@@ -17,6 +17,7 @@ from typing import Any
 
 from ..basics.errors import AetherError
 from ..cluster.full_restart import UNFINISHED
+from ..cluster.host import Host
 from . import stored
 
 PHASES = ("saved", *UNFINISHED, "restored")
@@ -31,18 +32,18 @@ def phase_of(path: str) -> str:
         return PHASES[0]
 
 
-def interrupted(hosts: Sequence[Mapping[str, Any]]) -> tuple[str, str] | None:
+def interrupted(hosts: Sequence[Host]) -> tuple[str, str] | None:
     """(name of the state of an interrupted full restart, a host with a copy), None without one.
 
-    ``hosts``: from plugin_utils/hosts/facts.py. If a majority of hosts does not have a name, their
-    nodes still run with the state, or the others were unreachable when the restart ended.
+    If a majority of hosts does not have a name, their nodes still run with the state, or the others
+    were unreachable when the restart ended.
     Hosts that never had a node do not count: they have nothing to go on with.
     """
-    seen = {h["host"]: h["seen"].get("full_restart") or "" for h in hosts if h["seen"]}
-    new = {h["host"] for h in hosts if h["seen"].get("peers") == [] and not seen[h["host"]]}
+    seen = {h.host: h.state.full_restart for h in hosts if h.is_reached}
+    new = {h.host for h in hosts if h.is_reached and not (h.state.peers or h.state.full_restart)}
     name = max(seen.values(), default="")
     without = [host for host in seen if not seen[host] and host not in new]
-    if not name or len(without) > (sum(not h["retired"] for h in hosts) - len(new)) // 2:
+    if not name or len(without) > (sum(not h.retired for h in hosts) - len(new)) // 2:
         return None
     return os.path.basename(name), min(host for host, found in seen.items() if found == name)
 

@@ -20,10 +20,11 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.redaction import without_credentials
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.release import refusal
+from ...module_utils.cluster.host import read_hosts
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.node import Membership
 from ...module_utils.host.node_jar import generation_on, of_jar
-from ...module_utils.operations.members.hosts import UPGRADES
+from ...module_utils.operations.members.steps import UPGRADES
 from ...module_utils.saving.restart_journal import UNFINISHED, interrupted
 from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
 from ..inventory.key_rotation import changes_keys, lockout
@@ -40,7 +41,6 @@ from ..render import generations
 from ..render.node_files import NodeFiles, node_findings
 from ..render.wanted_node import wanted_node
 
-Host = Data
 # What the preflight compares with the hosts, without the beginning "aether_".
 WANTED = (
     "app_http_port",
@@ -73,7 +73,7 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
         given = {**given, "hosts": plain(hosts_for(inventory))}
         # Every plan that forms anew goes on with the state of an interrupted one.
         goes_on = operation == "plan_info" and given.get("change") != "full_restart"
-        if goes_on and not given.get("phase") and interrupted(given["hosts"]):
+        if goes_on and not given.get("phase") and interrupted(read_hosts(given["hosts"])):
             given["phase"] = UNFINISHED[0]
         return given
     if operation == "info" and given.get("compare") and given.get("hosts") is None:
@@ -86,16 +86,10 @@ def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) 
     return dict(given)
 
 
-def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Host]:
-    """One dictionary per host of the cluster: its member data (inventory/cluster.py), and in
-    ``seen`` the result of aether_host_info.
+def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Data]:
+    """The option ``hosts``, which cluster/host.py reads. ``seen`` is the result of the visit.
 
-    ``seen`` is empty for a host that was not reached, or is not in the play (``in_play`` false).
-    ``wanted_release``: the first digits of the checksum of the JAR in the inventory, empty without
-    one. ``wanted_jar``, ``wanted_generation``: which Aether that is, empty if unknown.
-    ``installed``: the hosts must have this release already (aether_release). Removed nodes that
-    stay in the peer lists come last, as ``retired``. ``check``: whether to add ``errors``,
-    sentences about variables that are wrong for this ``change``, and ``wanted`` (wanted_node.py).
+    ``check``: whether to add ``errors`` for this ``change``, and ``wanted``.
     """
     retired, found = inventory.retired_members(), members_of(inventory.nodes)
     looks = [node.get("aether__host") or {} for node in inventory.nodes]
@@ -134,10 +128,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
                 member["wanted"] = wanted_node(variables, member["id"], seen)
         if "wanted" in member and changes_keys(seen, member["wanted"]):
             member["lockout"] = lockout(inventory, variables)
-    for member in retired:
-        member.update(in_play=False, seen={}, installed=False, retired=True, errors=[])
-        member.update(wanted_release="", wanted_jar={}, wanted_generation="")
-    return found + retired
+    return found + [{**member, "retired": True} for member in retired]
 
 
 def maintenance_in_words(needs: Mapping[str, Any]) -> str:
@@ -158,7 +149,7 @@ def former_size(looks: Sequence[Mapping[str, Any]]) -> int:
     return max(map(len, addresses), default=0)
 
 
-def for_status(inventory: Inventory) -> list[Host]:
+def for_status(inventory: Inventory) -> list[Data]:
     """As for a plan. ``not_seen``: why a host is not compared.
 
     Those who only watch a cluster may lack its JAR, or the password of a vault.
@@ -177,8 +168,7 @@ def for_status(inventory: Inventory) -> list[Host]:
             member.update(seen=seen, wanted=node, wanted_release=release)
         except (AnsibleError, ValueError):
             member["not_seen"] = "a variable of the node cannot be used; preflight names it"
-    unseen = {"seen": {}, "in_play": False, "retired": True}
-    return found + [{**member, **unseen} for member in inventory.retired_members()]
+    return found + [{**member, "retired": True} for member in inventory.retired_members()]
 
 
 def wrong_settings(variables: HostVariables, generation: str, members: Membership) -> list[str]:
@@ -250,7 +240,7 @@ def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
     return {**jar, "release": release._asdict()} if release else jar
 
 
-def for_preflight(inventory: Inventory) -> list[Host]:
+def for_preflight(inventory: Inventory) -> list[Data]:
     """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
     hosts = inventory.nodes
     wrong = wrong_members([member_of(host) for host in hosts])
@@ -263,7 +253,7 @@ def for_preflight(inventory: Inventory) -> list[Host]:
 
 def preflight_entry(
     variables: HostVariables, in_play: bool, hosts: Sequence[HostVariables]
-) -> Host:
+) -> Data:
     """``hosts``: all of the cluster."""
     looks = [host.get("aether__host") or host.get("aether__look") or {} for host in hosts]
     names = [str(host.get("aether_node_id") or host.host) for host in hosts]
@@ -301,7 +291,7 @@ def wanted(variables: HostVariables) -> Data:
 
 
 # These operations get the facts in their option ``hosts``.
-HOSTS_FOR: dict[str, Callable[[Inventory], list[Host]]] = {
+HOSTS_FOR: dict[str, Callable[[Inventory], list[Data]]] = {
     "capacity_info": for_plan,
     "plan_info": partial(for_plan, check=True),
     "preflight": for_preflight,

@@ -30,9 +30,10 @@ def wrong_old_host(
     inventory = Inventory({"hostvars": hostvars, "groups": groups})
     cluster, node, peers = inventory.cluster_of(host), facts.get("node_id"), facts.get("peers")
     others = [m for m in members(hostvars, groups[group]) if m["id"] != replaced]
+    sockets = [other["socket"] for other in others]
     if node and name_of(node, [replaced, *(other["id"] for other in others)]) != replaced:
         return "%s runs %s, not %s." % (host, node, replaced)
-    if cluster not in ("", group) or peers and not names_one_of(peers, others):
+    if cluster not in ("", group) or peers and not names_one_of(peers, sockets):
         return "The node on %s belongs to another cluster." % host
     if facts.get("active") and not (node and peers):
         return "The service on %s does not tell its node id and its peer list." % host

@@ -140,7 +140,7 @@ class Cluster:
         node = self.looks[member["host"]]["node"]
         others = [other for other in self.nodes.values() if other is not member]
         unknown = [peer for peer in node["peers"] if _name(peer, node) not in self.dead]
-        return len(unknown) > 1 and not names_one_of(node["peers"], others)
+        return len(unknown) > 1 and not names_one_of(node["peers"], [o["socket"] for o in others])
 
     def _missing(self) -> list[str]:
         """Names in the peer lists of the members: of those that run, if there are any."""
@@ -153,7 +153,7 @@ class Cluster:
             _name(peer, node)
             for node in [node for node in nodes if node["active"]] or nodes
             for peer in node["peers"]
-            if not names_one_of([peer], self.nodes.values())
+            if not names_one_of([peer], [node["socket"] for node in self.nodes.values()])
         }
         return sorted(names - set(known))
 

@@ -23,7 +23,7 @@ COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 
 
 def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> Data:
-    """See operations/members/comparison.py. Raises as NodeFiles does.
+    """The fields of a WantedNode (cluster/host.py). Raises as NodeFiles does.
 
     ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """

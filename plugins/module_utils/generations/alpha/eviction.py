@@ -177,7 +177,9 @@ class Eviction:
         """Route -> its hosts, as far as all other members know them."""
         others = [i for i in self.session.last.reliable_ids if i != self.node]
         told = list(ask_members(self.session, others, v1.route_hosts)[0].values())
-        known = set.intersection(*map(set, told)) if told else set()
+        if not told:
+            raise AetherError("not_drained", "No other member tells its routes.")
+        known = set.intersection(*map(set, told))
         return {route: set.intersection(*(each[route] for each in told)) for route in known}
 
     def _scale(self, artifact: str, count: int) -> None:

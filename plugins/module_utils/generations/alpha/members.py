@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from ...basics.errors import Data, Options
+from ...cluster.host import Host
 from ...cluster.look import Look
-from ...cluster.plan import Plan, Want
+from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
-from ...operations.members.hosts import Host
 from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
@@ -26,13 +26,15 @@ class Members:
 
     RESTARTS_HELP = True
 
-    def plan(self, look: Look, want: Want) -> Plan:
+    def order(self, look: Look, want: Want) -> Plan:
         if want.crosses and want.change != "full_restart":
             return Plan(want.change, refusals=tuple(found(no_order=True)))
         return plan_changes(look, want)
 
-    def for_hosts(self, plan: Plan, look: Look, hosts: Sequence[Host], replaced: str) -> Plan:
-        return with_peer_lists(plan, look, hosts, replaced)
+    def with_peer_lists(
+        self, steps: Sequence[Step], look: Look, hosts: Sequence[Host], replaced: str
+    ) -> Iterator[Step]:
+        return with_peer_lists(steps, look, hosts, replaced)
 
     def change(self, params: Options, session: Session) -> Data:
         return NodeChange(params, session).run()

@@ -22,7 +22,7 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
-from ...operations.applications.slice_jars import provide
+from ...operations.applications.slice_jars import has_all_jars, provide
 from ...operations.ending import finished_first
 from ...operations.members.arrival import (
     CONNECTED_TIMEOUT,
@@ -34,7 +34,7 @@ from ...operations.members.arrival import (
     wait_until_gone,
 )
 from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
-from ...operations.members.hosts import migrating
+from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
 from ...operations.members.start import verify_start
 from ...operations.members.traffic import Mark
@@ -193,7 +193,9 @@ class NodeChange:
         """
         session, look = self.session, self.session.observe()
         at_stake = self.step.action == "restart" and self.name in look.with_state
-        refusals = provide(session, look, [self.name] if at_stake else [])
+        # A plan has looked at the other hosts.
+        is_stocked = self.step.count and has_all_jars(session, look, self.name)
+        refusals = [] if is_stocked else provide(session, look, [self.name] if at_stake else [])
         if refusals and at_stake:
             raise self.refused(refusals)
         for refusal in refusals:

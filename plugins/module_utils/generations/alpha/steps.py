@@ -6,13 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 
 from ...cluster import plan as plans
+from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.placement import wanted_numbers
-from ...operations.members.hosts import Host, disk_lists
+from ...operations.members.hosts import disk_lists
 from .runbook import runbook
 
 
@@ -33,17 +34,16 @@ class Step(plans.Step):
 
 
 def with_peer_lists(
-    plan: plans.Plan, look: Look, hosts: Sequence[Host], replaced: str
-) -> plans.Plan:
-    by_id, lists, steps = {h["id"]: h for h in hosts}, disk_lists(hosts, replaced), []
-    for step in plan.steps:
+    steps: Sequence[plans.Step], look: Look, hosts: Sequence[Host], replaced: str
+) -> Iterator[Step]:
+    by_id, lists = {h.id: h for h in hosts}, disk_lists(hosts, replaced)
+    for step in steps:
         listed = [by_id[i] for i in step.peers if i in by_id]
         if look.api == runbook.NAME:
-            entries = [h["socket"] for h in listed if h["id"] != step.node]
+            entries = [h.socket for h in listed if h.id != step.node]
         else:
-            entries = [h["peer"] for h in listed]
+            entries = [h.peer for h in listed]
         more = {"entries": entries, "disk_lists": dict(lists), "numbers": wanted_numbers(look)}
-        steps.append(Step.from_data({**step.as_data(), **more}))
+        yield Step.from_data({**step.as_data(), **more})
         if lists:
             lists[step.node] = list(step.peers)
-    return replace(plan, steps=tuple(steps))

@@ -6,14 +6,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
+from ...cluster import plan as plans
+from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Want
 from ...operations.applications.released import read_documents, rolled_back
-from ...operations.members.hosts import Host
 from ...operations.session import Session
 from . import drain
 from .node_change import NodeChange
@@ -25,19 +26,20 @@ class Members:
 
     RESTARTS_HELP = False
 
-    def plan(self, look: Look, want: Want) -> Plan:
+    def order(self, look: Look, want: Want) -> Plan:
         return plan_members(look, want)
 
-    def for_hosts(self, plan: Plan, look: Look, hosts: Sequence[Host], replaced: str) -> Plan:
-        sockets, steps = {host["id"]: host["socket"] for host in hosts}, []
-        for step in (Step.from_data(step.as_data()) for step in plan.steps):
+    def with_peer_lists(
+        self, steps: Sequence[plans.Step], look: Look, hosts: Sequence[Host], replaced: str
+    ) -> Iterator[Step]:
+        sockets = {host.id: host.socket for host in hosts}
+        for step in (Step.from_data(step.as_data()) for step in steps):
             listed = [
                 (i, sockets[name]) for i, name in zip(step.ids, step.peers) if name in sockets
             ]
             entries = tuple("%s:%s" % entry for entry in listed)
             # A drain ends the process, so NodeChange sends it after the reservation.
-            steps.append(replace(step, entries=entries, drain=False))
-        return replace(plan, steps=tuple(steps))
+            yield replace(step, entries=entries, drain=False)
 
     def change(self, params: Options, session: Session) -> Data:
         return NodeChange(params, session).run()

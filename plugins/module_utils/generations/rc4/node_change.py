@@ -24,7 +24,7 @@ from ...cluster.refusals import found
 from ...operations.applications.slice_jars import provide
 from ...operations.ending import finished_first
 from ...operations.members.arrival import node_result
-from ...operations.members.hosts import migrating
+from ...operations.members.plan_checks import migrating
 from ...operations.members.start import verify_start
 from ...operations.members.trial import application_of, try_out
 from ...operations.session import Session, common_result

@@ -60,7 +60,7 @@ def _seats(cluster: ScratchCluster) -> Seats:
 
 
 def refuse_broken_file(cluster: ScratchCluster) -> str:
-    step = cluster.plan("start").steps[0]
+    step = cluster.plan("start")[0]
     try:
         cluster.start(step, lambda toml: toml + "[broken\n")
         return _ends(cluster, step.node, 65, FORMS_WITHIN)
@@ -69,7 +69,7 @@ def refuse_broken_file(cluster: ScratchCluster) -> str:
 
 
 def wait_for_all(cluster: ScratchCluster) -> str:
-    session, steps = cluster.session, cluster.plan("start").steps[:-1]
+    session, steps = cluster.session, cluster.plan("start")[:-1]
 
     def stages() -> list[str]:
         return [view.processes.stage for view in session.observe().answering if view.processes]
@@ -88,7 +88,7 @@ def wait_for_all(cluster: ScratchCluster) -> str:
 
 
 def _is_open(cluster: ScratchCluster, configured: Callable[[str], str], if_so: str = "") -> str:
-    session, step = cluster.session, cluster.plan("start").steps[0]
+    session, step = cluster.session, cluster.plan("start")[0]
     try:
         cluster.start(step, configured)
         endpoint, path = session.endpoint_of(step.node), Node.GUARDED_PATH

@@ -10,50 +10,37 @@ about its node.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any
 
 from ...basics.findings import Finding
-from ...cluster.look import Look
-from ...cluster.plan import Plan
+from ...cluster.host import Host
 from ...host.jar_folder import path_of
 
-Host = Mapping[str, Any]
+
+def as_it_runs(host: Host) -> Host:
+    """With the JAR and the peer list of its process. The play copies that JAR."""
+    if not (host.adoption and host.is_reached):
+        return host
+    state = replace(
+        host.state,
+        peers=host.adoption["peers"],
+        release=host.adoption["release"],
+        releases=[host.adoption["release"], *host.state.releases],
+        removable=(),
+        active=host.state.active or bool(host.adoption["process"]),
+    )
+    return replace(host, state=state)
 
 
-def as_they_run(hosts: Sequence[Host]) -> list[Host]:
-    """With the release and the peer list of each process. The play copies that release."""
-    found: list[Host] = []
-    for host in hosts:
-        runs, seen = host.get("adoption"), host["seen"]
-        if runs and seen:
-            releases = [runs["release"], *seen["releases"]]
-            seen = {
-                **seen,
-                "peers": runs["peers"],
-                "release": runs["release"],
-                "releases": releases,
-            }
-            seen.update(active=seen["active"] or bool(runs["process"]), removable=[])
-        found.append({**host, "seen": seen})
-    return found
+def adoption_notes(hosts: Sequence[Host]) -> list[str]:
+    notes = [note for host in hosts if host.adoption for note in host.adoption["notes"]]
+    return list(dict.fromkeys(notes))
 
 
-def to_adopt(hosts: Sequence[Host]) -> list[str]:
-    return [host["id"] for host in hosts if host.get("adoption")]
-
-
-def for_adoption(plan: Plan, look: Look, hosts: Sequence[Host]) -> Plan:
-    """With what people should know, and refused if a member would lose a slice."""
-    nodes = [host["adoption"] for host in hosts if host.get("adoption")]
-    notes = dict.fromkeys([*plan.notes, *(note for node in nodes for note in node["notes"])])
-    running = [artifact for artifact in look.layout.targets if look.layout.active(artifact)]
-    return replace(plan, notes=tuple(notes), refusals=(*plan.refusals, *lost_jars(running, nodes)))
-
-
-def lost_jars(running: Sequence[str], nodes: Sequence[Mapping[str, Any]]) -> list[Finding]:
+def lost_jars(running: Sequence[str], hosts: Sequence[Host]) -> list[Finding]:
     """Slices that run from a JAR that is gone. With further repositories, each step asks them."""
+    nodes = [host.adoption for host in hosts if host.adoption]
     if not nodes or any(node["repositories"] != ["local"] for node in nodes):
         return []
     there = {path for node in nodes for path in node["jars"]}

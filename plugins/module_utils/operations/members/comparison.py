@@ -2,21 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Compares what runs on each host with the inventory, for ``status``, ``site`` and every plan.
-
-A host is a dictionary of plugin_utils/hosts/facts.py: ``seen`` is what aether_host_info has found,
-and ``wanted`` what the inventory makes of the node (plugin_utils/render/wanted_node.py).
-"""
+"""Compares what runs on each host with the inventory, for ``status``, ``site`` and every plan."""
 
 from __future__ import annotations
 
 import os
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import Any
 
 from ...basics.findings import Finding
+from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...host.belonging import peers_of
@@ -24,8 +20,6 @@ from ...host.running import NOT_OURS
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
 from .start import is_api_open
-
-Host = Mapping[str, Any]
 
 # Code -> the play that ends it. The sentences of the others say what to do.
 PLAYS = {
@@ -48,6 +42,7 @@ USE_PORT = {
     "aether_management_port": "firewalls and scripts, and the exporter with the play monitoring",
     "aether_cluster_port": "firewalls, also for the gossip port that is 100 higher",
 }
+NEEDED_MB = 100  # for a JAR, and for what a step writes
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
 
 
@@ -68,18 +63,18 @@ def compare(
     session: Session, look: Look, hosts: Sequence[Host], restarting: Collection[str] = ()
 ) -> Comparison:
     """``restarting``: members whose JARs must be readable."""
-    compared = [host for host in hosts if is_compared(host)]
+    compared = [host for host in hosts if host.is_compared]
     strange = [finding for host in compared for finding in not_ours(host, look)]
-    ours = [host for host in compared if host["id"] not in {f.node for f in strange}]
+    ours = [host for host in compared if host.id not in {f.node for f in strange}]
     moved = sorted({node for host in ours for node in former_addresses(host, hosts)})
     found = [finding for host in ours for finding in differences(host, hosts, len(moved))]
     if session.generation.node.GUARDED_PATH:
         found += [finding for host in ours for finding in of_access(session, look, host)]
     stock = Stock()
     if compared and not strange:  # a node of others has its JARs in a folder of its own
-        nodes = {*restarting, *(host["id"] for host in ours if host["seen"]["peers"])}
-        nodes |= {h["id"] for h in hosts if not h["in_play"] and h["id"] in look.reliable_ids}
-        places = (ours[0].get("wanted") or {}).get("repositories") or ()
+        nodes = {*restarting, *(host.id for host in ours if host.state.peers)}
+        nodes |= {h.id for h in hosts if not h.in_play and h.id in look.reliable_ids}
+        places = ours[0].wanted.repositories
         stock = stock_of(session, look, nodes, restarting, places)
     return Comparison([*strange, *of_jars(stock), *found], stock.refusals, moved)
 
@@ -90,10 +85,8 @@ def play_for(session: Session, play: str) -> str:
     return "full_restart" if is_costly else play
 
 
-def is_compared(host: Host) -> bool:
-    """Only root sees all that counts."""
-    obstacles = {obstacle["code"] for obstacle in host["seen"].get("obstacles") or ()}
-    return "foreign" in host["seen"] and "not_root" not in obstacles
+def is_disk_full(host: Host) -> bool:
+    return bool(host.state.machine.get("disk_mb", NEEDED_MB) < NEEDED_MB)
 
 
 def merged(findings: Iterable[Finding]) -> list[Finding]:
@@ -107,33 +100,36 @@ def merged(findings: Iterable[Finding]) -> list[Finding]:
 
 
 def not_ours(host: Host, look: Look) -> Iterator[Finding]:
-    seen = host["seen"]
-    if seen["foreign"]:
-        yield Finding("not_ours", NOT_OURS % " and ".join(seen["foreign"]), node=host["id"])
-    elif not (seen["active"] or seen["peers"]) and host["id"] in look.peer_lists:
+    state = host.state
+    if state.foreign:
+        yield Finding("not_ours", NOT_OURS % " and ".join(state.foreign), node=host.id)
+    elif not (state.active or state.peers) and host.id in look.peer_lists:
         text = (
             "the node answers, and the service that aether_service_name names does not run it. Name"
             " its service there. Then the play adopt takes it over."
         )
-        yield Finding("not_ours", text, node=host["id"])
+        yield Finding("not_ours", text, node=host.id)
 
 
 def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Finding]:
     """Of a host whose files are ours. A node that is down gets new files when a play starts it."""
-    seen, node = host["seen"], host["id"]
+    state, node = host.state, host.id
     overriding = list(of_drop_ins(host))
     yield from overriding
     yield from (Finding("left_behind", text, node=node) for text in left_behind(host))
-    if not host["retired"]:  # no play starts its node again
+    if is_disk_full(host):
+        text = "the disk of aether_data_dir has less than %d MB free. Free some space."
+        yield Finding("disk", text % NEEDED_MB, node=node)
+    if not host.retired:  # no play starts its node again
         yield from of_release(host, hosts)
-    if not (seen["active"] and seen["command"] and seen["peers"]):
+    if not (state.active and state.command and state.peers):
         return
     for other, place in former_addresses(host, hosts).items():
         text = "the peer list has %s at a former address, %s." % (other, place)
         # No member can restart alone while most of them are hard to reach.
         is_most = moved >= majority(len(hosts))
         yield Finding("former_addresses" if is_most else "former_address", text, node=node)
-    if not seen["enabled"] and (host.get("wanted") or {}).get("enabled", True):
+    if not state.enabled and host.wanted.enabled:
         yield Finding("not_enabled", "the service does not start at boot.", node=node)
     # A restart does not help against a drop-in.
     if not any(finding.code == "overridden" for finding in overriding):
@@ -142,8 +138,8 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
 
 def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
     """The secret and the keys of a running node of 1.0.0-rc4."""
-    wanted, node = host.get("wanted") or {}, host["id"]
-    secrets = {host["seen"].get("secret_digest"), wanted.get("secret_digest")}
+    wanted, node = host.wanted, host.id
+    secrets = {host.state.secret_digest, wanted.secret_digest}
     if all(secrets) and len(secrets) > 1:
         text = (
             "the node runs with another aether_cluster_secret than the inventory has, and nodes"
@@ -151,7 +147,7 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
         )
         yield Finding("other_secret", text, node=node)
     answers = any(view.id == node for view in look.answering)
-    if wanted.get("has_keys") and answers and is_api_open(session, node):
+    if wanted.has_keys and answers and is_api_open(session, node):
         text = (
             "the management API answers without a key, though the inventory has keys. If"
             " aether_app_access is public, set it to api_key."
@@ -161,10 +157,10 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
 
 def left_behind(host: Host) -> Iterator[str]:
     """What depends on a folder, user or port that the inventory changes."""
-    seen, wanted = host["seen"], host.get("wanted") or {}
-    yield from seen.get("left_behind", ())
-    for name, port in wanted.get("ports", {}).items():
-        previous = seen.get("configured_ports", {}).get(name, port)
+    state, wanted = host.state, host.wanted
+    yield from state.left_behind
+    for name, port in wanted.ports.items():
+        previous = state.configured_ports.get(name, port)
         if previous != port:
             yield port_change(name, previous, port)
 
@@ -174,11 +170,11 @@ def port_change(variable: str, previous: int, port: int) -> str:
 
 
 def of_drop_ins(host: Host) -> Iterator[Finding]:
-    wanted, node = host.get("wanted") or {}, host["id"]
-    for drop_in in host["seen"]["drop_ins"]:
+    wanted, node = host.wanted, host.id
+    for drop_in in host.state.drop_ins:
         settings = ["ExecStart"] if "ExecStart" in drop_in["sets"] else []
-        for name in ("user", "group"):
-            if drop_in[name] not in ("", wanted.get(name, drop_in[name])):
+        for name, value in (("user", wanted.user), ("group", wanted.group)):
+            if value and drop_in[name] not in ("", value):
                 settings.append(name.title())
         if settings:
             text = "%s sets %s, which wins over the inventory. %s" % (
@@ -188,7 +184,7 @@ def of_drop_ins(host: Host) -> Iterator[Finding]:
             )
             yield Finding("overridden", text + " Options go into aether_java_options.", node=node)
         # The inventory's file wins over Environment=, and loses against a later file.
-        known = () if "EnvironmentFile" in drop_in["sets"] else wanted.get("environment", ())
+        known = () if "EnvironmentFile" in drop_in["sets"] else wanted.environment
         names = [name for name in drop_in["environment"] if name not in known]
         if names:
             text = "%s sets %s in the environment. %s What the node needs goes into %s."
@@ -198,57 +194,57 @@ def of_drop_ins(host: Host) -> Iterator[Finding]:
 
 def release_of(host: Host) -> str:
     """The release that runs, else the one that starts next. Empty without one."""
-    folder, name = os.path.split(os.path.dirname(host["seen"].get("running_jar") or ""))
-    return name if folder.endswith("/releases") else host["seen"].get("release") or ""
+    folder, name = os.path.split(os.path.dirname(host.state.running_jar))
+    return name if folder.endswith("/releases") else host.state.release
 
 
 def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
-    release, named = release_of(host), host["wanted_release"]
-    others = {release_of(other) for other in hosts if other["seen"].get("active")} - {"", release}
+    release, named = release_of(host), host.wanted_release
+    others = {release_of(other) for other in hosts if other.state.active} - {"", release}
     if release and named not in ("", release):
         text = "the release is %s, and the inventory names %s. The play upgrade brings it."
-        yield Finding("other_release", text % (release, named), node=host["id"])
+        yield Finding("other_release", text % (release, named), node=host.id)
     elif release and others and not named:
         text = "the release is %s, and others run %s. Set aether_jar to the right one, for upgrade."
-        yield Finding("other_release", text % (release, ", ".join(sorted(others))), node=host["id"])
+        yield Finding("other_release", text % (release, ", ".join(sorted(others))), node=host.id)
 
 
 def listed(host: Host) -> list[str]:
     """The peer list of the running process."""
-    return peers_of(" ".join(host["seen"].get("command", ())))
+    return peers_of(" ".join(host.state.command))
 
 
 def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
     """Id -> the address and port that a running node has for it, in its process or its unit."""
-    sockets = {other["id"]: other["socket"] for other in hosts if not other["retired"]}
-    entries = [*listed(host), *host["seen"]["peers"]] if host["seen"]["active"] else []
+    sockets = {other.id: other.socket for other in hosts if not other.retired}
+    entries = [*listed(host), *host.state.peers] if host.state.active else []
     known = [entry.split(":", 1) for entry in entries if entry.count(":") == 2]
     found = {node: place for node, place in known if sockets.get(node, place) != place}
     # A list of the runbook's API has no ids. One unknown address is that of the missing member.
     bare = {entry for entry in entries if entry.count(":") == 1}
-    unknown = sorted(bare - {other["socket"] for other in hosts})
-    absent = [node for node in sockets if sockets[node] not in bare and node != host["id"]]
+    unknown = sorted(bare - {other.socket for other in hosts})
+    absent = [node for node in sockets if sockets[node] not in bare and node != host.id]
     return {**found, **dict(zip(absent, unknown))}
 
 
 def not_applied(host: Host) -> Iterator[str]:
     """What the next restart by a play changes. Values of files are not told: they have secrets."""
-    seen, wanted = host["seen"], host.get("wanted") or {}
-    runs = [word for word in seen["command"][1:] if not OF_PROCESS.fullmatch(word)]
-    words = [word for word in wanted.get("arguments", runs) if not OF_PROCESS.fullmatch(word)]
+    state, wanted = host.state, host.wanted
+    runs = [word for word in state.command[1:] if not OF_PROCESS.fullmatch(word)]
+    words = [word for word in wanted.arguments or runs if not OF_PROCESS.fullmatch(word)]
     extra, absent = [w for w in runs if w not in words], [w for w in words if w not in runs]
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."
         yield text % (" ".join(extra) or "nothing", " ".join(absent) or "nothing")
-    if sorted(listed(host)) != sorted(seen["peers"]):
+    if sorted(listed(host)) != sorted(state.peers):
         yield "the process has another peer list than its unit."
-    if seen["release"] != release_of(host):
-        yield "the next start changes the release to %s." % seen["release"]
-    digests = wanted.get("digests") or {}
-    other = [path for path, digest in digests.items() if seen["digests"].get(path) != digest]
+    if state.release != release_of(host):
+        yield "the next start changes the release to %s." % state.release
+    digests = wanted.digests
+    other = [path for path, digest in digests.items() if state.digests.get(path) != digest]
     if other:
         yield "%s is not as the inventory says." % " and ".join(other)
-    late = [path for path in seen["changed_since_start"] if path not in other]
+    late = [path for path in state.changed_since_start if path not in other]
     if late:
         yield "%s was written after the node started." % " and ".join(late)
 

@@ -11,8 +11,8 @@ from collections.abc import Sequence
 from ...basics.errors import Data
 from ...basics.findings import Finding
 from ...basics.release import Release, refusal
-from ...cluster.plan import Plan
-from .hosts import Host
+from ...cluster.host import Host
+from ...cluster.plan import Step
 
 LATER = (
     "Aether %s is later than the releases that this collection knows, and is operated like"
@@ -20,20 +20,20 @@ LATER = (
 )
 
 
-def later_releases(hosts: Sequence[Host], plan: Plan) -> list[str]:
+def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:
     """One warning, if a node runs such a release or would start with it."""
-    running, starting = _releases(hosts, plan)
+    running, starting = _releases(hosts, steps)
     found = [data for data in (*running.values(), *starting.values()) if data]
     names = sorted({data["name"] for data in found if data.get("is_later")})
     return [LATER % ", ".join(names)] if names else []
 
 
-def other_releases(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
+def other_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
     """Judged by the JARs on the hosts, so also of nodes that do not answer.
 
     Such a JAR may lie on a host, as long as no node runs it or would start with it.
     """
-    running, starting = _releases(hosts, plan)
+    running, starting = _releases(hosts, steps)
     sentences: dict[str, str] = {}
     for verb, releases in (("runs", running), ("would start with", starting)):
         for node, data in releases.items():
@@ -42,10 +42,9 @@ def other_releases(hosts: Sequence[Host], plan: Plan) -> list[Finding]:
     return [Finding("release", text, node=node) for node, text in sentences.items() if text]
 
 
-def _releases(hosts: Sequence[Host], plan: Plan) -> tuple[Data, Data]:
+def _releases(hosts: Sequence[Host], steps: Sequence[Step]) -> tuple[Data, Data]:
     """For each node the fields of the release that it runs, and of the one that it starts with."""
-    on_hosts = {host["id"]: host["seen"].get("jar_releases") or {} for host in hosts}
-    known = {name: data for releases in on_hosts.values() for name, data in releases.items()}
-    known.update({h["wanted_release"]: h["wanted_jar"] for h in hosts if h.get("wanted_jar")})
-    running = {h["id"]: on_hosts[h["id"]].get("current") for h in hosts if h["seen"].get("active")}
-    return running, {step.node: known.get(step.release) for step in plan.steps}
+    known = {name: data for host in hosts for name, data in host.state.jar_releases.items()}
+    known.update({h.wanted_release: h.wanted_jar for h in hosts if h.wanted_jar})
+    running = {h.id: h.state.current_jar for h in hosts if h.state.active}
+    return running, {step.node: known.get(step.release) for step in steps}

@@ -9,14 +9,14 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options
 from ...basics.times import utc
 from ...basics.waiting import Polled
-from ...cluster.load import Load, overload
+from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.model import View
 from ...cluster.plan import Plan, Want
@@ -27,24 +27,14 @@ from ..legacy_results import of_plan
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..via_leader import key_refusals, refused
-from .adopting import as_they_run, for_adoption, to_adopt
-from .compared_plan import with_comparison
+from .adopting import adoption_notes, as_it_runs, lost_jars
+from .compared_plan import drift
 from .dead_nodes import without_dead
-from .hosts import (
-    UPGRADES,
-    Host,
-    disk_lists,
-    generation_to_start,
-    interrupted,
-    migrating,
-    obstacles,
-    running_twice,
-    silent,
-    wanted,
-    with_hosts,
-)
+from .hosts import disk_lists, wanted
 from .other_releases import later_releases, other_releases
+from .plan_checks import interrupted, migrating, obstacles, running_twice, silent, too_busy
 from .resume import restart_began, seconds_since
+from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
 
 CHANGES = ["start", "add", "remove", "replace", "restart", "upgrade", "full_restart", "adopt"]
@@ -71,46 +61,73 @@ NO_ROLLING_REBOOT = (
 )
 
 
-class Planned(NamedTuple):
-    """``began``: when the restart began. ``generation``: that of the nodes that start."""
+class Ordered(NamedTuple):
+    """``refusals``: of the order, and of the state that the cluster is in.
+
+    ``began``: when the restart began. ``generation``: that of the nodes that start.
+    """
 
     look: Look
-    plan: Plan
+    order: Plan
+    refusals: list[Finding]
     began: str
     generation: Generation
 
 
 def run(params: Options, session: Session) -> Data:
     """Look and plan. Raises AetherError (``refused``) with all refusals at once."""
-    hosts, want, more = params["hosts"], wanted(params), dict[str, Any]()
+    hosts = read_hosts(params["hosts"])
+    want, adopted = wanted(params, hosts), []
     if want.change == "adopt":
-        hosts, want = as_they_run(hosts), replace(want, only=to_adopt(hosts))
+        hosts = [as_it_runs(host) for host in hosts]
+        adopted = [host for host in hosts if host.adoption]
+        want = replace(want, only=[host.id for host in adopted])
     session.client.names.update(want.gone, want.remove, [want.replace])
     session.disk_lists = disk_lists(hosts, want.replace)
-    look, plan, began, generation = _plan(session, want, hosts, params["since"])
-    plan = with_hosts(plan, look, hosts, params["trial_seconds"])
-    plan = generation.members.for_hosts(plan, look, hosts, want.replace)
-    plan = for_adoption(plan, look, hosts) if want.change == "adopt" else plan
-    plan, compared = with_comparison(session, look, hosts, plan, want.remove)
-    refusals = [*other_releases(hosts, plan), *plan.refusals]
-    refusals += key_refusals(params["key_role"], session)
-    refusals += obstacles(hosts, plan) + running_twice(session, look, hosts)
+
+    look, order, of_cluster, began, generation = _order(session, want, hosts, params["since"])
+    steps = steps_for(generation.members, order.steps, look, want, hosts)
+    drifted = drift(session, look, want, hosts, steps, order.anew)
+    running = [artifact for artifact in look.layout.targets if look.layout.active(artifact)]
+    refusals = [
+        *other_releases(hosts, steps),
+        *drifted.refusals,
+        *of_cluster,
+        *lost_jars(running, adopted),
+        *key_refusals(params["key_role"], session),
+        *obstacles(hosts, steps),
+        *running_twice(session, look, hosts),
+    ]
+    warnings = later_releases(hosts, steps)
+    more: Data = {"warnings": warnings} if warnings else {}
     if want.change != "full_restart":
-        if not (plan.anew and want.phase):  # else this plan finishes it
+        if not (order.anew and want.phase):  # else this plan finishes it
             refusals += interrupted(session, look, hosts, params["state_dir"])
-        if plan.steps and look.answering:
+        if steps and look.answering:
             loads = measure(session, look, [v.id for v in look.answering], machines_of(hosts))
             more["capacity"] = told(advice_for(look, loads, params["profile"]), loads)
             if want.change != "add" and not params["allow_overload"]:
-                refusals += too_busy(look, plan, want, loads)
-    warnings = later_releases(hosts, plan)
-    if warnings:
-        more["warnings"] = warnings
-    if refusals:
-        plan = replace(plan, refusals=tuple(refusals), steps=())
-    data = {**_as_data(want, plan, look, hosts, began or utc()), **compared}
-    data["generation"] = generation.name
-    data["everyone"] = [h["host"] for h in hosts if h["seen"]]
+                refusals += too_busy(look, order, want, loads)
+
+    remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
+    has_only_drift = not steps and (drifted.copies or drifted.remaining)
+    plan = Plan(
+        want.change,
+        steps=() if refusals else steps,
+        refusals=tuple(refusals),
+        notes=(*changed_jars(steps), *drifted.copies, *remaining),
+        story=order.story or (("No member changes.",) if has_only_drift else ()),
+        save=order.save,
+        restore=order.restore,
+        anew=order.anew,
+    )
+    data = {
+        **_as_data(want, plan, look, hosts, began or utc()),
+        "generation": generation.name,
+        "remaining": remaining,
+        "copies_jars": bool(drifted.copies),
+        "moved": drifted.moved,
+    }
     text = refused(refusals).message if refusals else " ".join(data["summary"])
     result = common_result(session, look, plan=data, slices=slices_per_node(look), msg=text, **more)
     if refusals and params["on_refusal"] == "fail":
@@ -118,13 +135,13 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Planned:
-    """The last look and its plan. Waits while a refusal may pass."""
-    plans: list[Planned] = []
+def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Ordered:
+    """The last look, and the order of the changes by it. Waits while a refusal may pass."""
+    polls: list[Ordered] = []
     dead = want.gone if want.change == "full_restart" else ()
 
     def poll() -> Polled:
-        if plans and not plans[-1].look.answering:  # nodes that were starting show it only now
+        if polls and not polls[-1].look.answering:  # nodes that were starting show it only now
             session.generation = session.recognise()
         look = without_dead(session, session.look(), dead)
         began = restart_began(since, hosts, look)
@@ -133,25 +150,25 @@ def _plan(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Pl
         crosses = generation is not session.generation
         if want.maintenance and not generation.node.RETURNS:
             raise refused([Finding("no_rolling_reboot", NO_ROLLING_REBOOT)])
-        plan = generation.members.plan(
+        order = generation.members.order(
             look, replace(want, restarted_within=within, crosses=crosses)
         )
         # A node that has ended during this wait does not run, whatever its host has shown before.
         ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
         stays_down = not generation.members.RESTARTS_HELP
-        running = [host for host in hosts if not (stays_down and host["id"] in ended)]
-        refusals = [*plan.refusals, *silent(running, look, plan)]
-        if want.change not in ("start", "full_restart") and plan.steps:
+        running = [host for host in hosts if not (stays_down and host.id in ended)]
+        refusals = [*order.refusals, *silent(running, look, order)]
+        if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
-        plans.append(Planned(look, replace(plan, refusals=tuple(refusals)), began, generation))
+        polls.append(Ordered(look, order, refusals, began, generation))
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
         is_forming = stays_down and all(v.answers and not v.core_nodes for v in look.views)
-        if is_forming and plan.steps and not plan.restore:
+        if is_forming and order.steps and not order.restore:
             passing.append("All nodes run, and may still form their cluster.")
         return not passing, " ".join(passing)
 
     session.wait(poll, PATIENCE)
-    return plans[-1]
+    return polls[-1]
 
 
 def _to_start(
@@ -169,27 +186,6 @@ def _to_start(
 
 def _is_down(view: View) -> bool:
     return view.trouble is not None and view.trouble.kind == "down"
-
-
-def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:
-    """The members that are left would have too much to do, or too few places for slices."""
-    stops = [s.node for s in plan.steps if s.action == "stop" and s.node in want.remove]
-    restarts = any(s.action == "restart" for s in plan.steps)
-    busy = overload(loads, stops, restarts) if stops or restarts else None
-    return without_place(look, stops) + ([busy] if busy else [])
-
-
-def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
-    """Slices that want more instances than members are left: each runs one at most."""
-    seen = look.layout
-    left = len(seen.on_duty - set(leaving))
-    sentence = (
-        "%s has %d instances, and %d members would be left, which run one each. Scale it first:"
-        " scale_slices -e aether_artifact=%s -e aether_instances=%d. To remove them all the same:"
-        " -e aether_allow_overload=true. The play then ends with an error about these instances."
-    )
-    crowded = sorted((a, n) for a, n in seen.targets.items() if left < n <= len(seen.on_duty))
-    return [Finding("no_place", sentence % (a, n, left, a, left)) for a, n in crowded]
 
 
 def _as_data(want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: str) -> Data:
@@ -212,6 +208,7 @@ def _as_data(want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: s
             "members": [i for i in look.ids if i not in want.remove],
             "retired": [*look.retired, *(want.remove if want.keep_lists else ())],
             "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
+            "everyone": [host.host for host in hosts if host.is_reached],
             "baseline": list(look.with_state),
             "leader": look.leader,
             "refusals": [r.as_data() for r in plan.refusals],

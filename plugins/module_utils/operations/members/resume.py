@@ -7,17 +7,14 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import replace
-from typing import Any
 
 from ...basics.errors import AetherError
 from ...basics.times import seconds_of
+from ...cluster.host import Host
 from ...cluster.look import Look
-from ...cluster.plan import Plan
-
-Host = Mapping[str, Any]
+from ...cluster.plan import Step, Want
 
 # Seconds. The window opens every day, so a restart that is older has been given up.
 NOTE_LASTS = 7 * 24 * 3600.0
@@ -40,31 +37,29 @@ def restart_began(since: str, hosts: Sequence[Host], look: Look) -> str:
     """
     notes = []
     for host in hosts:
-        noted = host["seen"].get("restart_since") if host["in_play"] else ""
+        noted = host.state.restart_since if host.in_play else ""
         with suppress(ValueError):  # a damaged note: every member restarts
-            uptime = look.uptimes.get(host["id"], 0.0)
+            uptime = look.uptimes.get(host.id, 0.0)
             if noted and 0 <= time.time() - seconds_of(noted) <= min(uptime, NOTE_LASTS):
                 notes.append(noted)
     return since or max(notes, default="")
 
 
-def with_trial(plan: Plan, hosts: Sequence[Host], seconds: float) -> Plan:
-    """The plan with the trial of one member: the first that restarts, if others follow it.
+def canary(order: Sequence[Step], want: Want, hosts: Sequence[Host]) -> tuple[Step | None, str]:
+    """The step with the trial, and its ``untried``: the first restart, if others follow it.
 
-    In an upgrade that goes on, nothing shows whether the only member with the new release has
-    passed. So it is tried before the next one stops. A second one has the release after a trial.
+    In an upgrade that resumes, nothing shows whether the only upgraded member has passed. So it is
+    tried before the next one stops. A second one is upgraded only after a trial.
     """
-    restarts = [step for step in plan.steps if step.action == "restart"]
-    starts = {step.node for step in plan.steps if step.action == "join"}
+    restarts = [step for step in order if step.action == "restart"]
+    starts = {step.node for step in order if step.action == "join"}
     upgraded = [
-        host["id"]
+        host.id
         for host in hosts
-        if plan.change == "upgrade" and host["seen"].get("release") == host["wanted_release"]
-        if host["seen"].get("active") or host["id"] in starts
+        if want.change == "upgrade" and host.state.release == host.wanted_release
+        if host.state.active or host.id in starts
     ]
-    if not seconds or not restarts or len(upgraded) > 1 or len(restarts) + len(upgraded) < 2:
-        return plan
-    first = restarts[0]
-    untried = next((node for node in upgraded if node != first.node), "")
-    tried = replace(first, trial=seconds, untried=untried)
-    return replace(plan, steps=tuple(tried if step is first else step for step in plan.steps))
+    is_first = len(upgraded) < 2 <= len(restarts) + len(upgraded)
+    if not (want.trial_seconds and is_first):
+        return None, ""
+    return restarts[0], next((node for node in upgraded if node != restarts[0].node), "")

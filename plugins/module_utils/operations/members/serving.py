@@ -19,21 +19,22 @@ QUESTION_TIMEOUT = 1.0  # seconds; a health check waits for the answer
 HANGS = "the node does not answer"
 
 
-def why_not_serving(session: Session, node: str) -> str:
-    """Empty if the member should get traffic."""
+def why_not_serving(session: Session, node: str, unknown: str = "") -> str:
+    """Empty if the member should get traffic. ``unknown``: the result without evidence."""
     endpoint = session.endpoint_of(node)
     try:
         with within(QUESTION_TIMEOUT):
             ready = session.client.read(endpoint, "/health/ready", accept=(200, 503), retries=0)
     except EndpointTrouble as error:
-        return {"down": "the node is not running", "hanging": HANGS}.get(error.trouble.kind, "")
+        reasons = {"down": "the node is not running", "hanging": HANGS}
+        return reasons.get(error.trouble.kind, unknown)
     if ready.status != 200:
         return "the node is not ready"
     try:
         with within(QUESTION_TIMEOUT):
             return "the node has no routes" if _lacks_routes(session, node) else ""
     except EndpointTrouble:
-        return ""
+        return unknown
 
 
 def _lacks_routes(session: Session, node: str) -> bool:

@@ -13,13 +13,14 @@ from ...api.application import Requests
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled
 from ...cluster.answers import measure
+from ...cluster.host import Host
 from ...cluster.plan import Plan
 from ...host.maintenance import EXPIRES_AFTER
 from ..session import Session
-from .hosts import Host
 from .serving import why_not_serving
 from .trial import application_of, applications
 
+UNKNOWN = "its routes cannot be read"
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
@@ -38,12 +39,12 @@ class Mark:
 def effect_on_clients(plan: Plan, hosts: Sequence[Host]) -> list[str]:
     """Lines for a plan in which members stop one at a time."""
     stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
-    stopping = [host for host in hosts if host["id"] in stops]
+    stopping = [host for host in hosts if host.id in stops]
     if plan.anew or not stopping:
         return []
-    if not all(host.get("graceful") for host in stopping):
+    if not all(host.graceful for host in stopping):
         return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
-    if all(host["has_keeper"] for host in stopping):
+    if all(host.has_keeper for host in stopping):
         return ["Each member leaves the load balancer and is drained before it stops."]
     return [
         "Each member is drained before it stops.",
@@ -75,7 +76,7 @@ def _wait_until_serving(session: Session, node: str, path: str, headers: dict[st
     own = [endpoint for endpoint in applications(session) if endpoint.name == node] if path else []
 
     def poll() -> Polled:
-        why = why_not_serving(session, node) if session.dialect.CAN_APPLY else ""
+        why = why_not_serving(session, node, UNKNOWN) if session.dialect.CAN_APPLY else ""
         problems = [answer.problem for answer in probes.between(0.0)] or ["nothing yet"]
         if own and problems[-1] and not why:
             why = "%s answers %s" % (path, problems[-1])

@@ -19,13 +19,14 @@ from typing import Any
 from ...basics.errors import AetherError, Data, explain
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
+from ...cluster.host import Host
 from ...cluster.plan import Plan, Step, Want
 from ...host.belonging import with_identity
 from ...host.scratch import Node, Runner, last_words
 from ..members import node as node_operation
 from ..members import quorum_check
-from ..members.hosts import with_hosts
 from ..members.plan_info import PASSING
+from ..members.steps import steps_for
 from ..session import Session
 
 # Seconds
@@ -63,12 +64,13 @@ class ScratchCluster:
 
     # --- as the plays do it
 
-    def plan(self, change: str, only: Sequence[str] = ()) -> Plan:
-        """It has steps. Raises AetherError (``refused``) otherwise."""
+    def plan(self, change: str, only: Sequence[str] = ()) -> tuple[Step, ...]:
+        """The steps, at least one. Raises AetherError (``refused``) otherwise."""
         members, plans = self.session.generation.members, list[Plan]()
+        want = Want(change, only=only, last_ids=self.ids)
 
         def poll() -> Polled:
-            plan = members.plan(self.session.look(), Want(change, only=only, last_ids=self.ids))
+            plan = members.order(self.session.look(), want)
             plans.append(plan)
             is_early = any(refusal.code in PASSING for refusal in plan.refusals) or plan.done
             return not is_early, explain(plan.refusals) or "The plan has no step."
@@ -77,11 +79,11 @@ class ScratchCluster:
         if not plans[-1].steps:
             raise AetherError("refused", last)
         look, hosts = self.session.last, [self._host(name) for name in self.nodes]
-        return members.for_hosts(with_hosts(plans[-1], look, hosts, 0.0), look, hosts, "")
+        return steps_for(members, plans[-1].steps, look, want, hosts)
 
     def change(self, change: str, only: Sequence[str] = ()) -> str:
         """Plan it, carry it out, and wait until the cluster is complete. Returns how it is."""
-        for step in self.plan(change, only).steps:
+        for step in self.plan(change, only):
             self._carry_out(step, step.as_data())
         return self.complete()
 
@@ -122,19 +124,11 @@ class ScratchCluster:
             raise AetherError("exited", text % (step.node, start["exit_code"], last_words(start)))
         return {**done, "start": start}
 
-    def _host(self, name: str) -> Data:
-        """What a plan needs of plugin_utils/hosts/facts.py."""
+    def _host(self, name: str) -> Host:
         port = next(w for w in self.nodes[name]["command"] if w.startswith("--port="))
         socket = "127.0.0.1:" + port.partition("=")[2]
-        return {
-            "id": name,
-            "host": name,
-            "endpoint": str(self.session.endpoint_of(name)),
-            "peer": "%s:%s" % (name, socket),
-            "socket": socket,
-            "wanted_release": "",
-            "seen": {},
-        }
+        endpoint = str(self.session.endpoint_of(name))
+        return Host(name, name, endpoint, peer="%s:%s" % (name, socket), socket=socket)
 
     # --- single processes
 

@@ -17,6 +17,7 @@ from pathlib import Path
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.times import stamp
+from ...cluster.host import read_hosts
 from ...saving import restart_journal, saved
 from ..legacy_results import of_cluster
 from ..session import Session
@@ -28,7 +29,7 @@ def place(params: Options, session: Session) -> Data:
     found, phase, host = saved.listing(params["directory"]), "", ""
     folder = session.folder if params["temporary"] and session.folder else params["directory"]
     name = "%s-%s" % (params["cluster"], stamp())
-    known = restart_journal.interrupted(params["hosts"])
+    known = restart_journal.interrupted(read_hosts(params["hosts"]))
     left = restart_journal.interrupted_here(found, [e.url for e in session.endpoints])
     if known is not None:
         (name, host), phase = known, restart_journal.UNFINISHED[0]

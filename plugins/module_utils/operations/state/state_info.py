@@ -12,8 +12,9 @@ from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
+from ...cluster.host import read_hosts
 from ...saving import restart_journal, saved
-from ..members.hosts import generation_to_start
+from ..members.steps import generation_to_start
 from ..session import Session
 from ..via_leader import refused
 from . import full_restart
@@ -63,7 +64,9 @@ def run(params: Options, session: Session) -> Data:
 
 def _refuse_unfit(params: Options, session: Session, gathered: Gathered) -> None:
     """Raise AetherError if the inventory's release is another generation, and refuses the state."""
-    starts = session.generation_named(generation_to_start(params["hosts"], "upgrade", False))
+    starts = session.generation_named(
+        generation_to_start(read_hosts(params["hosts"]), "upgrade", False)
+    )
     found = not_restorable(gathered.state, starts.api) if starts is not session.generation else []
     if found:
         raise refused(found, result=gathered.result())

@@ -16,6 +16,7 @@ from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.findings import WARNING
 from ...basics.options import options
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
+from ...cluster.host import Host, read_hosts
 from ...cluster.load import Load, Machine, in_window
 from ...cluster.look import Look
 from ...cluster.refusals import MOST
@@ -44,7 +45,7 @@ def run(params: Options, session: Session) -> Data:
     if not 0.1 <= window <= 3600:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
     look = session.look()
-    loads = measure(session, look, look.ids, machines_of(params["hosts"]), window)
+    loads = measure(session, look, look.ids, machines_of(read_hosts(params["hosts"])), window)
     advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES)
     result = common_result(session, look, **told(advice, loads))
     if advice["cpu"] is None:
@@ -100,9 +101,9 @@ def _row(load: Load) -> list[str]:
     return [load.node, *row, str(host.cores), memory, "%.2f" % host.load, disk]
 
 
-def machines_of(hosts: Sequence[Mapping[str, Any]]) -> dict[str, Machine]:
+def machines_of(hosts: Sequence[Host]) -> dict[str, Machine]:
     """What aether_host_info measured on the hosts, by node id."""
-    return {h["id"]: Machine(**h["seen"]["machine"]) for h in hosts if h["seen"].get("machine")}
+    return {host.id: Machine(**host.state.machine) for host in hosts if host.state.machine}
 
 
 def measure(

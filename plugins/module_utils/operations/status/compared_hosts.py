@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...cluster.host import Host
 from ...cluster.look import Look
-from ..members.comparison import PLAYS, Comparison, Host, is_compared, merged
+from ..members.comparison import PLAYS, Comparison, merged
 from .attention import ToFix
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
@@ -27,14 +28,14 @@ def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[T
 
 def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     """Lines about what was left out."""
-    members = [host for host in hosts if not host["retired"]]
-    left = [host for host in members if not is_compared(host)]
+    members = [host for host in hosts if not host.retired]
+    left = [host for host in members if not host.is_compared]
     if not left:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
         return [] if has_disks else [text]
-    reasons = [host["not_seen"] for host in left if host.get("not_seen")]
+    reasons = [host.not_seen for host in left if host.not_seen]
     why = next(iter(reasons), "the play has not looked there as root")
-    which = "The host of %s was" % ", ".join(host["id"] for host in left)
+    which = "The host of %s was" % ", ".join(host.id for host in left)
     return [
         "%s not compared with the inventory (%s)."
         % ("The hosts were" if left == members else which, why),

@@ -21,6 +21,7 @@ from ...basics.options import options
 from ...basics.query import Query
 from ...basics.waiting import Polled, Waited
 from ...cluster.failures import not_started, removed_by_product
+from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.migrations import holding
 from ...cluster.placement import not_activated, unsettled, unsettled_line
@@ -58,6 +59,7 @@ def run(params: Options, session: Session) -> Data:
     # Also the parts that the expressions name.
     named = " ".join([*params["gather"], params["query"] or "", *params["wait_for"]])
     subsets = [subset for subset in SUBSETS if subset in named or "all" in params["gather"]]
+    hosts = read_hosts(params["hosts"])
     looks: list[Any] = []
     session.watches = True
 
@@ -71,7 +73,7 @@ def run(params: Options, session: Session) -> Data:
         if session.entries.contradicted and not conditions:
             time.sleep(SECOND_LOOK)
             look = session.look()
-        compared = compare(session, look, params["hosts"]) if params["compare"] else Comparison()
+        compared = compare(session, look, hosts) if params["compare"] else Comparison()
         look = replace(look, moved=(*params["moved"], *compared.moved))
         # A healthy cluster is not asked for nodes that the product made workers.
         is_asked = look.reliable and not look.holds("complete")
@@ -86,7 +88,7 @@ def run(params: Options, session: Session) -> Data:
         session.wait(settled, params["settle_timeout"], stable_for=0.4)
     waited = session.wait(poll, params["timeout"] if conditions else 0.0)
     look, compared, document, troubles, untrue = looks[-1]
-    result = _result(params, session, look, compared, document, waited)
+    result = _result(params, session, look, hosts, compared, document, waited)
     result["troubles"] = troubles
     with failing_with(lambda: result):
         if untrue:
@@ -96,14 +98,14 @@ def run(params: Options, session: Session) -> Data:
         return {**result, "answer": query.ask(document)} if query else result
 
 
-def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
+def _release(session: Session, look: Look, hosts: Sequence[Host]) -> str:
     """What the members that answer run. Empty if they do not show it.
 
     The JAR on a host tells releases apart whose nodes give the same answers.
     """
     ids = [view.id for view in look.answering]
     shown = session.client.ask_all(lambda i: of_node(session.client, session.endpoint_of(i)), ids)
-    jars = {h["id"]: _jar_of(h) for h in hosts}
+    jars = {host.id: host.state.current_jar for host in hosts}
     names = set()
     for node, release in zip(ids, shown):
         if release:
@@ -111,11 +113,6 @@ def _release(session: Session, look: Look, hosts: Sequence[Data]) -> str:
             is_same = release == OF_APRIL and jar.get("generation") == release.generation
             names.add(jar["name"] if is_same else release.name)
     return "; ".join(sorted(names))
-
-
-def _jar_of(host: Data) -> Data:
-    """Which release the node of a host starts with. Empty if that was not seen."""
-    return host["seen"].get("jar_releases", {}).get("current") or {}
 
 
 def _held(session: Session) -> list[ToFix]:
@@ -128,6 +125,7 @@ def _result(
     params: Options,
     session: Session,
     look: Look,
+    hosts: Sequence[Host],
     compared: Comparison,
     document: Data,
     waited: Waited,
@@ -141,10 +139,10 @@ def _result(
         for member, r in (keepers or {}).items()
         if r.version
     }
-    jars = [_jar_of(host).get("generation", "") for host in params["hosts"]]
+    jars = [host.state.current_jar.get("generation", "") for host in hosts]
     jars += [report.generation for report in (keepers or {}).values()]
     advice = session.generation_also_if_down(look, jars).advice
-    hosts_up = {*(keepers or ()), *(host["id"] for host in params["hosts"] if _jar_of(host))}
+    hosts_up = {*(keepers or ()), *(host.id for host in hosts if host.state.current_jar)}
     events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
     notes, failed = session.entries.notes, not_started(events)
@@ -159,8 +157,8 @@ def _result(
     to_fix = needs_attention(look, members, slices, certificates, keepers)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
-    left_out = not_compared(params["hosts"], bool(session.disks)) if params["compare"] else []
-    release = _release(session, look, params["hosts"])
+    left_out = not_compared(hosts, bool(session.disks)) if params["compare"] else []
+    release = _release(session, look, hosts)
     return common_result(
         session,
         look,

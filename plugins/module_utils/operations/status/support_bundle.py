@@ -13,11 +13,14 @@ from dataclasses import asdict, replace
 
 from ...basics.errors import Data, Options
 from ...basics.options import options, with_defaults
+from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import status_table
 from ..members import plan_info
-from ..members.hosts import disk_lists, generation_to_start, silent, wanted
+from ..members.hosts import disk_lists, wanted
+from ..members.plan_checks import silent
+from ..members.steps import generation_to_start
 from ..session import Session, common_result
 from .document import SUBSETS, gather
 
@@ -29,8 +32,9 @@ ARGUMENT_SPEC: Data = {
 
 
 def run(params: Options, session: Session) -> Data:
+    hosts = read_hosts(params["hosts"])
     session.watches = True
-    session.disk_lists = disk_lists(params["hosts"])
+    session.disk_lists = disk_lists(hosts)
     look = session.look()
     document, troubles = gather(session, look, SUBSETS)
     return common_result(
@@ -46,23 +50,23 @@ def run(params: Options, session: Session) -> Data:
         },
         document=document,
         troubles=troubles,
-        steps=left_to_do(params, session, look),
+        steps=left_to_do(params, session, look, hosts),
         unsettled=unsettled(look),
     )
 
 
-def left_to_do(params: Options, session: Session, look: Look) -> list[str]:
+def left_to_do(params: Options, session: Session, look: Look, hosts: list[Host]) -> list[str]:
     """The steps until the members are as the inventory says. They show how far a change came."""
     options = with_defaults(plan_info.ARGUMENT_SPEC, **params, allow_even=True, allow_small=True)
     options["confirmed_dead"] = [params["replace"]] if params["replace"] else []
     change = "remove" if params["remove"] else "replace" if params["replace"] else "add"
-    want = wanted({**options, "change": change})
-    on_hosts = [generation_to_start(params["hosts"], "start", False)]
+    want = wanted({**options, "change": change}, hosts)
+    on_hosts = [generation_to_start(hosts, "start", False)]
     members = session.generation_also_if_down(look, on_hosts).members
-    plan = members.plan(look, want)
+    plan = members.order(look, want)
     if plan.done:
-        plan = members.plan(look, replace(want, change="upgrade"))
+        plan = members.order(look, replace(want, change="upgrade"))
     if any(refusal.code == "no_majority" for refusal in plan.refusals):
         return ["First the cluster needs its majority again."]
-    found = [refusal.sentence for refusal in silent(params["hosts"], look, plan)]
+    found = [refusal.sentence for refusal in silent(hosts, look, plan)]
     return [] if plan.done else found or plan.summary()

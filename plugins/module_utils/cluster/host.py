@@ -1,0 +1,82 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A host of the cluster as the planner gets it: what the inventory wants, and what is there."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields
+from typing import Any
+
+from ..basics.errors import Data
+from ..basics.host_state import HostState
+
+
+@dataclass(frozen=True)
+class WantedNode:
+    """What the inventory makes of a running node. Empty fields are not compared."""
+
+    arguments: Sequence[str] = ()
+    digests: Mapping[str, str] = field(default_factory=dict)
+    secret_digest: str = ""
+    has_keys: bool = False
+    environment: Sequence[str] = ()
+    enabled: bool = True
+    ports: Mapping[str, int] = field(default_factory=dict)
+    user: str = ""
+    group: str = ""
+    repositories: Sequence[str] = ()
+
+
+@dataclass(frozen=True)
+class Host:
+    id: str = ""
+    host: str = ""  # its name in the inventory
+    endpoint: str = ""  # ID=URL
+    peer: str = ""  # ID:ADDRESS:PORT
+    socket: str = ""  # ADDRESS:PORT
+    management_port: int = 0
+    in_play: bool = False
+    retired: bool = False  # a removed node that stays in the peer lists
+
+    state: HostState = field(default_factory=HostState)
+    is_reached: bool = False
+    is_compared: bool = False  # only root sees all that counts
+    not_seen: str = ""  # why it is not compared
+    adoption: Data | None = None  # its node, if that was installed by hand
+
+    wanted: WantedNode = field(default_factory=WantedNode)
+    wanted_release: str = ""  # the first digits of the checksum of the inventory's JAR
+    wanted_jar: Data = field(default_factory=dict)  # which Aether that is
+    wanted_generation: str = ""
+    installed: bool = False  # aether_release: the host must have that JAR already
+    graceful: bool = False
+    has_keeper: bool = False
+    maintenance: str | None = None  # what rolling_reboot does here
+    errors: Sequence[str] = ()  # about wrong variables
+    lockout: str = ""  # why the new API keys would lock somebody out
+
+    @classmethod
+    def from_data(cls, data: Mapping[str, Any]) -> Host:
+        """``data``: an element of the option ``hosts``, as plugin_utils/hosts/facts.py fills it."""
+        seen = data.get("seen") or {}
+        state = HostState(**_fields(HostState, seen))
+        is_root = all(obstacle["code"] != "not_root" for obstacle in state.obstacles)
+        known = _fields(cls, data)
+        known.update(
+            state=state,
+            is_reached=bool(seen),
+            is_compared="foreign" in seen and is_root,
+            wanted=WantedNode(**_fields(WantedNode, data.get("wanted") or {})),
+        )
+        return cls(**known)
+
+
+def read_hosts(option: Iterable[Mapping[str, Any]]) -> list[Host]:
+    return [Host.from_data(data) for data in option]
+
+
+def _fields(kind: type, data: Mapping[str, Any]) -> Data:
+    return {f.name: data[f.name] for f in fields(kind) if data.get(f.name) is not None}

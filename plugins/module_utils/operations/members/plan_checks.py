@@ -1,0 +1,152 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What on the hosts or in the cluster stands in the way of a plan."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import partial
+from urllib.parse import urlsplit
+
+from ...api.client import Endpoint, EndpointTrouble
+from ...api.deadlines import leave
+from ...basics.errors import AetherError
+from ...basics.findings import Finding
+from ...cluster.host import Host
+from ...cluster.load import Load, overload
+from ...cluster.look import Look
+from ...cluster.migrations import still_migrating
+from ...cluster.plan import Plan, Step, Want
+from ...cluster.refusals import found
+from ...host.belonging import names_one_of
+from ...saving import restart_journal, saved
+from ..session import SHORTEST_LOOK, Session
+from .comparison import is_disk_full
+from .hosts import former_entries
+
+
+def silent(hosts: Sequence[Host], look: Look, plan: Plan) -> list[Finding]:
+    """Steps of nodes that run and do not answer: one may have the only copy of the state."""
+    answering = {v.id for v in look.answering}
+    unknown = {s.node for s in plan.steps} - answering if answering else {h.id for h in hosts}
+    is_locked = {r.code for r in look.reasons} & {"unauthorized", "tls"}
+    if plan.change == "full_restart" or is_locked and not answering:  # the plan says what is wrong
+        return []
+    return found(silent=[h.id for h in hosts if h.id in unknown and h.state.active])
+
+
+def migrating(session: Session) -> list[Finding]:
+    """A restart of members during a migration stops the whole application (docs/product.md 6).
+
+    Without a leader no migration goes on, and a restart may bring one.
+    """
+    look = session.last
+    if not (look.leader and look.reliable and session.dialect.CAN_APPLY):
+        return []
+    leave(SHORTEST_LOOK)  # the look may have used up the time of a wait
+    try:
+        return still_migrating(session.ask(look.witness.id, session.dialect.schemas))
+    except EndpointTrouble as error:
+        if error.trouble.kind == "not_aether":  # a release without migrations
+            return []
+        text = "It is unknown whether a migration of a database runs: %s"
+        return [Finding("migrating", text % error.trouble.text)]
+
+
+def obstacles(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
+    """Hosts on which a node could not start, or would start wrongly.
+
+    Role aether_preflight checks more, but only if there are new nodes.
+    """
+    releases = {s.node: s.release for s in steps if s.action != "stop"}
+    starting = [h for h in hosts if h.id in releases]
+    reached = [h for h in starting if h.is_reached]
+    # With aether_release, the hosts must have it.
+    named = [h for h in reached if h.installed and h.wanted_release == releases[h.id]]
+    refusals = found(
+        no_release=[h.id for h in named if h.wanted_release not in h.state.releases],
+        disk=[h.id for h in reached if is_disk_full(h)],
+        another_cluster=strangers(hosts),
+    )
+    for host in reached:
+        for obstacle in host.state.obstacles:
+            text = "%s: %s" % (host.id, obstacle["message"])
+            refusals.append(Finding(obstacle["code"], text))
+    lockouts = dict.fromkeys(host.lockout for host in starting if host.lockout)
+    refusals += [Finding("key_lockout", sentence) for sentence in lockouts]
+    errors = dict.fromkeys(error for h in starting for error in h.errors)
+    return refusals + [Finding("configuration", error) for error in errors]
+
+
+def strangers(hosts: Sequence[Host]) -> list[str]:
+    """Ids of running nodes that belong to another cluster.
+
+    Their lists name no other host of this inventory. If no list does, the cluster has got new
+    addresses. A node that is stopped may have left its cluster, and its host is used again.
+    """
+    known = {
+        host.id: names_one_of(host.state.peers, [h.socket for h in hosts if h is not host])
+        for host in hosts
+        if host.state.active and len(host.state.peers) > 1
+    }
+    return [node for node in known if not known[node]] if any(known.values()) else []
+
+
+def interrupted(
+    session: Session, look: Look, hosts: Sequence[Host], directory: str
+) -> list[Finding]:
+    """A full restart was interrupted, and the cluster does not have its state.
+
+    ``directory``: where the first release left the state, on the controller that began it.
+    """
+    if any(view.blueprints for view in look.answering):
+        return []
+    try:
+        states = saved.listing(directory) if directory else []
+    except AetherError:  # only full_restart.yml needs the directory
+        states = []
+    urls = [endpoint.url for endpoint in session.endpoints]
+    known = restart_journal.interrupted(hosts) or restart_journal.interrupted_here(states, urls)
+    return found(interrupted=bool(known))
+
+
+def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[Finding]:
+    """A node also runs at a former address, which peer lists on disk still have.
+
+    So a host that was declared dead is back.
+    """
+    own, endpoints = {h.id: h for h in hosts}, []
+    for entry in sorted({entry for h in hosts for entry in former_entries(h, hosts)}):
+        node, address, _port = entry.split(":")
+        scheme = urlsplit(own[node].endpoint.partition("=")[2]).scheme
+        url = "%s://%s:%d" % (scheme, address, own[node].management_port)
+        endpoints.append(Endpoint(url, entry))
+    if not endpoints:
+        return []
+    views = session.client.ask_all(partial(session.dialect.read_view, session.client), endpoints)
+    seen = replace(look, views=(*look.views, *views))
+    return [reason for reason in seen.reasons if reason.code == "runs_twice"]
+
+
+def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:
+    """The members that are left would have too much to do, or too few places for slices."""
+    stops = [s.node for s in plan.steps if s.action == "stop" and s.node in want.remove]
+    restarts = any(s.action == "restart" for s in plan.steps)
+    busy = overload(loads, stops, restarts) if stops or restarts else None
+    return without_place(look, stops) + ([busy] if busy else [])
+
+
+def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
+    """Slices that want more instances than members are left: each runs one at most."""
+    seen = look.layout
+    left = len(seen.on_duty - set(leaving))
+    sentence = (
+        "%s has %d instances, and %d members would be left, which run one each. Scale it first:"
+        " scale_slices -e aether_artifact=%s -e aether_instances=%d. To remove them all the same:"
+        " -e aether_allow_overload=true. The play then ends with an error about these instances."
+    )
+    crowded = sorted((a, n) for a, n in seen.targets.items() if left < n <= len(seen.on_duty))
+    return [Finding("no_place", sentence % (a, n, left, a, left)) for a, n in crowded]
