@@ -14,7 +14,6 @@ import json
 import os
 import re
 import tarfile
-import tempfile
 import time
 from collections.abc import Mapping
 from typing import Any
@@ -24,6 +23,7 @@ from ansible.errors import AnsibleError
 from ..module_utils.api.redaction import Redactor
 from ..module_utils.basics.brevity import brief
 from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.basics.files import replacing
 from ..module_utils.basics.times import stamp
 from ..module_utils.host import support
 from ..module_utils.host.machine import read_text
@@ -78,8 +78,8 @@ def _registered(variables: Mapping[str, Any], name: str) -> Any:
 
 def _write(folder: str, name: str, files: Mapping[str, Any], redactor: Redactor) -> str:
     """The path of the archive, which only its owner may read."""
-    descriptor, part = tempfile.mkstemp(dir=folder)
-    with open(descriptor, "wb") as file, tarfile.open(fileobj=file, mode="w:gz") as archive:
+    path = os.path.join(folder, name + ".tar.gz")
+    with replacing(path, concurrent=True) as file, tarfile.open(path, "w:gz", file) as archive:
         for member, content in files.items():
             if isinstance(content, str):
                 text = redactor.text(content)
@@ -89,6 +89,4 @@ def _write(folder: str, name: str, files: Mapping[str, Any], redactor: Redactor)
             entry = tarfile.TarInfo("%s/%s" % (name, member))
             entry.size, entry.mode, entry.mtime = len(encoded), 0o600, int(time.time())
             archive.addfile(entry, io.BytesIO(encoded))
-    path = os.path.join(folder, name + ".tar.gz")
-    os.replace(part, path)
     return path

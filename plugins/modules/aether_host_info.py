@@ -289,28 +289,27 @@ import stat
 from collections.abc import Sequence
 from fnmatch import fnmatch
 from glob import glob
-from typing import Any, Callable
+from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
-from ..module_utils.host import machine
+from ..module_utils.host import machine, notes
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.node_jar import installed, of_jar
 from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
-from ..module_utils.host.ownership import RELEASE, shared_folders
+from ..module_utils.host.ownership import RELEASE, known, name_of, shared_folders
 from ..module_utils.host.relocation import configured_ports, left_behind
-from ..module_utils.host.running import UNIT, refuse_foreign, what_runs
+from ..module_utils.host.running import refuse_foreign, what_runs
 from ..module_utils.host.runtimes import find_java, find_python
 from ..module_utils.host.sections import repositories_in
-from ..module_utils.host.service import properties
+from ..module_utils.host.unit import FENCE, UNIT, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
-SECRETS = re.compile(r"^EnvironmentFile=-(\S*/secrets\.env)$", re.M)
 ARGUMENT_SPEC = {
     **OF_NODE,
     **NEEDS,
@@ -319,17 +318,8 @@ ARGUMENT_SPEC = {
 }
 
 
-def known(lookup: Callable[[Any], Any], key: Any) -> Any:
-    """The entry of a user or group, None without one."""
-    try:
-        return lookup(key)
-    except KeyError:
-        return None
-
-
-def name_of(number: int, lookup: Callable[[int], Any]) -> str:
-    """The name of a user or group, or its number if it has no name."""
-    return str((known(lookup, number) or [number])[0])
+def note(*path: str) -> str:
+    return read_text("/".join(path)).strip()
 
 
 def removable(names: Sequence[str], current: str, wanted: str, keep: int) -> list[str]:
@@ -363,7 +353,7 @@ def main() -> None:
     if account and not known(grp.getgrnam, default_group):
         default_group = name_of(account.pw_gid, grp.getgrgid)
     text, unit = read_text(UNIT % service), properties(module)
-    command, secrets = "\n".join(COMMAND.findall(text)), SECRETS.search(text)
+    command, config_dir = "\n".join(COMMAND.findall(text)), named_in(text).get("config_dir")
     has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
     running = what_runs(given, unit)
     refuse_foreign(module, running["foreign"] if given["refuse_foreign"] else [])
@@ -392,14 +382,14 @@ def main() -> None:
         active=is_active,
         enabled=unit["UnitFileState"] == "enabled",
         reload_needed=unit["NeedDaemonReload"] == "yes",
-        has_secrets=bool(secrets and os.path.exists(secrets[1])),
+        has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),
         peers=peers_of(command),
         node_id=node_id_of(command),
         **running,
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
-        fenced=os.path.exists(UNIT % service + ".d/replaced.conf"),
+        fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
         has_states=os.path.exists(given["state_dir"]),
-        full_restart=read_text(given["state_dir"] + "/full-restart/name").strip(),
+        full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
         machine={
             "cores": machine.cores(),
@@ -409,10 +399,9 @@ def main() -> None:
             "disk_mb": machine.free_mb(data_dir),
             "cpu": machine.cpu(given["cpu_seconds"]),
         },
-        restart_since=read_text(data_dir + "/restart-since").strip(),
-        # Only release 0.1.0 wrote these two.
-        marker=read_text(data_dir + "/.rolling").strip(),
-        restarted_for=read_text(data_dir + "/.restarted").strip(),
+        restart_since=note(data_dir, notes.RESTART_SINCE),
+        marker=note(data_dir, notes.ROLLING),
+        restarted_for=note(data_dir, notes.RESTARTED),
     )
 
 

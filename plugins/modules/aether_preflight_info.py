@@ -202,11 +202,13 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
+from ..module_utils.basics.waiting import wait_for
 from ..module_utils.host import listening, machine, runtimes, service
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.node_jar import installed
 from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
 from ..module_utils.host.ports import named_ports
+from ..module_utils.host.unit import properties
 
 PACKAGE_MANAGERS = ("apt-get", "dnf", "yum", "zypper")
 ARGUMENT_SPEC = {
@@ -222,6 +224,10 @@ ARGUMENT_SPEC = {
 def ports_of(given: dict[str, Any], unit: dict[str, str]) -> list[dict[str, Any]]:
     """The ports of the node, with the processes that use them."""
     return [{**p._asdict(), **service.use_of(p.protocol, p.port, unit)} for p in named_ports(given)]
+
+
+def has_listener(ports: list[dict[str, Any]]) -> bool:
+    return any(port["process"] == listening.LISTENER for port in ports)
 
 
 def runtimes_of(module: Any) -> dict[str, Any]:
@@ -243,14 +249,14 @@ def main() -> None:
     began = time.time()
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given = module.params
-    unit = service.properties(module)
-    former = ports = ports_of(given, unit)
-    # The listener of an earlier preflight ends by itself, also if that was interrupted. One more
-    # look follows, because its ports have no process while it ends.
-    latest = began + max(listening.PATIENCE, given["listen"]) + 3
-    while listening.LISTENER in [port["process"] for port in former] and time.time() < latest:
-        time.sleep(0.2)
-        former, ports = ports, ports_of(given, unit)
+    unit = properties(module)
+    # The listener of an earlier preflight ends by itself, also if that was interrupted.
+    ports = ports_of(given, unit)
+    if has_listener(ports):
+        patience = max(listening.PATIENCE, given["listen"]) + 3
+        wait_for(lambda: not has_listener(ports_of(given, unit)), patience)
+        time.sleep(0.2)  # its ports have no process while it ends
+        ports = ports_of(given, unit)
     free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
     errors = listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
     command = " ".join(service.command_of(unit))

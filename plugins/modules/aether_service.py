@@ -295,13 +295,13 @@ from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.belonging import has_fresh_ids, node_id_of, with_identity
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.machine import read_text
-from ..module_utils.host.process import end
+from ..module_utils.host.notes import SOON
 from ..module_utils.host.removal import purge
-from ..module_utils.host.running import UNIT, overwritten, refuse_foreign
-from ..module_utils.host.service import last_start, properties
+from ..module_utils.host.running import overwritten, refuse_foreign
+from ..module_utils.host.service import end, last_start
+from ..module_utils.host.unit import UNIT, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
 
-SOON = "/run/%s.soon"  # for booting.py, which runs before the node
 COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
 LOCK = {
     **required(run="str", boot="str"),

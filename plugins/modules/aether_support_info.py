@@ -113,7 +113,6 @@ files:
 
 import glob
 import os
-import re
 import signal
 import time
 from typing import Any
@@ -121,14 +120,16 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.api.redaction import Redactor, secret_values, split_unit
+from ..module_utils.basics.files import read_json
 from ..module_utils.basics.options import options
 from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host import service
-from ..module_utils.host.locking import read
 from ..module_utils.host.machine import existing, free_mb, read_text
 from ..module_utils.host.node_jar import of_jar
 from ..module_utils.host.obstacles import FOLDERS
+from ..module_utils.host.process import Process
 from ..module_utils.host.systemd import read_environment
+from ..module_utils.host.unit import UnitFiles, main_process, properties
 
 DUMPED_WITHIN = 2.0  # seconds, for a thread dump
 ARGUMENT_SPEC = {
@@ -146,13 +147,13 @@ def journal(module: AnsibleModule, *more: str) -> str:
     return str(module.run_command(command, errors="replace")[1])
 
 
-def thread_dump(module: AnsibleModule, pid: str) -> str:
+def thread_dump(module: AnsibleModule, process: Process) -> str:
     """Of a JVM that catches SIGQUIT. It would end others, such as a JVM with -Xrs."""
     began = int(time.time())
-    caught = re.search(r"SigCgt:\s*(\w+)", read_text("/proc/%s/status" % pid))
-    if not caught or not int(caught[1], 16) >> (signal.SIGQUIT - 1) & 1:
+    caught = process.field("SigCgt")
+    if not caught or not int(caught, 16) >> (signal.SIGQUIT - 1) & 1:
         return ""
-    os.kill(int(pid), signal.SIGQUIT)
+    os.kill(process.pid, signal.SIGQUIT)
     time.sleep(DUMPED_WITHIN)
     written = journal(module, "--output=cat", "--since=@%d" % began)
     return "".join(written.partition("Full thread dump")[1:])
@@ -172,7 +173,8 @@ def disks(paths: list[str]) -> list[dict[str, Any]]:
 
 def lock(path: str) -> str:
     """Which play has the cluster's lock, as a sentence."""
-    text, record = "%(owner)s has the cluster's lock since %(since)s for '%(doing)s'.", read(path)
+    text = "%(owner)s has the cluster's lock since %(since)s for '%(doing)s'."
+    record = read_json(path)
     return text % record if record.get("until", 0) > time.time() else ""
 
 
@@ -180,14 +182,14 @@ def main() -> None:
     began = time.time()
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
     given = module.params
-    state, start = service.properties(module), service.last_start(module, 0, 0)
+    state, start = properties(module), service.last_start(module, 0, 0)
     is_running = state["MainPID"] != "0" and start["running"]
     is_silent = is_running and service.reacts(given["management_port"]) is False
     shown = module.run_command(["systemctl", "cat", "--no-pager", given["service"]])[1]
     unit, secrets = split_unit(shown)
     secrets |= module.no_log_values  # those of the start
     folder = given["config_dir"]
-    paths = {*re.findall(r"^EnvironmentFile=-?(.+)", unit, re.M), *glob.glob(folder + "/*.env")}
+    paths = {*UnitFiles({"": unit}).environment_files(), *glob.glob(folder + "/*.env")}
     environment = ""
     for path in sorted(paths):
         variables = read_environment(read_text(path))
@@ -202,7 +204,7 @@ def main() -> None:
         "environment.txt": environment,
     }
     if is_silent and not module.check_mode:
-        files["threads.txt"] = thread_dump(module, state["MainPID"])
+        files["threads.txt"] = thread_dump(module, main_process(state))
     wanted = {"node": given["node_id"], "cluster_port": given["cluster_port"]}
     release = of_jar(start["jar"])
     found = NODES[api_of(release.generation if release else "")].check_start(start, wanted)

@@ -118,10 +118,11 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.options import options
 from ..module_utils.host import removal
-from ..module_utils.host.installation import IN_UNIT, Installation, Part
+from ..module_utils.host.installation import Installation, Part
+from ..module_utils.host.kept_states import add_states
 from ..module_utils.host.obstacles import OF_NODE, not_root
 from ..module_utils.host.ownership import inside
-from ..module_utils.host.service import properties
+from ..module_utils.host.unit import IN_UNIT, properties
 
 # The option with the name of each service. A keeper could start its node again, so it goes before.
 SERVICES = {
@@ -160,7 +161,7 @@ def find(module: Any, kind: str) -> Part:
         part = found.keeper(service)
         folder = os.path.normpath(part.facts.pop("folder", given["state_dir"]))
         part.jars = part.jars or given["data_dir"] + "/repository"
-        found.add_states(part, folder, given["cluster_name"], given["remove_states"])
+        add_states(found, part, folder, given["cluster_name"], given["remove_states"])
         return part
     unit = properties(module)
     part = found.node(service, {name: given[name] for name in IN_UNIT}, unit["FragmentPath"])

@@ -13,8 +13,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging i
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_node import (
     local_repository,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_unit import ForeignUnit
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.process import Process, end
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_unit import (
+    ForeignUnit,
+    quoted,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.process import Process
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.service import end
 
 PATH = "/etc/systemd/system/shop.service"
 UNIT = """\
@@ -31,7 +35,7 @@ Restart=always
 
 def lost(unit="", **drop_ins):
     texts = {"%s.d/%s.conf" % (PATH, name): text for name, text in drop_ins.items()}
-    return [str(line) for line in ForeignUnit("shop", {PATH: UNIT + unit, **texts}).lost()]
+    return [quoted(line) for line in ForeignUnit("shop", {PATH: UNIT + unit, **texts}).lost()]
 
 
 def test_a_usual_unit_loses_nothing():

@@ -11,6 +11,7 @@ import os
 import subprocess
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.files import read_json
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import locking
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import lifetime as controller
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.locking import lock_verdict
@@ -203,7 +204,7 @@ def test_other_users_can_read_the_lock_whatever_the_umask(tmp_path):
     finally:
         os.umask(before)
     assert modes == [0o644, 0o600]
-    assert locking.read(str(tmp_path / "lock"))["run"] == "here/1/1"
+    assert read_json(str(tmp_path / "lock"))["run"] == "here/1/1"
 
 
 def test_a_process_that_is_gone_is_told_from_one_that_lives():

@@ -10,6 +10,7 @@ import sys
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.unit import drop_ins, foreign
 
 OURS = "# Managed by the collection pragmatica.aether.\n"
 OF_0_1_0 = OURS[:-1] + " The node's id and its peers are arguments of the service.\n"
@@ -40,13 +41,13 @@ def test_files_without_the_first_line_of_a_release_are_foreign(tmp_path, unit, t
     for name, text in {"unit": unit, "toml": toml}.items():
         if text is not None:
             write(tmp_path / name, text)
-    found = running.foreign(str(tmp_path / "unit"), "", str(tmp_path / "toml"))
+    found = foreign(str(tmp_path / "unit"), "", str(tmp_path / "toml"))
     assert found == [str(tmp_path / name) for name in expected]
 
 
 def test_the_unit_of_a_package_is_foreign(tmp_path):
     packaged = write(tmp_path / "usr/aether.service", START)
-    assert running.foreign(str(tmp_path / "unit"), packaged, str(tmp_path / "toml")) == [packaged]
+    assert foreign(str(tmp_path / "unit"), packaged, str(tmp_path / "toml")) == [packaged]
 
 
 def test_drop_ins_are_found_wherever_systemd_reads_them(tmp_path):
@@ -60,7 +61,7 @@ def test_drop_ins_are_found_wherever_systemd_reads_them(tmp_path):
     write(etc / "aether-blue.service.d/replaced.conf", "[Unit]\nAssertPathExists=!/\n")
     write(etc / "aether-blue.service.d/override.conf.old", "[Service]\nUser=old\n")
     write(etc / "aether.service.d/other.conf", "[Service]\nUser=other\n")
-    found = running.drop_ins("aether-blue", [str(etc), str(run)])
+    found = drop_ins("aether-blue", [str(etc), str(run)])
     assert [(d["sets"], d["environment"], d["user"]) for d in found] == [
         (["User"], [], "root"),
         (["Environment"], ["A", "PASSWORD"], ""),

@@ -36,8 +36,8 @@ def host(tmp_path, monkeypatch):
         (tmp_path / name).write_text(text)
     (tmp_path / "data").mkdir()
     shutil.copy("/bin/sh", tmp_path / "java")
+    monkeypatch.setattr(takeover, "COPIES", str(tmp_path / "copies-%s"))
     for module in (foreign_node, takeover):
-        monkeypatch.setattr(module, "COPIES", str(tmp_path / "copies-%s"))
         monkeypatch.setattr(module, "RECORD", str(tmp_path / "copies-%s/node.json"))
         monkeypatch.setattr(module, "UNIT", str(tmp_path / "%s.service"))
     folders = {name + "_dir": str(tmp_path / name) for name in ("install", "config", "data")}

@@ -18,8 +18,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
     relocation,
     removal,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import MARK
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.kept_states import add_states
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.unit import MARK
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.uninstall import (
     uninstall_plan,
@@ -198,7 +199,7 @@ def test_saved_states_are_set_aside_until_their_removal_is_asked_for(host):
 
     def uninstall(remove):
         part = installation.Part("keeper", has_unit=False)
-        installation.Installation([]).add_states(part, str(host.root / "states"), "aether", remove)
+        add_states(installation.Installation([]), part, str(host.root / "states"), "aether", remove)
         removal.remove(host.module, part)
         return host.files()
 
@@ -230,7 +231,7 @@ def test_a_state_that_stays_gets_the_jars_that_only_the_node_had(host):
     host.write("repository/org/example/cart/1.0.0/cart-1.0.0.jar", "cart")
     part = installation.Part("keeper", has_unit=False, jars=str(host.root / "repository"))
     assert before.missing_jars == [CART]
-    installation.Installation([]).add_states(part, str(host.root / "states"), "aether", False)
+    add_states(installation.Installation([]), part, str(host.root / "states"), "aether", False)
     removal.remove(host.module, part)
     shutil.rmtree(host.root / "repository")
     after = saved.read(str(host.root / "states/uninstalled" / STATE))

@@ -2,24 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A client for scratch nodes on loopback, which notes what it exchanges with them.
-
-It runs on their host, which may lack httpx. So it sends with Python's own library.
-"""
+"""A client for scratch nodes on loopback, which notes what it exchanges with them."""
 
 from __future__ import annotations
 
 import json
 import time
 from collections.abc import Mapping, Sequence
-from contextlib import closing
-from http.client import HTTPConnection, HTTPException
+from http.client import HTTPException
 from typing import Any
-from urllib.parse import urlsplit
 
 from ..basics.errors import Data
 from .client import LONGEST_SENTENCE, MAX_ANSWER, Answer, Client
 from .endpoints import Endpoint, EndpointTrouble
+from .loopback import send
 
 LONGEST_ANSWER = 20_000  # bytes; of a longer one, only the beginning is noted
 
@@ -76,12 +72,7 @@ class RecordingClient(Client):
         headers: Mapping[str, str],
         most: int,
     ) -> tuple[int, bytes]:
-        """The status, and ``most`` bytes of the answer."""
-        place = urlsplit(endpoint.url).netloc
-        with closing(HTTPConnection(place, timeout=self._timeouts[1])) as connection:
-            connection.request(method, path, content, dict(headers))
-            response = connection.getresponse()
-            return response.status, response.read(most)
+        return send(endpoint.url, self._timeouts[1], most, method, path, content, headers)
 
     def _note(self, request: Data, status: int | None, answer: Any) -> None:
         now = round(time.monotonic() - self._began, 1)

@@ -90,3 +90,8 @@ def wait_until(
         # What must hold for a while is looked at again when that while is over, not a pause later.
         time.sleep(min(pause, max(0.01, left), stable_for or pause))
         pause = min(longest_pause, pause * GROWTH)
+
+
+def wait_for(condition: Callable[[], bool], timeout: float) -> bool:
+    """Whether it comes true. For what is cheap to ask, and needs no words."""
+    return wait_until(lambda: (condition(), ""), timeout, longest_pause=FIRST_PAUSE).met

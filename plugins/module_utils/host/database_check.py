@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import hashlib
 import hmac
-import json
 import os
 import re
 import socket
@@ -24,7 +23,7 @@ from typing import Any, NamedTuple
 
 from .booting import ask_at_once
 from .machine import read_text
-from .sections import Database
+from .sections import Database, settings_in
 from .systemd import read_environment
 
 CLEARTEXT, MD5, SASL, SASL_CONTINUE = 3, 5, 10, 11
@@ -97,15 +96,15 @@ def _exceeded(database: Database, limits: Limits) -> list[str]:
 
 def is_known(database: Database, config_dir: str) -> bool:
     """Whether the node has the database already, with the same user and password."""
-    configuration = read_text(config_dir + "/aether.toml")
+    settings = settings_in(read_text(config_dir + "/aether.toml"))
     environment = read_environment(read_text(config_dir + "/aether.env"))
     values = filter(None, (database.async_url, database.username))
-    is_same = all(json.dumps(v, ensure_ascii=False) in configuration for v in values)
-    section = configuration.partition("[%s]\n" % database.section)[2].partition("\n[")[0]
+    is_same = all(value in settings.values() for value in values)
     for key in ("host", "port", "database"):
-        written = re.findall(r'^%s = "?(.*?)"?$' % key, section, re.M)
-        variable = "AETHER_%s_%s" % (database.section.replace(".", "_"), key)
-        had = environment.get(variable.upper(), "".join(written))
+        name = "%s.%s" % (database.section, key)
+        had = environment.get(
+            "AETHER_" + name.replace(".", "_").upper(), str(settings.get(name, ""))
+        )
         is_same = is_same and str(getattr(database, key) or "") == ("" if had == "0" else had)
     return is_same and database.password in ["", *environment.values()]
 

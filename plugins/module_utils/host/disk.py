@@ -25,8 +25,8 @@ from urllib.parse import quote
 from ..basics.errors import Data
 from .file_access import as_user, hand_over, write_whole
 from .jar_folder import JarFolder
+from .notes import DRAINS, OF_JOBS
 
-OF_JOBS = "of-jobs"  # in the keeper's folder
 MOST_STATES = 5  # of jobs; the newest ones stay
 INCOMPLETE = "-incomplete"  # ends the name of one that lacks JARs; it pushes out no complete one
 
@@ -55,13 +55,13 @@ class Disk(JarFolder):
         """The texts of the notes."""
         found = []
         with as_user(self._owner):
-            for path in Path(self.data, "drains").glob("*.json"):
+            for path in Path(self.data, DRAINS).glob("*.json"):
                 with suppress(OSError, ValueError):
                     found.append(path.read_text(encoding="utf-8"))
         return found
 
     def write_drain(self, note: Data) -> None:
-        path = Path(self.data, "drains", quote(note["node"], safe="") + ".json")
+        path = Path(self.data, DRAINS, quote(note["node"], safe="") + ".json")
         with as_user(self._owner):
             path.parent.mkdir(0o700, exist_ok=True)
             write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o600)

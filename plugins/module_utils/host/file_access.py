@@ -9,19 +9,17 @@ from __future__ import annotations
 import os
 import pwd
 import shutil
-import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import partial
 from pathlib import Path
 from typing import BinaryIO
 
 from ..basics.checksums import BLOCK, checksum_of
-from ..saving.stored import sync
+from ..basics.files import replacing
 
 
-@contextmanager
-def as_user(name: str) -> Iterator[None]:
+def as_user(name: str) -> AbstractContextManager[None]:
     """Act with this user's rights, so that no link of theirs leads to a file of root.
 
     An empty name changes nothing. Raises OSError.
@@ -30,14 +28,21 @@ def as_user(name: str) -> Iterator[None]:
         user = pwd.getpwnam(name) if name else None
     except KeyError:
         raise OSError("the user %s does not exist" % name) from None
+    if user is None or user.pw_uid == os.geteuid():
+        return nullcontext()
+    return as_ids(user.pw_uid, user.pw_gid)
+
+
+@contextmanager
+def as_ids(user: int, group: int) -> Iterator[None]:
     own_user, own_group, own_groups = os.geteuid(), os.getegid(), os.getgroups()
-    if user is None or user.pw_uid == own_user:
-        yield
-        return
-    os.initgroups(name, user.pw_gid)
     try:
-        os.setegid(user.pw_gid)
-        os.seteuid(user.pw_uid)
+        os.initgroups(pwd.getpwuid(user).pw_name, group)
+    except KeyError:  # a user without a name
+        os.setgroups([])
+    try:
+        os.setegid(group)
+        os.seteuid(user)
         yield
     finally:
         os.seteuid(own_user)
@@ -47,19 +52,12 @@ def as_user(name: str) -> Iterator[None]:
 
 def write_whole(source: BinaryIO, target: Path, mode: int, sha1: str = "") -> None:
     """Afterwards ``target`` is complete and on the disk, or as it was. Raises OSError."""
-    handle, new = tempfile.mkstemp(prefix=".new.", dir=target.parent)
-    try:
-        with open(handle, "wb") as file:
-            shutil.copyfileobj(source, file, BLOCK)
-            file.flush()
-            os.fchmod(handle, mode)
-            os.fsync(handle)
-        if sha1 and checksum_of(new, "sha1") != sha1:
+    with replacing(target, concurrent=True) as file:
+        shutil.copyfileobj(source, file, BLOCK)
+        file.flush()
+        os.fchmod(file.fileno(), mode)
+        if sha1 and checksum_of(file.name, "sha1") != sha1:
             raise OSError("it did not arrive whole")
-        os.replace(new, target)
-        sync(target.parent)
-    finally:
-        Path(new).unlink(missing_ok=True)
 
 
 def hand_over(source: BinaryIO, target: Path, may_link: bool) -> None:

@@ -10,7 +10,6 @@ What it returns has secrets. plugin_utils/adopt/node_variables.py makes variable
 from __future__ import annotations
 
 import grp
-import json
 import os
 import pwd
 import re
@@ -20,18 +19,18 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 from ..basics.errors import Data
+from ..basics.files import read_json
 from . import machine
-from .foreign_unit import ForeignUnit
+from .foreign_unit import ForeignUnit, quoted
 from .machine import read_text
 from .node_jar import of_jar
+from .notes import RECORD
 from .obstacles import is_seen, may
-from .process import SHELLS, Process, nodes
-from .running import UNIT, digest, drop_ins, foreign, is_foreign
-from .service import properties
-from .systemd import read_environment
+from .ownership import name_of
+from .process import SHELLS, Process, config_in, jar_in, nodes
+from .running import digest
+from .unit import UNIT, drop_ins, foreign, is_foreign, properties, property_of
 
-COPIES = "/var/backups/%s-before-adopt"
-RECORD = COPIES + "/node.json"  # what was read, for a run that finds the node stopped
 # What systemd, a login or a shell gives each process.
 AMBIENT = re.compile(
     r"_|COLORTERM|DISPLAY|EDITOR|HOME|HOSTNAME|INVOCATION_ID|JOURNAL_STREAM|LANG|LANGUAGE|LOGNAME"
@@ -90,7 +89,7 @@ def find_node(module: Any) -> Found:
             "No node runs on the host, or only in a container. Start it as before. If the host is"
             " new, leave it out of the inventory until adopt has ended, then use add_node."
         )
-    elif "-jar" not in running[0].command[:-1]:
+    elif not jar_in(running[0].command):
         text = "The node was not started with java -jar FILE. Start it that way."
     else:
         return Found(node=ForeignNode(module, running[0]))
@@ -99,11 +98,10 @@ def find_node(module: Any) -> Found:
 
 def _record(service: str) -> Data:
     """What an earlier run has read. Empty if somebody has changed the node's files since."""
-    try:
-        record = dict(json.loads(read_text(RECORD % service)))
-        digests = record["digests"].items()
-    except (ValueError, TypeError, KeyError):
+    record = read_json(RECORD % service)
+    if "digests" not in record:
         return {}
+    digests = record["digests"].items()
     is_stale = any(is_foreign(path) and digest(read_text(path)) != then for path, then in digests)
     return {} if is_stale else record
 
@@ -117,12 +115,12 @@ class ForeignNode:
         place = command.index("-jar")
         self.java, self.options = command[0], command[1:place]
         self.jar, self.arguments = self.absolute(command[place + 1]), command[place + 2 :]
-        self.open_jar = process.open_file(self.jar) or self.jar
-        named = [word.partition("=")[2] for word in self.arguments if word.startswith("--config=")]
-        self.config = self.absolute(named[0]) if named else ""
+        self.open_jar = process.open_file(self.jar, os.path.realpath(self.jar))[0] or self.jar
+        named = config_in(self.arguments)
+        self.config = self.absolute(named) if named else ""
         self.has_service = self._is_main_process()
         self.service = process.service if self.has_service else self.given["service"]
-        self.unit_path = self._shown(self.service, "FragmentPath")
+        self.unit_path = property_of(module, self.service + ".service", "FragmentPath")
         paths = [self.unit_path] if is_foreign(self.unit_path) else []
         self.unit_files = paths + [one["path"] for one in drop_ins(self.service)]
         self.unit = ForeignUnit(self.service, {path: read_text(path) for path in self.unit_files})
@@ -130,14 +128,10 @@ class ForeignNode:
     def absolute(self, path: str) -> str:
         return os.path.normpath(os.path.join(self.process.folder, path))
 
-    def _shown(self, service: str, name: str) -> str:
-        command = ["systemctl", "show", "--value", "--property", name, "--", service + ".service"]
-        return str(self.module.run_command(command)[1]).strip()
-
     def _is_main_process(self) -> bool:
         """What was started by cron or at a login may be in their services, too."""
         process, parent = self.process, self.process.parent
-        main = self._shown(process.service, "MainPID") if process.service else ""
+        main = process.service and property_of(self.module, process.service + ".service", "MainPID")
         return main == str(process.pid) or (main == str(parent.pid) and parent.name in SHELLS)
 
     def facts(self) -> Data:
@@ -148,8 +142,8 @@ class ForeignNode:
             "process": self.process.identity,
             "service": self.service,
             "has_service": self.has_service,
-            "user": _name(pwd.getpwuid, user),
-            "group": _name(grp.getgrgid, group),
+            "user": name_of(user, pwd.getpwuid),
+            "group": name_of(group, grp.getgrgid),
             "java": self.java_command(),
             "options": self.options,
             "more_options": self.more_options(),
@@ -181,8 +175,6 @@ class ForeignNode:
     def environment(self) -> dict[str, str]:
         """What somebody has set for the node."""
         named = self.unit.variables()
-        for path in self.unit.environment_files():
-            named += read_environment(read_text(path))
         return {
             name: value
             for name, value in self.process.environment.items()
@@ -219,14 +211,14 @@ class ForeignNode:
     def problems(self) -> Iterator[Data]:
         """Why the node could lose something with the collection's unit."""
         for line in self.unit.lost():
-            text = "The collection's unit has nothing in the place of %s. " % str(line)
+            text = "The collection's unit has nothing in the place of %s. " % quoted(line)
             advice = "Move the line to a drop-in of its own, which stays."
             if line.key in ("ExecStart", "Type", ""):
                 advice = "Let the unit start java itself, with Type=simple."
             yield problem(text + advice, line.key)
         for line in self.unit.overruling():
             text = "A drop-in for several services has %s. Move the line to the unit of this one."
-            yield problem(text % str(line))
+            yield problem(text % quoted(line))
         for option in self.options:
             if option.startswith("@"):
                 yield problem(
@@ -263,7 +255,7 @@ class ForeignNode:
                 )
                 yield problem(text % path, path)
         user, group = self.given["user"], self.given["group"]
-        is_other = _name(pwd.getpwuid, self.process.owner[0]) != user
+        is_other = name_of(self.process.owner[0], pwd.getpwuid) != user
         for path in map(self.absolute, self.named_files()) if is_other else ():
             if path != self.config and not may(os.R_OK, path, user, group):
                 text = "The node uses %s, which its new user %s cannot read. Let that user read it."
@@ -303,12 +295,6 @@ def local_repository(settings: str, home: str) -> str:
     found: Sequence[str] = re.findall(r"<localRepository>\s*(.*?)\s*</", text, re.S)
     path = "".join(found[:1]).replace("${user.home}", home)
     return home + path[1:] if path.partition("/")[0] == "~" else path
-
-
-def _name(lookup: Any, number: int) -> str:
-    with suppress(KeyError):
-        return str(lookup(number)[0])
-    return str(number)
 
 
 def _home(user: int) -> str:

@@ -11,11 +11,10 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping
-from typing import NamedTuple
+from collections.abc import Mapping
 
 from ..api.redaction import split_unit, without_credentials
-from .running import SETTING, VARIABLE, WORD
+from .unit import Line, UnitFiles
 
 # These become variables of the inventory. A drop-in with one would overrule the inventory.
 OF_VARIABLES = {"Environment", "EnvironmentFile", "ExecStart", "Group", "User", "WorkingDirectory"}
@@ -37,59 +36,25 @@ REPLACED = {
 }
 
 
-class Line(NamedTuple):
-    """A setting with its continued lines. ``key`` is empty if the line is no setting."""
-
-    path: str
-    number: int
-    key: str
-    value: str
-
-    @property
-    def is_replaced(self) -> bool:
-        return any(
-            re.fullmatch(keys, self.key) and re.fullmatch(values, self.value)
-            for keys, values in REPLACED.items()
-        )
-
-    def __str__(self) -> str:
-        """Without secrets."""
-        text = "%s=%s" % (self.key, self.value) if self.key else self.value
-        return "%s, line %d: %s" % (
-            self.path,
-            self.number,
-            without_credentials(split_unit(text)[0]),
-        )
+def is_replaced(line: Line) -> bool:
+    return any(
+        re.fullmatch(keys, line.key) and re.fullmatch(values, line.value)
+        for keys, values in REPLACED.items()
+    )
 
 
-def lines_of(path: str, text: str) -> Iterator[Line]:
-    """As systemd reads them (systemd.syntax)."""
-    begun, first = "", 0
-    for number, line in enumerate([*map(str.strip, text.splitlines()), ""], 1):
-        if line[:1] in ("#", ";"):
-            continue
-        first = first or number
-        if line.endswith("\\"):
-            begun += line[:-1].rstrip() + " "
-            continue
-        whole = (begun + line).strip()
-        setting = SETTING.match(whole)
-        if setting:
-            yield Line(path, first, setting[1], setting[2])
-        elif whole and not whole.startswith("["):
-            yield Line(path, first, "", whole)
-        begun, first = "", 0
+def quoted(line: Line) -> str:
+    """Without secrets."""
+    text = "%s=%s" % (line.key, line.value) if line.key else line.value
+    return "%s, line %d: %s" % (line.path, line.number, without_credentials(split_unit(text)[0]))
 
 
-class ForeignUnit:
-    """``texts``: of the unit and its drop-ins by path, in the order in which systemd reads them.
-
-    ``leaving``: drop-ins that would overrule the collection's unit. The others stay.
-    """
+class ForeignUnit(UnitFiles):
+    """``leaving``: drop-ins that would overrule the collection's unit. The others stay."""
 
     def __init__(self, service: str, texts: Mapping[str, str]):
+        super().__init__(texts)
         self.service = service
-        self.lines = [line for path, text in texts.items() for line in lines_of(path, text)]
         overruling = [line.path for line in self.lines if line.key in OF_VARIABLES | OF_THE_START]
         self.leaving = [path for path in texts if path in overruling and self._is_own_drop_in(path)]
 
@@ -104,19 +69,11 @@ class ForeignUnit:
         """Lines that the collection's unit has nothing for."""
         commands = [line for line in self.lines if line.key == "ExecStart"]
         lines = [line for line in self.lines if line not in commands[:-1]]
-        return [line for line in lines if not (line.is_replaced or self.stays(line))]
+        return [line for line in lines if not (is_replaced(line) or self.stays(line))]
 
     def overruling(self) -> list[Line]:
         """Lines that stay, and with which the collection's command would not run."""
         return [line for line in self.lines if self.stays(line) and line.key == "ExecStart"]
-
-    def variables(self) -> list[str]:
-        """The names in its lines ``Environment``."""
-        values = " ".join(line.value for line in self.lines if line.key == "Environment")
-        return [found[1] for found in map(VARIABLE.match, WORD.findall(values)) if found]
-
-    def environment_files(self) -> list[str]:
-        return [line.value.lstrip("-") for line in self.lines if line.key == "EnvironmentFile"]
 
     def opens_folders(self) -> bool:
         """Whether a drop-in that stays lets the service write outside of its own folder."""

@@ -11,25 +11,20 @@ written it. Without a unit, the inventory says it. Others may have files in the 
 from __future__ import annotations
 
 import grp
-import json
 import os
 import pwd
-import re
 import stat
-import time
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
-from glob import glob
 from pathlib import Path
 from typing import Any
 
 from ..basics.errors import Data
-from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
+from ..basics.files import read_json
 from .belonging import has_fresh_ids, node_id_of, peers_of
-from .disk import OF_JOBS
-from .foreign_node import COPIES, RECORD
 from .machine import read_text
+from .notes import COPIES, IN_MEMORY, RECORD
 from .ownership import (
     CERTIFICATES,
     FOLDERS,
@@ -38,22 +33,13 @@ from .ownership import (
     entries,
     files_of_node,
     inside,
-    is_own,
 )
-from .running import ENVIRONMENT_FILES, FENCE, UNIT, foreign
+from .process import processes
+from .running import ENVIRONMENT_FILES
 from .shared_file import with_lines
+from .unit import FENCE, UNIT, UnitFiles, foreign, is_own, named_in
 
-# Where the units of all releases name their folders and their user.
-IN_UNIT = {
-    "data_dir": r"^WorkingDirectory=(\S+)",
-    "config_dir": r"^EnvironmentFile=-(\S+)/secrets\.env$",
-    "install_dir": r"^ExecStart=.* (\S+)/(?:current/aether-node\.jar|aether_\w+\.py) ",
-    "user": r"^User=(\S+)",
-    "group": r"^Group=(\S+)",
-}
 NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
-IN_MEMORY = ("/run/%s.former.json", "/run/%s.former", "/run/%s.soon")
-OF_KEEPER = (CONFIRMED, "copied", "restart-node", "full-restart/former.json")
 OF_EXPORTER = ("exporter.json", "secrets.env")
 EXPORTER_TLS = ("ca.pem", "client.pem", "client.key")  # ours if they belong to its user
 NO_LOGIN = "/usr/sbin/nologin"
@@ -64,7 +50,7 @@ FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
 class Part:
     """What belongs to one service, in the order in which it is removed.
 
-    ``set_aside``: saved states, and where each is moved to. ``files``: data and configuration.
+    ``set_aside``: saved states, and what moves each away. ``files``: data and configuration.
     ``shared``: files that lose the collection's lines. ``programs``: what another cluster could use
     again. ``folders``: they go if nothing is left in them. ``stays``: what else stays, in words;
     ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
@@ -73,7 +59,7 @@ class Part:
 
     service: str
     has_unit: bool
-    set_aside: dict[str, str] = field(default_factory=dict)
+    set_aside: dict[str, Callable[[], None]] = field(default_factory=dict)
     files: list[str] = field(default_factory=list)
     shared: list[str] = field(default_factory=list)
     user: str = ""
@@ -84,19 +70,6 @@ class Part:
     named: list[str] = field(default_factory=list)
     facts: Data = field(default_factory=dict)
     jars: str = ""
-
-
-def named_in(unit: str) -> dict[str, str]:
-    """The keys of IN_UNIT that the text of a unit has."""
-    found = {name: re.search(pattern, unit, re.M) for name, pattern in IN_UNIT.items()}
-    return {name: os.path.normpath(match[1]) for name, match in found.items() if match}
-
-
-def read_json(path: str) -> Data:
-    try:
-        return dict(json.loads(read_text(path)))
-    except (TypeError, ValueError):
-        return {}
 
 
 class Installation:
@@ -135,13 +108,13 @@ class Installation:
             self._add_user(part, named["user"], named["group"], home=data)
         if not (part.has_unit or releases):
             return part
-        part.files += self._take(part, data, own)
-        shared = self._take(part, config, inside(config, *ENVIRONMENT_FILES))
+        part.files += self.take(part, data, own)
+        shared = self.take(part, config, inside(config, *ENVIRONMENT_FILES))
         part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
         part.files += [path for path in shared if path not in part.shared]
         written = [*filter(is_own, inside(config, "aether.toml")), *_certificates(config, unit)]
-        part.files += self._take(part, config, written)
-        part.programs = self._take(part, install, [*inside(install, *PROGRAMS), *releases])
+        part.files += self.take(part, config, written)
+        part.programs = self.take(part, install, [*inside(install, *PROGRAMS), *releases])
         part.folders += [install + "/releases"] if install in part.folders else []
         for path in filter(is_own, [NEEDRESTART % service]):
             part.files.append(path)
@@ -160,31 +133,9 @@ class Installation:
         part.jars = settings.get("jars", "")
         if part.has_unit or not os.path.exists(UNIT % service):
             names = ("aether_keeper.py", "place_jars.py", "keeper", "aether", "__pycache__")
-            part.files += self._take(part, program, inside(program, *names))
-            part.files += self._take(part, config, inside(config, "secrets.env", "keeper.json"))
+            part.files += self.take(part, program, inside(program, *names))
+            part.files += self.take(part, config, inside(config, "secrets.env", "keeper.json"))
         return part
-
-    def add_states(self, part: Part, folder: str, cluster: str, remove: bool) -> None:
-        """Those that stay are set aside: the keepers of a new cluster would restore them."""
-        aside, name = "%s/%s" % (folder, SET_ASIDE), folder_name(cluster)
-        pattern = name + "-????????T??????Z*"
-        states = self._take(part, folder, inside(folder, pattern))
-        notes = self._take(part, folder, inside(folder, *OF_KEEPER))
-        unfinished = self._take(part, folder, inside(folder, "full-restart"))
-        part.files[:0] = notes
-        of_jobs = self._take(part, folder, inside(folder, OF_JOBS))
-        if remove:
-            part.files += [*states, *unfinished, *self._take(part, aside, inside(aside, pattern))]
-            part.files += of_jobs
-        else:
-            part.stays += ["the states that jobs have saved, in " + path for path in of_jobs]
-            part.named += of_jobs
-            part.set_aside = {path: "%s/%s" % (aside, os.path.basename(path)) for path in states}
-            for path in unfinished:
-                part.set_aside[path] = "%s/%s-%s-full-restart" % (aside, name, _written(path))
-            if part.set_aside or os.path.isdir(aside):
-                part.stays.append("the saved states, in " + aside)
-                part.named.append(aside)
 
     def exporter(self, service: str, given: Mapping[str, Any], prometheus: Iterable[str]) -> Part:
         """``prometheus``: the files of Prometheus that the collection may have written."""
@@ -200,9 +151,9 @@ class Installation:
             is_needed = any("/aether_exporter.py " in unit for unit in self.others.values())
             (part.stays if is_needed else part.files).extend(written)
             names = ("aether_exporter.py", "exporter", "aether", "__pycache__")
-            part.files += self._take(part, program, inside(program, *names))
+            part.files += self.take(part, program, inside(program, *names))
             tls = [p for p in inside(config, *EXPORTER_TLS) if _belongs_to(p, named["user"])]
-            part.files += self._take(part, config, [*inside(config, *OF_EXPORTER), *tls])
+            part.files += self.take(part, config, [*inside(config, *OF_EXPORTER), *tls])
         return part
 
     def _begin(self, service: str, given: Mapping[str, Any]) -> tuple[Part, Data]:
@@ -215,7 +166,7 @@ class Installation:
         named = {name: os.path.normpath(value) for name, value in given.items()}
         return part, {**named, **(named_in(read_text(unit)) if part.has_unit else {})}
 
-    def _take(self, part: Part, folder: str, paths: Iterable[str]) -> list[str]:
+    def take(self, part: Part, folder: str, paths: Iterable[str]) -> list[str]:
         """Those of the folder's ``paths`` that no other service uses, and that hold no disk."""
         user = self.used.get(os.path.realpath(folder))
         if user:
@@ -248,19 +199,13 @@ class Installation:
                 part.group = group
 
     def _is_named(self, name: str) -> bool:
-        line = re.compile(
-            r"^(User|Group|SupplementaryGroups)=(.* )?%s( |$)" % re.escape(name), re.M
-        )
-        return any(map(line.search, self.others.values()))
+        named = UnitFiles(self.others).values("User", "Group", "SupplementaryGroups")
+        return name in " ".join(named).split()
 
     def _has_process(self, user: int) -> bool:
         """Outside of the services that leave."""
-        own = tuple("/%s.service" % service for service in self.leaving)
-        return any(
-            "\nUid:\t%d\t" % user in read_text(process + "/status")
-            and not any(line.endswith(own) for line in read_text(process + "/cgroup").split())
-            for process in glob("/proc/[0-9]*")
-        )
+        own = {service + ".service" for service in self.leaving}
+        return any(p.field("Uid") == str(user) and own.isdisjoint(p.units) for p in processes())
 
 
 def _folders_of(unit: str) -> list[str]:
@@ -292,7 +237,3 @@ def _belongs_to(path: str, user: str) -> bool:
         return 0 < os.lstat(path).st_uid == pwd.getpwnam(user).pw_uid
     except (KeyError, OSError):
         return False
-
-
-def _written(path: str) -> str:
-    return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(os.path.getmtime(path)))

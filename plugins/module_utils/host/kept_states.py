@@ -12,18 +12,55 @@ from __future__ import annotations
 import hashlib
 import os
 import shutil
+import time
 from contextlib import suppress
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from ..basics.errors import AetherError
 from ..saving import saved, stored
+from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
+from .installation import Installation, Part
 from .jar_folder import path_of
+from .notes import COPIED, FULL_RESTART, OF_JOBS, RESTART_NODE
+from .ownership import inside
 from .slice_jar import UnfitJar, read_slice
+
+OF_KEEPER = (CONFIRMED, COPIED, RESTART_NODE, FULL_RESTART + "/former.json")
+
+
+def add_states(found: Installation, part: Part, folder: str, cluster: str, remove: bool) -> None:
+    """Those that stay are set aside: the keepers of a new cluster would restore them."""
+    aside, name = "%s/%s" % (folder, SET_ASIDE), folder_name(cluster)
+    pattern = name + "-????????T??????Z*"
+    states = found.take(part, folder, inside(folder, pattern))
+    notes = found.take(part, folder, inside(folder, *OF_KEEPER))
+    unfinished = found.take(part, folder, inside(folder, FULL_RESTART))
+    part.files[:0] = notes
+    of_jobs = found.take(part, folder, inside(folder, OF_JOBS))
+    if remove:
+        part.files += [*states, *unfinished, *found.take(part, aside, inside(aside, pattern))]
+        part.files += of_jobs
+    else:
+        part.stays += ["the states that jobs have saved, in " + path for path in of_jobs]
+        part.named += of_jobs
+        names = {path: os.path.basename(path) for path in states}
+        names.update({path: "%s-%s-full-restart" % (name, _written(path)) for path in unfinished})
+        for path, new in names.items():
+            part.set_aside[path] = partial(set_aside, path, os.path.join(aside, new), part.jars)
+        if part.set_aside or os.path.isdir(aside):
+            part.stays.append("the saved states, in " + aside)
+            part.named.append(aside)
+
+
+def _written(path: str) -> str:
+    return time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(os.path.getmtime(path)))
 
 
 def set_aside(path: str, aside: str, repository: str) -> None:
     """Move the state from ``path`` to ``aside``. Raises OSError and AetherError."""
+    os.makedirs(os.path.dirname(aside), 0o700, exist_ok=True)
     try:
         state = saved.read(path)
     except AetherError:  # damaged, or the packed state of a full restart

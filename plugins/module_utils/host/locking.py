@@ -27,6 +27,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from ..basics.errors import Data, with_code
+from ..basics.files import read_json, replacing
 from ..basics.times import utc
 
 Record = Data
@@ -60,15 +61,6 @@ def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: 
     return {**record, "format": FORMAT, "until": max(record["until"], now + lock["seconds"])}
 
 
-def read(path: str) -> Record:
-    """The record in the file. Empty without one."""
-    try:
-        with open(path, encoding="utf-8") as file:
-            return dict(json.load(file))
-    except (OSError, TypeError, ValueError):
-        return {}
-
-
 @contextmanager
 def alone(path: str) -> Iterator[str]:
     """Keeps other modules on this host from reading and writing at the same time.
@@ -91,7 +83,7 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
     path, now = lock["path"], time.time()
     try:
         with alone(path) as boot:
-            former = read(path)
+            former = read_json(path)
             if former.get("format", FORMAT) > FORMAT:
                 text = (
                     "The lock in %s was made by a newer release of this collection. Use that"
@@ -101,10 +93,9 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
             record = decide(former, state, lock, boot, now)
             if record != former and not module.check_mode:
                 if record:
-                    with open(path + ".new", "w", encoding="utf-8") as file:
+                    with replacing(path, durable=False) as file:
                         os.fchmod(file.fileno(), 0o644)  # the keeper reads it, as another user
-                        json.dump(record, file)
-                    os.rename(path + ".new", path)
+                        file.write(json.dumps(record).encode())
                 else:
                     os.unlink(path)
     except OSError as error:

@@ -11,27 +11,23 @@ user may have existed before, and may own anything.
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from glob import escape, glob
 from pathlib import Path
 from typing import Any
 
-from .machine import read_text
-from .running import ENVIRONMENT_FILES, MARK, UNIT, USED_IDS
+from . import notes
+from .running import ENVIRONMENT_FILES
+from .unit import UNIT
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
 PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance")  # beside the releases
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
-NOTES = ("drains", "restart-since", ".running", ".rolling", ".restarted", USED_IDS)
-OF_NODE = (*STORES, *NOTES, "hs_err_pid*.log", "java_pid*.hprof")
+OF_NODE = (*STORES, *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
 CERTIFICATES = ("ca.pem", "node.pem", "node.key")
 OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
-
-
-def is_own(path: str) -> bool:
-    return any(line.startswith(MARK) for line in read_text(path).splitlines())
 
 
 def inside(folder: str, *patterns: str) -> list[str]:
@@ -51,6 +47,19 @@ def files_of_node(folder: str) -> list[str]:
     is_linked = os.path.islink(link) and link.readlink() == Path(folder, "repository")
     is_ours = is_linked and len(entries(maven)) == 1
     return inside(folder, *OF_NODE) + ([maven] if is_ours else [])
+
+
+def known(lookup: Callable[[Any], Any], key: Any) -> Any:
+    """The entry of a user or group, None without one."""
+    try:
+        return lookup(key)
+    except KeyError:
+        return None
+
+
+def name_of(number: int, lookup: Callable[[int], Any]) -> str:
+    """The name of a user or group, or its number if it has no name."""
+    return str((known(lookup, number) or [number])[0])
 
 
 def owner_of(path: str) -> int:

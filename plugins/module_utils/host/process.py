@@ -2,26 +2,23 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the processes of nodes on this host, whoever has started them, and ends one."""
+"""Reads the processes of this host, and finds those of nodes."""
 
 from __future__ import annotations
 
 import os
 import re
-import signal
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from pathlib import Path
 
 from .machine import read_text
-from .service import opened
 
 SHELLS = ("sh", "ash", "bash", "dash", "ksh", "zsh")
 # What a node's arguments or its environment have, and those of other programs in Java do not.
 OF_A_NODE = re.compile(r"--peers=|CLUSTER_PEERS=|.*aether-node[^/=]*\.jar$")
-KILL_AFTER = 30.0  # seconds; a node stops within 4 (docs/product.md 1)
+DELETED = " (deleted)"
 
 
 @dataclass(frozen=True)
@@ -30,6 +27,10 @@ class Process:
 
     def read(self, name: str) -> str:
         return read_text("/proc/%d/%s" % (self.pid, name))
+
+    def field(self, name: str, file: str = "status") -> str:
+        """The first word after ``name:``. Empty if the process has ended."""
+        return "".join(re.findall(r"^%s:\s+(\S+)" % name, self.read(file), re.M))
 
     @property
     def status(self) -> list[str]:
@@ -58,7 +59,8 @@ class Process:
 
     @property
     def command(self) -> list[str]:
-        return self.read("cmdline").removesuffix("\0").split("\0")
+        line = self.read("cmdline")
+        return line.removesuffix("\0").split("\0") if line else []
 
     @property
     def environment(self) -> dict[str, str]:
@@ -73,8 +75,12 @@ class Process:
     @property
     def owner(self) -> tuple[int, int]:
         """The numbers of its user and its group."""
-        found: Mapping[str, str] = dict(re.findall(r"^(.id):\s+(\d+)", self.read("status"), re.M))
-        return int(found["Uid"]), int(found["Gid"])
+        return int(self.field("Uid")), int(self.field("Gid"))
+
+    @property
+    def units(self) -> list[str]:
+        """All services above it, also those of users. The innermost is last."""
+        return re.findall(r"/([^/\n]+\.service)", self.read("cgroup"))
 
     @property
     def service(self) -> str:
@@ -82,41 +88,47 @@ class Process:
         found = re.search(r"/system\.slice/(?:.*/)?([^/\n]+)\.service$", self.read("cgroup"), re.M)
         return found[1] if found else ""
 
-    def open_file(self, path: str) -> str:
-        """Where to read the file that it has opened as ``path``, also if that was replaced."""
-        names = (os.path.basename(path), os.path.basename(os.path.realpath(path)))
-        files = [(at, target.removesuffix(" (deleted)")) for at, target in opened(str(self.pid))]
-        return next((at for at, target in files if os.path.basename(target) in names), "")
+    def opened(self) -> Iterator[tuple[str, str]]:
+        """(path in /proc, target) of what it has open. Nothing if it has ended."""
+        with suppress(OSError):
+            for entry in os.scandir("/proc/%d/fd" % self.pid):
+                with suppress(OSError):  # closed meanwhile
+                    yield entry.path, os.readlink(entry.path)
+
+    def open_file(self, *paths: str) -> tuple[str, str]:
+        """The same of a file with such a name, else empty. Its path may lead elsewhere by now."""
+        names = tuple("/" + os.path.basename(path) for path in paths if path)
+        files = (file for file in self.opened() if file[1].removesuffix(DELETED).endswith(names))
+        return next(files, ("", ""))
 
     def written_files(self) -> Iterator[str]:
         """The files that it has opened for writing."""
-        for at, target in opened(str(self.pid)):
+        for at, target in self.opened():
             number = os.path.basename(at)
-            flags = re.search(r"^flags:\s+(\d+)", self.read("fdinfo/" + number), re.M)
-            writes = flags and int(flags[1], 8) & (os.O_WRONLY | os.O_RDWR)
+            flags = self.field("flags", "fdinfo/" + number)
+            writes = flags and int(flags, 8) & (os.O_WRONLY | os.O_RDWR)
             if writes and int(number) > 2 and os.path.isfile(target):
                 yield target
+
+
+def jar_in(command: Sequence[str]) -> str:
+    return command[command.index("-jar") + 1] if "-jar" in command[:-1] else ""
+
+
+def config_in(command: Sequence[str]) -> str:
+    return next((word.partition("=")[2] for word in command if word.startswith("--config=")), "")
+
+
+def processes() -> list[Process]:
+    return [Process(int(name)) for name in os.listdir("/proc") if name.isdigit()]
 
 
 def nodes() -> list[Process]:
     """Those in containers are left out: their paths are not those of this host."""
     found, own = [], os.readlink("/proc/self/ns/pid")
-    for folder in Path("/proc").glob("[0-9]*"):
-        process = Process(int(folder.name))
+    for process in processes():
         with suppress(OSError):  # it has ended meanwhile
-            if process.name == "java" and os.readlink(folder / "ns/pid") == own:
+            if process.name == "java" and os.readlink("/proc/%d/ns/pid" % process.pid) == own:
                 words = [*process.command, *process.read("environ").split("\0")]
                 found += [process] if any(map(OF_A_NODE.match, words)) else []
     return found
-
-
-def end(identity: str) -> None:
-    """End the process with this identity as systemd would, if it still runs."""
-    process = Process(int(identity.partition(":")[0]))
-    for number in (signal.SIGTERM, signal.SIGKILL):
-        deadline = time.monotonic() + KILL_AFTER
-        if process.identity == identity:
-            with suppress(ProcessLookupError):
-                os.kill(process.pid, number)
-        while process.identity == identity and time.monotonic() < deadline:
-            time.sleep(0.1)

@@ -13,11 +13,13 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from .installation import named_in, read_json
+from ..basics.files import read_json
 from .machine import read_text
-from .ownership import entries, files_of_node, inside, is_own, owner_of
-from .running import ENVIRONMENT_FILES, UNIT
+from .ownership import entries, files_of_node, inside, owner_of
+from .running import ENVIRONMENT_FILES
+from .sections import settings_in
 from .shared_file import with_lines
+from .unit import UNIT, is_own, named_in
 
 CONTENTS = {
     "data_dir": "the JARs of slices and the node's files",
@@ -25,11 +27,9 @@ CONTENTS = {
     "install_dir": "the installed releases",
     "keeper_dir": "the saved states",
 }
-# Where the collection writes the ports, in the unit or in aether.toml.
 PORTS = {
     "aether_cluster_port": r" --port=(\d+)",
     "aether_management_port": r" --management-port=(\d+)",
-    "aether_app_http_port": r"\[app-http\]\n(?:\w.*\n)*?port = (\d+)",
 }
 MOVED = "aether_%s changes, and %s stay in %s. Copy what is still needed to %s."
 
@@ -56,9 +56,11 @@ def left_behind(given: Mapping[str, Any]) -> Iterator[str]:
 def configured_ports(service: str) -> dict[str, int]:
     """Variable -> the port that the node's files have now."""
     unit = read_text(UNIT % service)
-    text = unit + read_text(named_in(unit).get("config_dir", "") + "/aether.toml")
-    found = {name: re.search(pattern, text) for name, pattern in PORTS.items()}
-    return {name: int(match[1]) for name, match in found.items() if match}
+    found = {name: re.search(pattern, unit) for name, pattern in PORTS.items()}
+    ports = {name: int(match[1]) for name, match in found.items() if match}
+    toml = read_text(named_in(unit).get("config_dir", "") + "/aether.toml")
+    port = settings_in(toml).get("app-http.port")
+    return {**ports, "aether_app_http_port": port} if isinstance(port, int) else ports
 
 
 def _lines_of_others(path: str) -> set[str]:

@@ -20,11 +20,10 @@ from typing import Any
 
 from ..basics.errors import AetherError, with_code
 from .installation import Installation, Part
-from .kept_states import set_aside
 from .machine import read_text
-from .ownership import entries, is_own
-from .running import UNIT
+from .ownership import entries
 from .shared_file import with_lines
+from .unit import UNIT, is_own
 
 PRIVATE = "/var/lib/private/"  # systemd keeps the keeper's folder there, and links to it
 
@@ -50,9 +49,8 @@ def remove(module: Any, part: Part) -> None:
     """Its service is stopped. Ends the module if something cannot be removed."""
     try:
         _remove_paths(part.files)
-        for state, aside in part.set_aside.items():
-            os.makedirs(os.path.dirname(aside), 0o700, exist_ok=True)
-            set_aside(state, aside, part.jars)
+        for move in part.set_aside.values():
+            move()
         for path in part.shared:
             Path(path).write_text(with_lines(read_text(path), ""), encoding="utf-8")
         _remove_folders(part.folders)

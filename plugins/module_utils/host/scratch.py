@@ -20,23 +20,26 @@ import os
 import re
 import shlex
 import shutil
-import ssl
 import time
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from http.client import HTTPConnection, HTTPException, HTTPSConnection
+from http.client import HTTPException
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
+from ..api.loopback import send
 from ..basics.errors import AetherError, Data
 from ..basics.options import options, required
+from ..basics.waiting import wait_for
 from .machine import read_text
+from .running import text_of
 from .runtimes import old_systemd
-from .service import HEAD, LOOK_EVERY, reacts, secrets
+from .service import HEAD, reacts, secrets
 from .shared_file import with_lines
 from .systemd import read_environment
-from .written_files import FILE, content_of
+from .unit import property_of
+from .written_files import FILE
 
 Node = Mapping[str, Any]
 T = TypeVar("T")
@@ -98,7 +101,7 @@ class Scratch:
         own = ["PrivateNetwork=true", "RuntimeDirectory=" + self.name]
         waiting = ["tail", "--pid=%d" % os.getpid(), "--sleep-interval=0.2", "-f", "/dev/null"]
         self._run(self.unit, [*own, "RuntimeMaxSec=%d" % self.seconds], waiting)
-        self.network = "/proc/%s/ns/net" % self._shown(self.unit, "MainPID")
+        self.network = "/proc/%s/ns/net" % property_of(self.module, self.unit, "MainPID")
         # Where systemd cannot make a network, it runs the unit in that of the host.
         if not os.path.exists(self.network) or os.path.samefile(self.network, "/proc/self/ns/net"):
             self.remove()
@@ -135,11 +138,10 @@ class Scratch:
 
     def stop(self, node: Node, patience: float) -> None:
         """With SIGTERM, and with SIGKILL after ``patience`` seconds. With 0, only that."""
-        unit, deadline = self._unit_of(node), time.monotonic() + patience
+        unit = self._unit_of(node)
         if patience:
             self.module.run_command(["systemctl", "kill", "--signal=SIGTERM", unit])
-        while time.monotonic() < deadline and self._runs(node):
-            time.sleep(LOOK_EVERY)
+            wait_for(lambda: not self._runs(node), patience)
         self.module.run_command(["systemctl", "stop", unit])
 
     def outcome(self, node: Node, deadline: float, settle: float) -> Data:
@@ -148,9 +150,15 @@ class Scratch:
         ``deadline``: by time.monotonic. A node that has not answered until then, has not.
         """
         answered = False
-        while self._runs(node) and not answered and time.monotonic() < deadline:
-            answered = bool(self.inside(lambda: reacts(node["port"])))
-            time.sleep(settle if answered else LOOK_EVERY)
+
+        def is_decided() -> bool:
+            nonlocal answered
+            runs = self._runs(node)
+            answered = runs and bool(self.inside(lambda: reacts(node["port"])))
+            return answered or not runs
+
+        wait_for(is_decided, deadline - time.monotonic())
+        time.sleep(settle if answered else 0)
         status = self.inside(lambda: probe(node)) if answered and node["probe_path"] else None
         running = self._runs(node)
         output = (self.folder / node["name"] / "output").read_bytes().decode("utf-8", "replace")
@@ -183,7 +191,7 @@ class Scratch:
 
     def _copy(self, file: Mapping[str, Any], home: Path) -> str:
         """Write the file as aether_service would, but below ``home``. Returns where."""
-        content, copy = content_of(file), home / "files" / file["path"].lstrip("/")
+        content, copy = text_of(file), home / "files" / file["path"].lstrip("/")
         if file["shared"]:
             content = with_lines(read_text(file["path"]), content)
         self.module.no_log_values.update(secrets(content, read_environment(content)))
@@ -193,9 +201,11 @@ class Scratch:
     def _folders(self, node: Node) -> list[str]:
         """Those that the node names, and those in which the host's own node may write."""
         service = self.module.params["service"]
-        writable = self._shown(service, "ReadWritePaths").split()
+        writable = property_of(self.module, service, "ReadWritePaths").split()
         for setting, above in MANAGED.items():
-            writable += [above + name for name in self._shown(service, setting).split()]
+            writable += [
+                above + name for name in property_of(self.module, service, setting).split()
+            ]
         named = {*node["folders"], *(path.lstrip("-+") for path in writable)}
         return sorted(filter(os.path.isdir, named))
 
@@ -204,11 +214,7 @@ class Scratch:
         return "%s-%s-%d.service" % (self.name, node["name"], self.starts[node["name"]])
 
     def _runs(self, node: Node) -> bool:
-        return self._shown(self._unit_of(node), "ActiveState") == "active"
-
-    def _shown(self, unit: str, name: str) -> str:
-        command = ["systemctl", "show", unit, "--value", "--property", name]
-        return str(self.module.run_command(command)[1]).strip()
+        return property_of(self.module, self._unit_of(node), "ActiveState") == "active"
 
     def _run(self, unit: str, properties: Sequence[str], command: Sequence[str]) -> None:
         words = ["systemd-run", "--quiet", "--collect", "--service-type=exec", "--unit=" + unit]
@@ -221,21 +227,11 @@ class Scratch:
 
 def probe(node: Node) -> int | None:
     """The status of a request without a key. None without an answer."""
-    connection = HTTPConnection("127.0.0.1", node["port"], timeout=PROBE_TIMEOUT)
-    if node["tls"]:
-        # The request has no secret, and only scratch nodes are in this network.
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        connection = HTTPSConnection(
-            "127.0.0.1", node["port"], timeout=PROBE_TIMEOUT, context=context
-        )
+    url = "%s://127.0.0.1:%d" % ("https" if node["tls"] else "http", node["port"])
     try:
-        connection.request("GET", node["probe_path"])
-        return connection.getresponse().status
+        return send(url, PROBE_TIMEOUT, 0, "GET", node["probe_path"])[0]
     except (OSError, HTTPException):
         return None
-    finally:
-        connection.close()
 
 
 def last_words(outcome: Mapping[str, Any]) -> str:

@@ -6,8 +6,10 @@
 
 from __future__ import annotations
 
-import re
+import json
+from contextlib import suppress
 from dataclasses import dataclass, field
+from typing import Any
 from urllib.parse import urlsplit
 
 
@@ -54,7 +56,20 @@ class Database:
         return text % (self.name, *self.server, self.section, keys) if keys else ""
 
 
+def settings_in(toml: str) -> dict[str, Any]:
+    """The values by dotted name, as configuration.py writes them. Hosts may lack tomllib."""
+    found, section = {}, ""
+    for line in map(str.strip, toml.splitlines()):
+        key, _equals, value = map(str.strip, line.partition("="))
+        if line.startswith("["):
+            section = line[1:].partition("]")[0].strip() + "."
+        elif not line.startswith("#"):
+            with suppress(ValueError):
+                found[section + key] = json.JSONDecoder().raw_decode(value)[0]
+    return found
+
+
 def repositories_in(toml: str) -> list[str]:
     """Where a node with this ``aether.toml`` looks for slices, in its order. Empty without one."""
-    found = re.search(r'^repositories = \[(".*")\]$', toml, re.M)
-    return re.findall(r'"([^"]*)"', found[1]) if found else []
+    found = settings_in(toml).get("slice.repositories")
+    return found if isinstance(found, list) else []

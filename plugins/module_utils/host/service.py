@@ -8,46 +8,32 @@ from __future__ import annotations
 
 import os
 import re
+import signal
 import socket
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from typing import Any
 
-from ..basics.errors import Data, with_code
+from ..basics.errors import Data
+from ..basics.waiting import wait_for
 from .machine import read_text
 from .ports import GOSSIP_OFFSET
+from .process import Process, config_in, jar_in, processes
+from .running import without_secrets
 from .startup import placeholders
+from .unit import Unit, main_process, properties
 
-Unit = Mapping[str, str]
 HEAD = 128 * 1024  # bytes
 TAIL = 200  # lines
-PROPERTIES = (
-    "Id,LoadState,ActiveState,SubState,MainPID,ExecMainCode,ExecMainStatus,InvocationID,ExecStart,"
-    "ControlGroup,WorkingDirectory,Result,NRestarts,UnitFileState,NeedDaemonReload,"
-    "ExecMainStartTimestamp,InactiveEnterTimestamp,FragmentPath"
-)
 IN_USE = {"tcp": "0A", "udp": "07"}  # states of sockets as /proc/net has them
 KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended
 KEY_TABLE = re.compile(r"^\s*\[\s*app-http\.api-keys\.\s*[\"']?([^\"'\]\n]+)", re.M)
 SECRET_VALUE = re.compile(r"^\s*(?:cluster_secret|[\w.-]*password)\s*=\s*[\"']?([^\"'\n]+)", re.M)
-SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
-LOOK_EVERY = 0.2  # seconds
+KILL_AFTER = 30.0  # seconds; a node stops within 4 (docs/product.md 1)
 PATIENCE = 2.0  # seconds without an answer until a node counts as hanging
 QUESTION = b"GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
 SHORTEST_SECRET = 4  # shorter texts occur in ordinary words
-
-
-def properties(module: Any) -> dict[str, str]:
-    """The service's properties in systemd, as text by name. systemctl leaves out empty ones."""
-    service = module.params["service"]
-    code, out, err = module.run_command(["systemctl", "show", service, "--property", PROPERTIES])
-    if code != 0:
-        text = "systemctl show %s failed: %s. Check that the host runs systemd."
-        text %= (service, err.strip() or "no reason given")
-        module.fail_json(msg=with_code(text, "systemctl"))
-    found = dict(line.split("=", 1) for line in out.splitlines() if "=" in line)
-    return {name: found.get(name, "") for name in PROPERTIES.split(",")}
 
 
 def ended(unit: Unit) -> bool:
@@ -71,25 +57,17 @@ def use_of(protocol: str, port: int, unit: Unit) -> Data:
     row = r": \w+:%04X \S+ %s(?: +\S+){5} +(\d+)" % (port, IN_USE[protocol])
     table = read_text("/proc/net/" + protocol) + read_text("/proc/net/%s6" % protocol)
     links = {"socket:[%s]" % inode for inode in re.findall(row, table)}
-    main = unit.get("MainPID", "0")
-    pids = [main, *filter(str.isdigit, os.listdir("/proc"))] if links else []
-    pid = next((pid for pid in pids if links & {link for _path, link in opened(pid)}), "0")
-    units = re.findall(r"/([^/\n]+\.service)", read_text("/proc/%s/cgroup" % pid))
-    is_own = pid != "0" and (pid == main or unit.get("Id") in units)
+    main = main_process(unit)
+    candidates = [main, *processes()] if links else []
+    holder = next((p for p in candidates if links & {link for _at, link in p.opened()}), Process(0))
+    units = holder.units
+    is_own = holder.pid and (holder == main or unit.get("Id") in units)
     return {
         "state": "free" if not links else "service" if is_own else "other",
-        "process": read_text("/proc/%s/comm" % pid).strip(),
-        "pid": int(pid),
+        "process": holder.name,
+        "pid": holder.pid,
         "unit": units[-1] if units else "",
     }
-
-
-def opened(pid: str) -> Iterator[tuple[str, str]]:
-    """(path in /proc, target) of what a process has open. Nothing if it has ended."""
-    with suppress(OSError):
-        for entry in os.scandir("/proc/%s/fd" % pid):
-            with suppress(OSError):  # closed meanwhile
-                yield entry.path, os.readlink(entry.path)
 
 
 def reacts(port: int) -> bool | None:
@@ -115,15 +93,29 @@ def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
 
     Or as soon as it has ended, or ``timeout`` is over.
     """
-    deadline, port = time.monotonic() + timeout, module.params["management_port"]
-    while True:
+    port = module.params["management_port"]
+
+    def is_decided() -> bool:
         unit = properties(module)
-        if ended(unit) or time.monotonic() >= deadline:
-            return unit
-        if use_of("tcp", port, unit)["state"] == "service" and reacts(port) is not False:
-            time.sleep(settle)
-            return properties(module)
-        time.sleep(LOOK_EVERY)
+        if ended(unit):
+            return True
+        has_reacted = use_of("tcp", port, unit)["state"] == "service" and reacts(port) is not False
+        time.sleep(settle if has_reacted else 0)
+        return has_reacted
+
+    if timeout > 0:
+        wait_for(is_decided, timeout)
+    return properties(module)
+
+
+def end(identity: str) -> None:
+    """End the process with this identity as systemd would, if it still runs."""
+    process = Process(int(identity.partition(":")[0]))
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        if process.identity == identity:
+            with suppress(ProcessLookupError):
+                os.kill(process.pid, number)
+        wait_for(lambda: process.identity != identity, KILL_AFTER)
 
 
 def journal(module: Any, invocation: str) -> tuple[list[str], bool]:
@@ -141,26 +133,17 @@ def journal(module: Any, invocation: str) -> tuple[list[str], bool]:
 
 def command_of(unit: Unit) -> list[str]:
     """The arguments of the running process, else those of the unit."""
-    running = read_text("/proc/%s/cmdline" % unit["MainPID"])
-    if running:
-        return running.rstrip("\0").split("\0")
     found = re.search(r"argv\[\]=(.*?) ; ignore_errors", unit["ExecStart"])
-    return found[1].split() if found else []
+    return main_process(unit).command or (found[1].split() if found else [])
 
 
 def jar_of(module: Any, unit: Unit, command: list[str]) -> tuple[str, str]:
-    """(path, sha256) of the JAR that runs, each empty if unknown.
-
-    The link in the command may lead to another release by now, so the file that the process has
-    open counts.
-    """
-    if "-jar" not in command[:-1]:
+    """(path, sha256) of the JAR that runs, each empty if unknown."""
+    named = jar_in(command)
+    if not named:
         return "", ""
-    named = command[command.index("-jar") + 1]
-    for path, target in opened(unit["MainPID"]):
-        if target.replace(" (deleted)", "").endswith("/" + os.path.basename(named)):
-            return target, module.sha256(path) or ""
-    return os.path.realpath(named), module.sha256(named) or ""
+    path, target = main_process(unit).open_file(named)
+    return target or os.path.realpath(named), module.sha256(path or named) or ""
 
 
 def secrets(text: str, environment: Mapping[str, str]) -> set[str]:
@@ -189,9 +172,8 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     command, running = command_of(unit), not ended(unit)
     is_listening = use_of("tcp", module.params["management_port"], unit)["state"] == "service"
     jar, digest = jar_of(module, unit, command)
-    config = next((a.partition("=")[2] for a in command if a.startswith("--config=")), "")
-    text, variables = read_text(config), read_text("/proc/%s/environ" % unit["MainPID"])
-    environment = dict(v.split("=", 1) for v in variables.split("\0") if "=" in v)
+    config = config_in(command)
+    text, environment = read_text(config), main_process(unit).environment
     module.no_log_values.update(secrets(text, environment))
     lines, truncated = journal(module, unit["InvocationID"])
     return {
@@ -205,7 +187,7 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
         },
         "lines": lines,
         "truncated": truncated,
-        "command": [SECRET_ARGUMENT.sub(r"\1***", a) for a in command],
+        "command": without_secrets(command),
         "jar": jar,
         "sha256": digest,
         "release": os.path.basename(os.path.dirname(jar)),

@@ -11,18 +11,20 @@ import json
 import os
 import pwd
 import shutil
-from collections.abc import Iterator
-from contextlib import contextmanager
 from io import BytesIO
 from itertools import count
 from pathlib import Path
 from typing import BinaryIO
 
-from .foreign_node import COPIES, RECORD, ForeignNode, jars_in
+from ..basics.files import replacing
+from .file_access import as_ids
+from .foreign_node import ForeignNode, jars_in
 from .machine import free_mb
+from .notes import COPIES, RECORD
 from .ownership import change_owner
-from .running import ENVIRONMENT_FILES, UNIT
+from .running import ENVIRONMENT_FILES
 from .systemd import arguments, environment_lines
+from .unit import UNIT
 
 SPARE_MB = 100  # for what a step writes
 # For a node without a unit. A step that fails starts the node with it.
@@ -108,7 +110,7 @@ class Takeover:
         """
         former, folder = Path(self.facts["repository"]), Path(self.given["data_dir"], "repository")
         reader = self.node.process.owner
-        with _as(*reader):
+        with as_ids(*reader):
             jars = {
                 jar: folder / jar.relative_to(former) for jar in map(Path, jars_in(str(former)))
             }
@@ -123,9 +125,9 @@ class Takeover:
             # The former user may have had this folder as its repository.
             change_owner([str(folder)], folder.stat().st_uid, account.pw_uid, account.pw_gid)
         for jar, new in late.items():
-            with _as(*reader):
+            with as_ids(*reader):
                 source = jar.open("rb")
-            with source, _as(account.pw_uid, account.pw_gid):
+            with source, as_ids(account.pw_uid, account.pw_gid):
                 _store(source, str(new), 0o644)
 
     def write_unit(self) -> None:
@@ -153,28 +155,6 @@ def _need_room(path: str, size: int, what: str) -> None:
 
 
 def _store(source: BinaryIO, path: str, mode: int) -> None:
-    """The file is there whole, or not at all."""
     os.makedirs(os.path.dirname(path), exist_ok=True)
-    temporary = Path(path + ".new")
-    temporary.unlink(missing_ok=True)
-    with open(os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode), "wb") as file:
+    with replacing(path, mode) as file:
         shutil.copyfileobj(source, file)
-        file.flush()
-        os.fsync(file.fileno())
-    temporary.rename(path)
-
-
-@contextmanager
-def _as(user: int, group: int) -> Iterator[None]:
-    """With the rights of this user, so that its links lead nowhere that it could not go."""
-    before, groups = (os.geteuid(), os.getegid()), os.getgroups()
-    names = [account.pw_name for account in pwd.getpwall() if account.pw_uid == user]
-    os.setgroups(os.getgrouplist(names[0], group) if names else [])
-    os.setegid(group)
-    os.seteuid(user)
-    try:
-        yield
-    finally:
-        os.seteuid(before[0])
-        os.setegid(before[1])
-        os.setgroups(groups)

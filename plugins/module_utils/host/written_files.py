@@ -21,15 +21,15 @@ from typing import Any
 
 from ..api.redaction import without_credentials
 from ..basics.errors import with_code
+from ..basics.files import read_json, replacing
 from ..basics.options import options, required
 from .machine import read_text
+from .notes import FORMER
 from .obstacles import is_seen
 from .ownership import change_owner, files_of_node, owner_of
+from .running import text_of
 from .shared_file import with_lines
 from .writable import why_no_file
-
-# What the last call has replaced, {path: see _former}. In memory, because it may have secrets.
-FORMER = "/run/%s.former.json"
 
 SNAPSHOT_FORMAT = 1
 # The options of a file, for modules.
@@ -41,10 +41,6 @@ FILE = {
 }
 
 File = dict[str, Any]
-
-
-def content_of(file: Mapping[str, Any]) -> str:
-    return file["content"] or base64.b64decode(file["secret_content"] or "").decode("utf-8")
 
 
 def pack(files: dict[str, str]) -> str:
@@ -77,13 +73,6 @@ def _former(path: str) -> File | None:
     found = os.stat(path)
     content = Path(path).read_bytes().decode("utf-8", "surrogateescape")  # any bytes stay
     return {"content": content, "mode": found.st_mode & 0o7777, "owner": [*found[4:6]]}
-
-
-def _write(path: str, text: str) -> None:
-    """A new file for its owner alone, which no link of others leads elsewhere."""
-    Path(path).unlink(missing_ok=True)
-    with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600), "wb") as file:
-        file.write(text.encode("utf-8", "surrogateescape"))
 
 
 def _has_owners(file: File) -> bool:
@@ -128,7 +117,7 @@ class WrittenFiles:
 
     def refuse_obstacle(self, file: File) -> None:
         """Else a service would be left with some of its new files."""
-        if file["directory"] or file["shared"] or read_text(file["path"]) == content_of(file):
+        if file["directory"] or file["shared"] or read_text(file["path"]) == text_of(file):
             return
         why = why_no_file(file["path"])
         if why:
@@ -136,10 +125,11 @@ class WrittenFiles:
 
     def keep(self, replaced: dict[str, File | None]) -> None:
         if self.is_real:
-            _write(self.former, json.dumps(replaced))
+            with replacing(self.former, durable=False) as file:
+                file.write(json.dumps(replaced).encode())
 
     def put_back(self) -> None:
-        for path, former in json.loads(read_text(self.former) or "{}").items():
+        for path, former in read_json(self.former).items():
             self.replace(path, former)
         self.keep({})
 
@@ -150,17 +140,12 @@ class WrittenFiles:
         self.changed.append(path)
         if self.is_real:
             os.makedirs(os.path.dirname(path), 0o700, exist_ok=True)
-            _write(path + ".new", json.dumps({**kept, "files": files}))
-            with open(path + ".new", "rb") as file:
-                os.fsync(file.fileno())
-            os.rename(path + ".new", path)
+            with replacing(path) as file:
+                file.write(json.dumps({**kept, "files": files}).encode())
 
     def put_back_snapshot(self, snapshot: Mapping[str, Any]) -> Any:
         """Returns its note. Ends the module if the file is missing, damaged, or of another id."""
-        try:
-            kept = dict(json.loads(read_text(snapshot["file"])))
-        except (TypeError, ValueError):
-            kept = {}
+        kept = read_json(snapshot["file"])
         if (kept.get("format"), kept.get("id")) != (SNAPSHOT_FORMAT, snapshot["id"]):
             text = "%(file)s does not have the former files of %(id)s." % snapshot
             self.module.fail_json(msg=with_code(text, "no_way_back"))
@@ -192,15 +177,15 @@ class WrittenFiles:
             os.unlink(path)
             return
         os.makedirs(os.path.dirname(path), exist_ok=True)  # the folder of a unit's drop-ins
-        temporary = path + ".new"  # a node that starts meanwhile finds a whole file or release
-        if "link" in new:
-            Path(temporary).unlink(missing_ok=True)
-            os.symlink(new["link"], temporary)
-        else:
-            _write(temporary, new["content"])
-            os.chmod(temporary, new.get("mode", 0o600))
-            os.chown(temporary, *new.get("owner", (-1, -1)))
-        os.rename(temporary, path)
+        if "link" in new:  # a node that starts meanwhile finds one release or the other
+            Path(path + ".new").unlink(missing_ok=True)
+            os.symlink(new["link"], path + ".new")
+            os.rename(path + ".new", path)
+            return
+        with replacing(path, durable=False) as file:
+            file.write(new["content"].encode("utf-8", "surrogateescape"))
+            os.fchmod(file.fileno(), new.get("mode", 0o600))
+            os.fchown(file.fileno(), *new.get("owner", (-1, -1)))
 
     def make_directory(self, file: File) -> None:
         path = file["path"]
@@ -224,7 +209,7 @@ class WrittenFiles:
 
     def write(self, file: File) -> None:
         path, secret = file["path"], file["secret_content"]
-        content, old = content_of(file), read_text(path)
+        content, old = text_of(file), read_text(path)
         if file["shared"]:
             content = with_lines(old, content)
             if not content:

@@ -30,6 +30,7 @@ from typing import Any
 
 from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
+from ..basics.files import sync
 from . import restart_journal, stored
 from .blueprint_files import text_of, whole_file
 from .state import State, as_data, dormant, from_data
@@ -117,7 +118,7 @@ def writing(path: str) -> Iterator[str]:
             os.mkdir(Path(scratch, folder), 0o700)
         yield scratch
         os.rename(scratch, path)
-        stored.sync(Path(path).parent)
+        sync(Path(path).parent)
     except OSError as error:
         text = "The state cannot be saved in '%s' (%s). Make room, or use another directory."
         raise AetherError("unwritable", text % (path, error.strerror), path=path) from None
@@ -130,7 +131,7 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
     for identity, text in texts.items():
         stored.write(text_in(folder, identity), text.encode())
     stored.write(Path(folder, STATE), as_data(state))
-    stored.sync(Path(folder, "artifacts"))
+    sync(Path(folder, "artifacts"))
     files = {
         str(path.relative_to(folder)): {"sha256": _checksum(path), "size": path.stat().st_size}
         for path in Path(folder).rglob("*.*")

@@ -11,12 +11,11 @@ formats up to their own newest. Files without a number have format 1.
 from __future__ import annotations
 
 import json
-import os
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 from ..basics.errors import AetherError
+from ..basics.files import replacing
 
 LARGEST = 2**53  # every JSON reader can represent the integers up to this one
 
@@ -70,25 +69,8 @@ def fits(value: Any, form: Any) -> bool:
 
 
 def write(path: str | Path, content: Any) -> None:
-    """Write bytes, or data as JSON, to a file that only its owner can read.
-
-    The file is complete, or as it was before.
-    """
+    """Write bytes, or data as JSON, to a file that only its owner can read."""
     if not isinstance(content, bytes):
         content = (json.dumps(content, indent=1, sort_keys=True) + "\n").encode()
-    new = "%s.new" % path  # until it is complete
-    with open(new, "wb", opener=partial(os.open, mode=0o600)) as file:
+    with replacing(path) as file:
         file.write(content)
-        file.flush()
-        os.fsync(file.fileno())
-    os.replace(new, path)
-    sync(Path(path).parent)
-
-
-def sync(folder: str | Path) -> None:
-    """Wait until the names in the folder are on the disk."""
-    handle = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(handle)
-    finally:
-        os.close(handle)

@@ -34,6 +34,7 @@ from typing import Any
 from urllib.parse import quote
 
 from ...basics.errors import AetherError, Data
+from ...basics.files import sync
 from ...basics.times import seconds_of, utc
 from ...saving import stored
 from .host_notes import HostNotes
@@ -134,7 +135,7 @@ class Intents:
         self.found = [intent for intent in self.found if intent["node"] != node]
         if os.path.isfile(self.path(node)):
             os.unlink(self.path(node))
-            stored.sync(self.directory)
+            sync(self.directory)
 
     def remove_ended(self) -> None:
         """Remove the files of drains that another controller has ended."""

@@ -14,15 +14,15 @@ from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
 from ...cluster.model import Trouble, View
 from ...host.booting import is_locked
+from ...host.notes import RESTART_NODE
 from ...operations.session import Session
 from ...operations.state.upkeep import RENEWAL, KeeperHost, log
 from ...operations.via_leader import accepts_writes
+from ...saving import stored
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1
 
-# When the keeper ends and this file exists, its service restarts the node.
-RESTART_NODE = "restart-node"
 NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 # Seconds without a majority before the keeper acts: if too few members answer, and if they answer
 # and do not come together. A cluster that forms may need more than two minutes, because its nodes
@@ -49,7 +49,7 @@ class OwnNode:
     def restart(self, why: str, away: float = 0) -> None:
         """``away``: seconds until it starts again."""
         log("%s The keeper restarts %s." % (why, self.host.me))
-        Path(self.host.config.folder, RESTART_NODE).write_text("%d\n" % away, encoding="utf-8")
+        stored.write(Path(self.host.config.folder, RESTART_NODE), b"%d\n" % away)
         self.host.restarts = True
 
     def restart_if_writes_hang(self, session: Session, look: Look) -> bool:

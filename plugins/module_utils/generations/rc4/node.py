@@ -20,7 +20,7 @@ from ...host import startup
 from ...host.config_rules import SHORTEST_SECRET, port_findings, secret_findings
 from ...host.configuration import OWN, Configuration, Tree, configure, values
 from ...host.node import Membership, Setup, tls_files
-from ...host.running import USED_IDS
+from ...host.notes import USED_IDS
 from ...host.startup import Facts
 from .ids import fresh_number, id_of, name_in
 

@@ -21,6 +21,7 @@ from typing import Any
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.settings import DEFAULT_THRESHOLDS
 from ...basics.errors import AetherError, Data
+from ...basics.files import sync
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.times import utc
@@ -184,7 +185,7 @@ class Gathered:
         for artifact, path in files.items():
             if artifact in fetched:
                 path.chmod(0o600)
-                stored.sync(path)
+                sync(path)
                 self.unreadable.pop(artifact, None)
             else:
                 self.download(artifact, path)

@@ -14,6 +14,7 @@ import threading
 
 from aether.cluster.look import Look
 from aether.host.machine import read_text
+from aether.host.notes import COPIED
 from aether.saving import stored
 
 from .host import Host, log
@@ -30,7 +31,7 @@ class OtherSite:
     def __init__(self, host: Host):
         self.host = host
         self.copying = threading.Thread(target=self.send)  # never runs: the first copy replaces it
-        self._note = os.path.join(host.shelf.folder, "copied")
+        self._note = os.path.join(host.shelf.folder, COPIED)
         self._said = ""
 
     def send(self, look: Look) -> None:

@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Where a host keeps notes. Units and earlier releases use these names, too."""
+
+from __future__ import annotations
+
+# In the node's folder.
+DRAINS = "drains"
+RESTART_SINCE = "restart-since"
+RUNNING = ".running"  # the unit writes it when the node starts
+USED_IDS = "used-ids"  # each id that may start only once, and has
+ROLLING, RESTARTED = ".rolling", ".restarted"  # only release 0.1.0 wrote these
+OF_NODE = (DRAINS, RESTART_SINCE, RUNNING, USED_IDS, ROLLING, RESTARTED)
+
+# In the keeper's folder.
+COPIED = "copied"
+RESTART_NODE = "restart-node"  # if it exists when the keeper ends, the node is restarted
+FULL_RESTART = "full-restart"
+OF_JOBS = "of-jobs"
+
+# By the name of a service.
+FORMER = "/run/%s.former.json"  # the files last replaced; in memory, as they may have secrets
+SOON = "/run/%s.soon"  # for booting.py
+IN_MEMORY = (FORMER, "/run/%s.former", SOON)
+COPIES = "/var/backups/%s-before-adopt"
+RECORD = COPIES + "/node.json"  # what adopt has read, for a run that finds the node stopped
