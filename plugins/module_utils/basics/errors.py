@@ -7,9 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-from .findings import Finding
+if TYPE_CHECKING:  # a host would compile it at every visit
+    from .findings import Finding
 
 Data = dict[str, Any]  # plain data, such as the result of a task
 Options = Mapping[str, Any]  # those of a task, each in its type
