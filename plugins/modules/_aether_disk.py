@@ -8,7 +8,7 @@ from __future__ import annotations
 DOCUMENTATION = r"""
 module: _aether_disk
 short_description: Private - read and write JARs, notes and saved states on a member's host
-version_added: 0.5.0
+version_added: 0.6.0
 description:
   - The other modules of the collection run it on the members' hosts. Any release may change it.
 options:

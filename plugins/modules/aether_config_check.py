@@ -98,6 +98,7 @@ options:
       app_roles:
         description: Roles of the key in applications. Without any, it has the role V(service).
         type: list
+        version_added: 0.6.0
         elements: str
 extends_documentation_fragment:
   - pragmatica.aether.connection

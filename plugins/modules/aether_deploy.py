@@ -104,6 +104,7 @@ options:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
     type: list
+    version_added: 0.6.0
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
               no_factory, no_jar, no_section, no_subscriber, open_route, values]

@@ -101,17 +101,20 @@ shared_folders:
   description: Which of O(config_dir) and O(data_dir) have files of others, and stay as they are.
   returned: always
   type: list
+  version_added: 0.6.0
   elements: str
   sample: [data_dir]
 left_behind:
   description: What stays behind if the node gets these folders and this user, as sentences.
   returned: always
   type: list
+  version_added: 0.6.0
   elements: str
 configured_ports:
   description: The ports in the node's files, by the names of their variables.
   returned: always
   type: dict
+  version_added: 0.6.0
 obstacles:
   description:
     - What would stop the node's files from being written here, or the service from using them, each

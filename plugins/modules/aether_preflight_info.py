@@ -119,6 +119,7 @@ old_systemd:
   description: A sentence if the systemd of the host is too old, else empty.
   returned: always
   type: str
+  version_added: 0.6.0
 obstacles:
   description:
     - What would stop the node's files from being written here, or the service from using them, each

@@ -123,6 +123,7 @@ missing_jars:
   description: The artifacts whose JARs the saved state lacks. If there are any, the backup is incomplete, and the task warns.
   returned: when O(state=saved) succeeds
   type: list
+  version_added: 0.6.0
   elements: str
 endpoints:
   description: The management endpoints that were used, each V(ID=URL).

@@ -155,6 +155,7 @@
   pragmatica.aether.aether_deploy:
     src: target/shop-1.1.0-blueprint.jar
     jars: [~/.m2/repository]
+    allow: [no_section]
     check_path: /notes/count
     min_healthy_time: 0.1
 

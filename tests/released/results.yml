@@ -522,6 +522,7 @@ Remove a threshold:
   threshold: {metric: str, warning: null, critical: null}
   waited: *id008
 Save the state:
+  missing_jars: []
   actions: *id001
   api: str
   changed: bool
@@ -669,6 +670,10 @@ Return the lock:
   holder: *id004
   msg: str
 Look at every host:
+  configured_ports: {}
+  shared_folders: []
+  left_behind: []
+  secret_digest: str
   active: bool
   changed: bool
   default_group: str
@@ -778,6 +783,7 @@ Show the plan:
   changed: bool
   msg: *id002
 Look at each host:
+  old_systemd: str
   active: bool
   apt: bool
   changed: bool

@@ -5,19 +5,21 @@
 # Every name that a release has offered to its users. test_public_names.py fails if one is gone.
 # Nothing is ever removed here. Before a release, add its new names.
 variable:
-  [aether_address, aether_adopt_accept, aether_allow_closed_routes, aether_allow_downtime,
-   aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
-   aether_allow_starting, aether_allow_swap, aether_allow_unplaceable, aether_api, aether_api_key,
-   aether_api_keys, aether_app_access, aether_app_http_port, aether_artifact, aether_artifacts_dir,
-   aether_auto_revert, aether_baseline, aether_blueprint, aether_blueprint_files, aether_break_lock,
-   aether_bundle, aether_bundle_dir, aether_bundle_lines, aether_ca_path, aether_capacity_file,
-   aether_change, aether_check_headers, aether_check_path, aether_cli, aether_client_cert,
-   aether_client_key, aether_cluster_name, aether_cluster_port, aether_cluster_protocol,
-   aether_cluster_secret, aether_compare_hosts, aether_config, aether_config_dir,
-   aether_confirm_dead, aether_connect_timeout, aether_data_dir, aether_disk_mb, aether_doing,
-   aether_download_dir, aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment,
-   aether_extra_env, aether_fail_on, aether_finish, aether_gc, aether_go_back, aether_gone_timeout,
-   aether_group, aether_heal_attempts, aether_heal_pause, aether_healthy_deadline, aether_heap,
+  [aether_address, aether_adopt_accept, aether_after_member, aether_allow_closed_routes,
+   aether_allow_downtime, aether_allow_even, aether_allow_large, aether_allow_overload,
+   aether_allow_small, aether_allow_starting, aether_allow_swap, aether_allow_unplaceable,
+   aether_api, aether_api_key, aether_api_keys, aether_app_access, aether_app_http_port,
+   aether_artifact, aether_artifacts_dir, aether_auto_revert, aether_balancer_delay,
+   aether_baseline, aether_before_member, aether_blueprint, aether_blueprint_files,
+   aether_break_lock, aether_bundle, aether_bundle_dir, aether_bundle_lines, aether_ca_path,
+   aether_capacity_file, aether_change, aether_check_headers, aether_check_path, aether_cli,
+   aether_client_cert, aether_client_key, aether_cluster_name, aether_cluster_port,
+   aether_cluster_protocol, aether_cluster_secret, aether_compare_hosts, aether_config,
+   aether_config_dir, aether_confirm_dead, aether_connect_timeout, aether_data_dir,
+   aether_deploy_allow, aether_disk_mb, aether_doing, aether_download_dir, aether_drain,
+   aether_drain_allow, aether_drain_timeout, aether_environment, aether_extra_env, aether_fail_on,
+   aether_finish, aether_gc, aether_go_back, aether_gone_timeout, aether_graceful, aether_group,
+   aether_heal_attempts, aether_heal_pause, aether_healthy_deadline, aether_heap,
    aether_host_config, aether_in_process, aether_install_dir, aether_instances, aether_jar,
    aether_jar_sha256, aether_jar_url, aether_jars, aether_java, aether_java_install,
    aether_java_options, aether_java_package, aether_java_version, aether_join_heal_attempts,
@@ -25,18 +27,18 @@ variable:
    aether_keeper_listen, aether_keeper_packages, aether_keeper_port, aether_keeper_python,
    aether_keeper_service_name, aether_keeper_versions, aether_leader_timeout, aether_leader_too,
    aether_leaving, aether_lock, aether_lock_path, aether_lock_planning_seconds, aether_lock_seconds,
-   aether_make_room, aether_management_port, aether_migration_baseline, aether_migration_retry,
-   aether_migration_timeout, aether_migration_version, aether_min_healthy_time,
-   aether_monitoring_alertmanagers, aether_monitoring_api, aether_monitoring_api_key,
-   aether_monitoring_ca_path, aether_monitoring_certificate_days, aether_monitoring_client_cert,
-   aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
-   aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
-   aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
-   aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
-   aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
-   aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
-   aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
-   aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+   aether_maintenance_tasks, aether_make_room, aether_management_port, aether_migration_baseline,
+   aether_migration_retry, aether_migration_timeout, aether_migration_version,
+   aether_min_healthy_time, aether_monitoring_alertmanagers, aether_monitoring_api,
+   aether_monitoring_api_key, aether_monitoring_ca_path, aether_monitoring_certificate_days,
+   aether_monitoring_client_cert, aether_monitoring_client_key, aether_monitoring_cluster,
+   aether_monitoring_cluster_secret, aether_monitoring_config_dir, aether_monitoring_config_path,
+   aether_monitoring_cpu_critical, aether_monitoring_cpu_low, aether_monitoring_cpu_warning,
+   aether_monitoring_dir, aether_monitoring_drain, aether_monitoring_for,
+   aether_monitoring_heap_warning, aether_monitoring_interval, aether_monitoring_keeper_port,
+   aether_monitoring_latency_floor, aether_monitoring_latency_rise, aether_monitoring_leaderless,
+   aether_monitoring_listen, aether_monitoring_packages, aether_monitoring_pip_arguments,
+   aether_monitoring_port, aether_monitoring_prometheus, aether_monitoring_prometheus_package,
    aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
    aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
    aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
@@ -44,9 +46,10 @@ variable:
    aether_node_id, aether_not_yet, aether_old_host, aether_operation, aether_overrides,
    aether_pause, aether_preflight_accept, aether_preflight_key_role, aether_preflight_listen,
    aether_preflight_stop, aether_preflight_wait, aether_profile, aether_prune, aether_purge,
-   aether_read_timeout, aether_ready_timeout, aether_recover, aether_rehearsal_java_options,
-   aether_release, aether_release_file, aether_remove, aether_remove_dead, aether_remove_states,
-   aether_replace, aether_report_dir, aether_repositories, aether_restart_hook, aether_restart_sec,
+   aether_read_timeout, aether_ready_timeout, aether_reboot, aether_reboot_timeout, aether_recover,
+   aether_rehearsal_java_options, aether_release, aether_release_file, aether_remove,
+   aether_remove_dead, aether_remove_states, aether_repeated_replacements, aether_replace,
+   aether_report_dir, aether_repositories, aether_restart_hook, aether_restart_sec,
    aether_restart_token, aether_restore, aether_restore_timeout, aether_revert_after,
    aether_roll_lists, aether_rollback_on_failure, aether_scale_timeout, aether_scratch_node,
    aether_serial, aether_service_name, aether_since, aether_stand_in, aether_state_allow,
@@ -55,10 +58,11 @@ variable:
    aether_sync_interval_ms, aether_thresholds, aether_tls, aether_tls_before, aether_tls_ca,
    aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase, aether_tls_cert,
    aether_tls_cryptography_package, aether_tls_days, aether_tls_key, aether_tls_own_ca,
-   aether_tls_renew_days, aether_trial_seconds, aether_use_proxy, aether_user, aether_user_group,
-   aether_validate_certs, aether_via, aether_window, aether_window_seconds, aether_yes,
-   allow_closed_routes, allow_downtime, allow_starting, allow_swap, allow_unplaceable, artifact,
-   baseline, blueprint, instances, prune, retry, rollback_on_failure, version]
+   aether_tls_renew_days, aether_trial_seconds, aether_upgrade_packages, aether_use_proxy,
+   aether_user, aether_user_group, aether_validate_certs, aether_via, aether_window,
+   aether_window_seconds, aether_yes, allow_closed_routes, allow_downtime, allow_starting,
+   allow_swap, allow_unplaceable, artifact, baseline, blueprint, instances, prune, retry,
+   rollback_on_failure, version]
 environment:  # with the option that it stands for
   {AETHER_API: api, AETHER_API_KEY: api_key, AETHER_CA_PATH: ca_path,
    AETHER_CLIENT_CERT: client_cert, AETHER_CLIENT_KEY: client_key,
@@ -70,14 +74,14 @@ play:
   [add_node, adopt, authority, capacity, change_members, change_one_by_one, check_inventory, deploy,
    form_anew, full_restart, keeper, migrations, monitoring, preflight, recover, rehearse,
    remove_node, remove_one, remove_plan, replace_node, require_cluster, restore_state,
-   rolling_restart, save_state, scale_slices, site, slices, status, support_bundle, thresholds,
-   undeploy, uninstall, upgrade, verify]
+   rolling_reboot, rolling_restart, save_state, scale_slices, site, slices, status, support_bundle,
+   thresholds, undeploy, uninstall, upgrade, verify]
 tasks_from:  # of roles, as their pages name them
   {aether_install: [main, verify], aether_lock: [main, begin, free, keep, take],
    aether_tls: [main, authority, from_authority]}
 role:
   [aether_install, aether_keeper, aether_lock, aether_monitoring, aether_plan, aether_preflight,
-   aether_roll, aether_service, aether_step, aether_tls]
+   aether_reboot, aether_roll, aether_service, aether_step, aether_tls]
 defaults_of_role:  # which a play can read after the role
   aether_install:
     [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
@@ -106,9 +110,10 @@ defaults_of_role:  # which a play can read after the role
      aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
      aether_monitoring_venv, aether_monitoring_window]
   aether_plan:
-    [aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
-     aether_change, aether_keep_lists, aether_recover, aether_release, aether_remove,
-     aether_remove_dead, aether_replace, aether_since, aether_yes]
+    [aether_adopt_accept, aether_allow_even, aether_allow_large, aether_allow_overload,
+     aether_allow_small, aether_change, aether_keep_lists, aether_recover, aether_release,
+     aether_remove, aether_remove_dead, aether_repeated_replacements, aether_replace, aether_since,
+     aether_yes]
   aether_preflight:
     [aether_allow_even, aether_api, aether_app_http_port, aether_cluster_port,
      aether_cluster_protocol, aether_config_dir, aether_data_dir, aether_disk_mb,
@@ -117,10 +122,13 @@ defaults_of_role:  # which a play can read after the role
      aether_leaving, aether_management_port, aether_node_id, aether_preflight_accept,
      aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
      aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
+  aether_reboot:
+    [aether_maintenance_tasks, aether_reboot, aether_reboot_timeout, aether_upgrade_packages]
   aether_step:
-    [aether_app_access, aether_app_http_port, aether_cluster_port, aether_config, aether_config_dir,
-     aether_data_dir, aether_drain, aether_drain_allow, aether_environment, aether_extra_env,
-     aether_gc, aether_heap, aether_host_config, aether_install_dir, aether_java,
+    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_delay,
+     aether_before_member, aether_cluster_port, aether_config, aether_config_dir, aether_data_dir,
+     aether_drain, aether_drain_allow, aether_environment, aether_extra_env, aether_gc,
+     aether_graceful, aether_heap, aether_host_config, aether_install_dir, aether_java,
      aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
      aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
      aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
@@ -158,10 +166,11 @@ parameters_of_role:
      aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
      aether_monitoring_venv, aether_monitoring_window]
   aether_plan:
-    [aether_allow_even, aether_allow_large, aether_allow_overload, aether_allow_small,
-     aether_change, aether_keep_lists, aether_pause, aether_recover, aether_release, aether_remove,
-     aether_remove_dead, aether_replace, aether_report_dir, aether_since, aether_trial_seconds,
-     aether_window, aether_yes]
+    [aether_adopt_accept, aether_allow_even, aether_allow_large, aether_allow_overload,
+     aether_allow_small, aether_change, aether_keep_lists, aether_pause, aether_recover,
+     aether_release, aether_remove, aether_remove_dead, aether_repeated_replacements,
+     aether_replace, aether_report_dir, aether_since, aether_trial_seconds, aether_window,
+     aether_yes]
   aether_preflight:
     [aether_allow_even, aether_api, aether_app_http_port, aether_cluster_port,
      aether_cluster_protocol, aether_config_dir, aether_data_dir, aether_disk_mb,
@@ -170,10 +179,13 @@ parameters_of_role:
      aether_leaving, aether_management_port, aether_node_id, aether_preflight_accept,
      aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
      aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
+  aether_reboot:
+    [aether_maintenance_tasks, aether_reboot, aether_reboot_timeout, aether_upgrade_packages]
   aether_step:
-    [aether_app_access, aether_app_http_port, aether_cluster_port, aether_config, aether_config_dir,
-     aether_data_dir, aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment,
-     aether_extra_env, aether_gc, aether_heap, aether_host_config, aether_install_dir, aether_java,
+    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_delay,
+     aether_before_member, aether_cluster_port, aether_config, aether_config_dir, aether_data_dir,
+     aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment, aether_extra_env,
+     aether_gc, aether_graceful, aether_heap, aether_host_config, aether_install_dir, aether_java,
      aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
      aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
      aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
@@ -233,23 +245,22 @@ alert:  # with its severity
 default:  # of variables
   {aether_allow_even: false, aether_allow_overload: false, aether_allow_small: false,
    aether_api: auto, aether_app_access: api_key, aether_app_http_port: 8070,
-   aether_auto_revert: true, aether_bundle: true, aether_bundle_dir: ~/aether-support,
-   aether_bundle_lines: 2000, aether_change: start, aether_cli: aether-cli,
-   aether_cluster_port: 8090, aether_cluster_protocol: quic, aether_config_dir: /etc/aether,
-   aether_connect_timeout: 2, aether_data_dir: /var/lib/aether, aether_disk_mb: 1024,
-   aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: never, aether_environment: local,
-   aether_fail_on: none, aether_gc: zgc, aether_group: aether_nodes, aether_healthy_deadline: 60,
-   aether_heap: 512m, aether_install_dir: /opt/aether, aether_java: java,
-   aether_java_install: true, aether_java_package: openjdk-25-jre-headless,
-   aether_java_version: 25, aether_keep_lists: false, aether_keep_releases: 3, aether_keeper: true,
-   aether_keeper_dir: /var/lib/aether-state, aether_keeper_listen: 0.0.0.0,
-   aether_keeper_port: 9186, aether_keeper_python: /usr/bin/python3,
+   aether_auto_revert: true, aether_balancer_delay: 4, aether_bundle: true,
+   aether_bundle_dir: ~/aether-support, aether_bundle_lines: 2000, aether_change: start,
+   aether_cli: aether-cli, aether_cluster_port: 8090, aether_cluster_protocol: quic,
+   aether_config_dir: /etc/aether, aether_connect_timeout: 2, aether_data_dir: /var/lib/aether,
+   aether_disk_mb: 1024, aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: never,
+   aether_environment: local, aether_fail_on: none, aether_gc: zgc, aether_graceful: false,
+   aether_group: aether_nodes, aether_healthy_deadline: 60, aether_heap: 512m,
+   aether_install_dir: /opt/aether, aether_java: java, aether_java_install: true,
+   aether_java_package: openjdk-25-jre-headless, aether_java_version: 25, aether_keep_lists: false,
+   aether_keep_releases: 3, aether_keeper: true, aether_keeper_dir: /var/lib/aether-state,
+   aether_keeper_listen: 0.0.0.0, aether_keeper_port: 9186, aether_keeper_python: /usr/bin/python3,
    aether_keeper_service_name: aether-keeper, aether_keeper_versions: 20, aether_lock: true,
-   aether_lock_path: /run/aether.lock, aether_lock_planning_seconds: 120,
-   aether_lock_seconds: 3600, aether_make_room: false, aether_management_port: 8080,
-   aether_migration_timeout: 600, aether_min_healthy_time: 10,
-   aether_monitoring_certificate_days: 3, aether_monitoring_cluster: aether,
-   aether_monitoring_config_dir: /etc/aether-monitoring,
+   aether_lock_path: /run/aether.lock, aether_lock_planning_seconds: 120, aether_lock_seconds: 3600,
+   aether_make_room: false, aether_management_port: 8080, aether_migration_timeout: 600,
+   aether_min_healthy_time: 10, aether_monitoring_certificate_days: 3,
+   aether_monitoring_cluster: aether, aether_monitoring_config_dir: /etc/aether-monitoring,
    aether_monitoring_config_path: /etc/prometheus/prometheus.yml,
    aether_monitoring_cpu_critical: 0.9, aether_monitoring_cpu_low: 0.3,
    aether_monitoring_cpu_warning: 0.7, aether_monitoring_dir: /opt/aether-monitoring,
@@ -266,18 +277,19 @@ default:  # of variables
    aether_monitoring_user: aether-monitoring, aether_monitoring_window: 1800,
    aether_preflight_key_role: OPERATOR, aether_preflight_listen: 60, aether_preflight_stop: true,
    aether_preflight_wait: 3, aether_purge: false, aether_read_timeout: 5, aether_ready_timeout: 60,
-   aether_recover: false, aether_remove_dead: false,
-   aether_restart_sec: 30, aether_restore: auto, aether_restore_timeout: 60,
-   aether_revert_after: 3, aether_scale_timeout: 60, aether_service_name: aether,
-   aether_stand_in: true, aether_state_dir: ~/aether-state, aether_state_overwrite: false,
-   aether_stop_timeout: 15, aether_sync_attempts: 8, aether_sync_interval_ms: 300,
-   aether_thresholds: [{metric: cpu.usage}, {metric: heap.usage}], aether_tls: false,
-   aether_tls_ca_days: 3650, aether_tls_ca_name: Aether private authority,
-   aether_tls_cryptography_package: python3-cryptography, aether_tls_days: 365,
-   aether_tls_renew_days: 30, aether_use_proxy: false, aether_user: aether,
-   aether_user_group: aether, aether_validate_certs: true, aether_window_seconds: 30,
-   aether_yes: false, allow_closed_routes: false, allow_downtime: false, allow_starting: false,
-   allow_swap: false, allow_unplaceable: false, prune: false, rollback_on_failure: false}
+   aether_reboot: always, aether_reboot_timeout: 600, aether_recover: false,
+   aether_remove_dead: false, aether_repeated_replacements: false, aether_restart_sec: 30,
+   aether_restore: auto, aether_restore_timeout: 60, aether_revert_after: 3,
+   aether_scale_timeout: 60, aether_service_name: aether, aether_stand_in: true,
+   aether_state_dir: ~/aether-state, aether_state_overwrite: false, aether_stop_timeout: 15,
+   aether_sync_attempts: 8, aether_sync_interval_ms: 300, aether_thresholds: [{metric: cpu.usage},
+   {metric: heap.usage}], aether_tls: false, aether_tls_ca_days: 3650, aether_tls_ca_name: Aether
+   private authority, aether_tls_cryptography_package: python3-cryptography, aether_tls_days: 365,
+   aether_tls_renew_days: 30, aether_upgrade_packages: false, aether_use_proxy: false,
+   aether_user: aether, aether_user_group: aether, aether_validate_certs: true,
+   aether_window_seconds: 30, aether_yes: false, allow_closed_routes: false, allow_downtime: false,
+   allow_starting: false, allow_swap: false, allow_unplaceable: false, prune: false,
+   rollback_on_failure: false}
 default_of_option:
   connection:
     {api: auto, connect_timeout: 2.0, read_timeout: 5.0, use_proxy: false, validate_certs: true}
@@ -385,18 +397,20 @@ options:  # of modules; in brackets the values that an option may have
        socket, tls, tls_files, tls_key, use_proxy, validate_certs, voters]
     api: [auto, runbook, v1]
   aether_config_check.api_keys:
-    any: [key, name, role]
+    any: [app_roles, key, name, role]
   aether_database_info:
     any: [config_dir, databases, passwords, seconds]
     on_errors: [fail, report, warn]
   aether_database_info.databases:
-    any: [async_url, connections, section, username]
+    any: [async_url, connections, database, database_connections, host, port, section,
+          user_connections, username]
   aether_deploy:
     any:
-      [allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key, auto_revert,
-       ca_path, check_headers, check_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, healthy_deadline, jars, members, migration_timeout, min_healthy_time, prune,
-       read_timeout, retired, revert_after, src, stand_in, use_proxy, validate_certs, voters]
+      [allow, allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key,
+       auto_revert, ca_path, check_headers, check_path, client_cert, client_key, cluster_secret,
+       connect_timeout, endpoints, healthy_deadline, jars, members, migration_timeout,
+       min_healthy_time, prune, read_timeout, retired, revert_after, src, stand_in, use_proxy,
+       validate_certs, voters]
     api: [auto, runbook, v1]
   aether_drain:
     any:
@@ -408,40 +422,39 @@ options:  # of modules; in brackets the values that an option may have
     state: [active, drained, settled]
   aether_host_info:
     any:
-      [config_dir, cpu_seconds, data_dir, group, install_dir, java, keep_releases, paths, service,
-       state_dir, user, wanted_release]
+      [config_dir, cpu_seconds, data_dir, group, install_dir, java, java_version, keep_releases,
+       keeper, keeper_service_name, paths, refuse_foreign, service, state_dir, user, wanted_release]
   aether_info:
     any:
-      [api_key, ca_path, client_cert, client_key, cluster_secret, command, connect_timeout,
-       endpoints, keeper_port, members, query, read_timeout, retired, settle_timeout, timeout,
-       use_proxy, validate_certs, voters, wait_for]
+      [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
+       endpoints, hosts, keeper_port, members, moved, query, read_timeout, retired, settle_timeout,
+       timeout, use_proxy, validate_certs, voters, wait_for]
     api: [auto, runbook, v1]
     gather:
       [alerts, all, blueprints, certificate, deployments, events, lifecycle, members, metrics,
        slices, thresholds]
   aether_inventory_check:
-    any: [change, hosts]
+    any: [change, hosts, only_command]
   aether_lock:
     any: [boot, doing, hosts, instead_of, owner, path, run, seconds]
     state: [freed, kept, taken]
   aether_node:
     any:
-      [among, api_key, artifacts, attempts, ca_path, check_path, client_cert, client_key,
-       cluster_secret, connect_timeout, earlier, endpoints, members, must_have_state, name, peers,
-       read_timeout, retired, service, settle, step, timeout, trial_seconds, use_proxy,
+      [among, api_key, artifacts, attempts, ca_path, check_headers, check_path, client_cert,
+       client_key, cluster_secret, connect_timeout, earlier, endpoints, members, must_have_state,
+       name, peers, read_timeout, retired, service, settle, step, timeout, trial_seconds, use_proxy,
        validate_certs, voters]
     api: [auto, runbook, v1]
     on_stateless: [fail, report]
     state: [absent, connected, present, restarted, started, stopped]
   aether_plan_info:
     any:
-      [abandoned, allow_even, allow_overload, allow_small, api_key, ca_path, client_cert,
-       client_key, cluster_secret, confirmed_dead, connect_timeout, dead, disk_lists, endpoints,
-       former, hosts, keep_lists, leaving, machines, members, phase, purge, read_timeout, recover,
-       remove, remove_dead, removing, replace, replacing, restarted, retired, roll_lists, since,
-       stale, state_dir, stopped, to_fence, trial_seconds, use_proxy, validate_certs, voters,
-       window,
-       allow_large]
+      [abandoned, allow_even, allow_large, allow_overload, allow_small, api_key, ca_path,
+       client_cert, client_key, cluster_secret, confirmed_dead, connect_timeout, dead, disk_lists,
+       endpoints, former, hosts, keep_lists, leaving, machines, members, phase, purge, read_timeout,
+       recover, remove, remove_dead, removing, repeated_replacements, replace, replacing, restarted,
+       retired, roll_lists, since, stale, state_dir, stopped, to_fence, trial_seconds, use_proxy,
+       validate_certs, voters, window]
     api: [auto, runbook, v1]
     change: [add, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -460,8 +473,9 @@ options:  # of modules; in brackets the values that an option may have
     on_errors: [fail, report]
   aether_preflight_info:
     any:
-      [app_http_port, askers, cluster_port, config_dir, data_dir, group, install_dir, java, listen,
-       management_port, service, user]
+      [app_http_port, askers, cluster_port, config_dir, data_dir, group, install_dir, java,
+       java_package, java_version, keeper, keeper_python, keeper_service_name, listen,
+       management_port, service, state_dir, user]
     cluster_protocol: [quic, tcp]
   aether_quorum_check:
     any:
@@ -480,8 +494,9 @@ options:  # of modules; in brackets the values that an option may have
     protocol: [tcp, udp]
   aether_service:
     any:
-      [absent, cluster_port, enabled, files, former, install_dir, lock, management_port, node_id,
-       release, report, service, settle, soon, timeout]
+      [absent, cluster_port, enabled, files, former, identity, install_dir, lock, management_port,
+       node_id, process, purge, release, replace_foreign, report, service, settle, snapshot, soon,
+       timeout]
     state: [restarted, started, stopped]
   aether_service.files:
     any: [archive, content, directory, group, mode, owner, path, secret_content, shared]
@@ -515,9 +530,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_state_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
-       directory, endpoints, hosts, members, path, read_timeout, refuse_newer, retired, source,
-       use_proxy, validate_certs, voters,
-       temporary]
+       directory, endpoints, hosts, members, path, read_timeout, refuse_newer, refuse_unfit,
+       retired, source, temporary, use_proxy, validate_certs, voters]
     api: [auto, runbook, v1]
   aether_support_bundle:
     any:
@@ -554,11 +568,11 @@ results:
   aether_drain:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
-    [active, changed_since_start, command, default_group, digests, drop_ins, enabled, fenced,
-     foreign, full_restart, group_exists, has_secrets, has_states, jar_releases, java, java_version,
-     last_id, machine, makes_group, marker, node_id, obstacles, paths, peers, python, release,
-     releases, reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
-     user_exists]
+    [active, changed_since_start, command, configured_ports, default_group, digests, drop_ins,
+     enabled, fenced, foreign, full_restart, group_exists, has_secrets, has_states, jar_releases,
+     java, java_version, last_id, left_behind, machine, makes_group, marker, node_id, obstacles,
+     paths, peers, python, release, releases, reload_needed, removable, repositories, restart_since,
+     restarted_for, running_jar, secret_digest, shared_folders, user_exists]
   aether_info:
     [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
      imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,
@@ -567,15 +581,15 @@ results:
   aether_lock: [boot, expiring, held, holder, msg]
   aether_node:
     [actions, api, changed_files, cluster, endpoints, failure, has_state, held_by, history,
-     missing_in, msg, needs_restart, node, only_host_of, quorum, restart_reason, seconds, starts,
-     waited]
+     missing_in, msg, needs_restart, node, only_host_of, probes, quorum, restart_reason, seconds,
+     starts, unfinished, waited]
   aether_plan_info:
     [actions, api, capacity, cluster, endpoints, failure, msg, plan, quorum, slices, waited]
   aether_preflight: [failure, findings, lines, msg, ready]
   aether_preflight_info:
     [active, apt, clock, cores, disks, jar_releases, java, java_version, keeper_without_httpx,
-     lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles, package_manager,
-     peers, ports, releases, spare_port, unprivileged_port_start]
+     lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles, old_systemd,
+     package_manager, peers, ports, releases, spare_port, unprivileged_port_start]
   aether_quorum_check:
     [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, waited]
   aether_reach_info: [arrived, probes]
@@ -584,8 +598,9 @@ results:
   aether_start_check: [actions, answered, api, endpoints, failure, findings, msg, node, waited]
   aether_start_info: [start]
   aether_state:
-    [actions, api, cluster, downtime_seconds, endpoints, failure, journal, losses, members, msg,
-     others, packed, path, quorum, restored, saved, state, table, tied, troubles, waited]
+    [actions, api, cluster, downtime_seconds, endpoints, failure, journal, losses, members,
+     missing_jars, msg, others, packed, path, quorum, restored, saved, state, table, tied, troubles,
+     waited]
   aether_state_info:
     [actions, api, cluster, difference, downtime_seconds, endpoints, equal, failure, fetch_from,
      losses, members, msg, newer, others, path, phase, quorum, saved, state, table, tied, troubles,

@@ -58,6 +58,7 @@ argument_specs:
         description: >-
           Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
       aether_repeated_replacements:
+        version_added: 0.6.0
         type: bool
         default: false
         description: >-

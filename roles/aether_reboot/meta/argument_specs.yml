@@ -5,6 +5,7 @@
 argument_specs:
   main:
     short_description: Patch and reboot a host whose node is stopped
+    version_added: 0.6.0
     description:
       - Upgrades the packages and runs your own tasks, if you ask for that. Then it reboots the host.
       - It does not check the quorum. The play C(rolling_reboot) does, and stops the node first.

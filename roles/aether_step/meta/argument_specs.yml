@@ -119,22 +119,26 @@ argument_specs:
         default: 15
         description: Seconds that a node may take to stop.
       aether_graceful:
+        version_added: 0.6.0
         type: bool
         default: false
         description: >-
           Take each member out of the load balancer and drain it before it stops, and put it back when it serves. A slice that runs on every
           member has one instance less until the play ends.
       aether_balancer_delay:
+        version_added: 0.6.0
         type: int
         default: 4
         description: Seconds that the load balancer needs to notice a failing health check, and that its open requests need to end.
       aether_before_member:
+        version_added: 0.6.0
         type: path
         default: ""
         description: >-
           A file of tasks on the controller. They run on each host before its member changes, and know C(aether_member),
           C(aether_action) and C(aether_hook).
       aether_after_member:
+        version_added: 0.6.0
         type: path
         default: ""
         description: The same after the change has succeeded, before the member returns to the load balancer.
