@@ -249,6 +249,11 @@ fenced:
     start.
   returned: always
   type: bool
+has_drains:
+  description: Whether the host has notes of drains, finished or not.
+  returned: always
+  type: bool
+  version_added: 0.6.0
 has_states:
   description: Whether O(state_dir) exists. A keeper makes it when it first starts.
   returned: always
@@ -297,6 +302,7 @@ from typing import Any
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
+from ..module_utils.basics.host_state import HostState
 from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
 from ..module_utils.host import machine, notes
@@ -365,8 +371,7 @@ def main() -> None:
     if why and is_active and given["refuse_foreign"]:
         module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
     java, java_version = find_java(module.run_command, given["java"], given["java_version"])
-    module.exit_json(
-        changed=False,
+    state = HostState(
         java=java,
         java_version=java_version,
         python=find_python(module.run_command),
@@ -391,6 +396,7 @@ def main() -> None:
         **running,
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
+        has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
         has_states=os.path.exists(given["state_dir"]),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
@@ -406,6 +412,7 @@ def main() -> None:
         marker=note(data_dir, notes.ROLLING),
         restarted_for=note(data_dir, notes.RESTARTED),
     )
+    module.exit_json(changed=False, **vars(state))
 
 
 if __name__ == "__main__":

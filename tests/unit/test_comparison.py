@@ -305,6 +305,15 @@ def test_site_copies_a_missing_jar(shop):
     assert shop.attention() == [] and not shop.run(slice_jars)["changed"]
 
 
+def test_a_step_finds_the_jars_of_its_member_without_other_hosts(shop):
+    shop.file("n3").unlink()
+    shop.disks.down = {"n2"}
+    params = parameters(info, endpoints=shop.cluster.endpoint_list())
+    with Session(params, disks=shop.disks) as asking:
+        found = [slice_jars.has_all_jars(asking, asking.look(), name) for name in shop.hosts]
+    assert found == [True, False, False]
+
+
 def test_a_jar_with_other_content_is_named(shop):
     shop.file("n1").write_bytes(b"half a JAR")
     ((sentence, _play),) = shop.attention()

@@ -13,6 +13,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     host_notes,
+    host_notes,
     intents,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
@@ -114,3 +115,13 @@ def test_the_others_make_up_for_a_damaged_note(controller, tmp_path, text):
     begin(controller("one"))
     (tmp_path / "hosts/n1/drains/n2.json").write_text(text + "\n")
     assert controller("two").get("n2")["restore"] == RESTORE
+
+
+def test_inspected_hosts_are_asked_again_once_the_run_has_noted_a_drain(tmp_path):
+    disks, note = LocalDisks(tmp_path, ["n1"]), {"node": "n1"}
+    disks.without_drains = {"n1"}
+    disks.folders["n1"].write_drain(note)
+    first, later = (host_notes.HostNotes(disks, lambda: ["n1"], tmp_path) for _task in range(2))
+    assert first.read() == []
+    first.write(note)
+    assert later.read() == [note]

@@ -53,6 +53,7 @@ class HostState:
     secret_digest: str = ""
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left
+    has_drains: bool = False
     has_states: bool = False
     last_id: str = ""
     full_restart: str = ""

@@ -116,6 +116,7 @@ class OwnDisks:
     """As plugin_utils/hosts/disks.py, for disks of this machine."""
 
     is_whole_cluster = False
+    without_drains = frozenset[str]()
 
     def __init__(self, folders: Mapping[str, Disk]):
         self.folders = dict(folders)

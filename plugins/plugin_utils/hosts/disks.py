@@ -76,6 +76,16 @@ class HostDisks:
             for node, variables in zip(self._hosts, self._inventory.nodes)
         }
 
+    @cached_property
+    def without_drains(self) -> set[str]:
+        """Nodes whose hosts had no note of a drain when this run inspected them, with the lock."""
+        return {
+            node
+            for node, variables in zip(self._hosts, self._inventory.nodes)
+            if "aether__lock_verdict" in variables
+            if not (variables.get("aether__host") or {}).get("has_drains", True)
+        }
+
     def ask(
         self, nodes: Iterable[str], request: str, patience: float = PATIENCE, **arguments: Any
     ) -> Answers:

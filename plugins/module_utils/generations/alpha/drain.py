@@ -81,7 +81,7 @@ def run(params: Options, session: Session) -> Data:
 def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
     urls = [endpoint.url for endpoint in session.endpoints]
     hosts = session.disks and HostNotes(
-        session.disks, lambda: [v.id for v in session.last.answering]
+        session.disks, lambda: [v.id for v in session.last.answering], session.folder
     )
     return Intents(path, urls, found, hosts)
 
