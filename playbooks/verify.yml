@@ -44,6 +44,11 @@
         retired: "{{ aether__earlier.plan.retired or omit }}"
         moved: "{{ aether__earlier.plan.moved | default([]) }}"
         settle_timeout: "{{ 0 if ansible_check_mode else 30 }}"  # it takes 20 s to know that an entry is old
+        # As the play status asks, so that it has nothing to add.
+        gather: [members, lifecycle, slices, certificate]
+        keeper_port: "{{ aether_keeper_port | default(9186) if aether__asks_keepers else 0 }}"
+      vars:
+        aether__asks_keepers: "{{ aether_keeper | default(true) | bool and not ansible_check_mode }}"
       run_once: true
       register: aether__status
 
@@ -56,7 +61,7 @@
     - name: Check that every slice is active
       ansible.builtin.assert:
         that: not aether__lacks_some or aether__has_enough
-        success_msg: "{{ aether__status.table + aether__notes + aether__warnings }}"
+        success_msg: "{{ aether__earlier.closing_table + aether__notes + aether__warnings }}"
         fail_msg: |-
           Not every slice is active:
           {% for sentence in aether__status.unsettled %}
@@ -64,7 +69,7 @@
           {% endfor %}
           The play status shows which play helps. [not_settled]
       vars:
-        aether__notes: "{{ aether__earlier.plan.notes + aether__earlier.closing_notes }}"
+        aether__notes: "{{ aether__earlier.closing_notes }}"
         aether__lacks_some: "{{ not (aether__status.settled or ansible_check_mode) }}"
         # A change is done although the product withholds an instance. The table names it, and what helps.
         aether__has_enough: "{{ aether__earlier.is_planned and aether__status.has_minimum }}"

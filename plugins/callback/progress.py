@@ -12,7 +12,7 @@ version_added: 0.2.0
 description:
   - Shows what plays say with C(ansible.builtin.debug) and C(ansible.builtin.assert), and what
     fails. On a terminal the last line names the play, and a task that takes longer than a second,
-    with its host.
+    with its host. Long lines are broken between words there.
   - Everything that Ansible's default output has goes to the log file, if C(log_path) in
     C(ansible.cfg) names one. With C(-v) it goes to the screen instead.
   - Set C(stdout_callback=pragmatica.aether.progress) in C(ansible.cfg) to use it.
@@ -38,6 +38,7 @@ from ..plugin_utils.ansible_compat.results import parts_of
 from ..plugin_utils.plain import plain
 from ..plugin_utils.report.failure_reasons import reason
 from ..plugin_utils.report.task_results import module_of, name_of
+from ..plugin_utils.report.terminal import fitted
 
 try:
     from rich.console import Console
@@ -98,7 +99,7 @@ class CallbackModule(Default):
         self._live = None
         if Live is not None and sys.stdout.isatty() and is_brief:
             self._live = Live(
-                console=Console(file=_own_stdout()),
+                console=Console(file=_own_stdout(), soft_wrap=True),  # commands stay whole
                 get_renderable=self._last_line,
                 refresh_per_second=4,
                 transient=True,
@@ -120,7 +121,7 @@ class CallbackModule(Default):
         if isinstance(text, Mapping):
             text = yaml.safe_dump(plain(text), sort_keys=False, allow_unicode=True).splitlines()
         for line in text if isinstance(text, (list, tuple)) else [text]:
-            self._screen.display("  %s" % line, color=color, screen_only=True)
+            self._screen.display(fitted("  %s" % line), color=color, screen_only=True)
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         super().v2_playbook_on_play_start(play)

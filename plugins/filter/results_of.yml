@@ -34,5 +34,6 @@ RETURN:
       - C(brings_state), whether the run saves the state and puts it back; C(is_in_window), whether C(aether_window) is open.
       - C(restart_since), when the restart began that goes on with this host. Empty without one.
       - C(has_states), whether a host of the plan may have a saved state from before this run.
+      - C(closing_table) and C(closing_notes), the lines with which the run ends.
       - C(may_have_keeper), false if the plan has seen that the host has no keeper.
     type: dict

@@ -14,6 +14,7 @@ description:
 options:
   settle_timeout:
     description: Seconds to wait until every slice has the wanted number of active instances in every view, before reporting. V(0) does not wait.
+      With O(keeper_port), keepers then get up to 6 more seconds to confirm the saved state.
     type: float
     default: 0.0
   keeper_port:

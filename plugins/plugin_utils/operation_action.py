@@ -50,6 +50,7 @@ from .plain import plain
 from .report.failure_reasons import reason
 from .report.option_names import for_reader
 from .report.task_results import module_of
+from .report.terminal import fitted
 from .run.lifetime import part_of_run
 from .tunnel.relay_hosts import are_of_members, way_of
 from .tunnel.via import can_only_ask_there, has_notes_there, lacks_files, via_of
@@ -232,7 +233,7 @@ class OperationAction(ActionBase):
 
     def _progress(self, line: str) -> None:
         """Print one line on stderr, because some callbacks print JSON on stdout."""
-        Display().display("    %s" % line, stderr=True)
+        Display().display(fitted("    %s" % line), stderr=True)
 
     def _run_on_way(
         self, via: str, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any

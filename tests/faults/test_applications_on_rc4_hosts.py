@@ -23,7 +23,9 @@ def test_an_application_is_watched_and_saved_until_the_power_is_cut(tmp_path):
         fewer = lab.play("scale_slices", ok=False, given={"artifact": CART, "instances": 2})
         assert "at least 3 instances" in fewer.text
         status = lab.play("status").text
-        assert "n2-1" in status and "Release: 1.0.0-rc4" in status and "Saved state" in status
+        assert (
+            "n2-1" in status and "Aether version: 1.0.0-rc4" in status and "Saved state" in status
+        )
         assert "Needs attention" not in status
         assert "org.example" in lab.play("slices").text
         for play in ("capacity", "migrations", "preflight"):

@@ -268,7 +268,7 @@ def test_a_certificate_that_ends(runbook):
     aged = give_again(lab, "n1", -340, 20)
     lab.wait(lambda: lab.at_one("n1", THREE), "n1 to be back")
     status = lab.play("status", THREE)
-    assert "The certificate of n1 ends in 20" in status.text and "rolling_restart" in status.text, status.tail()
+    assert "The certificate of n1" in status.text and " ends in 20" in status.text and "rolling_restart" in status.text, status.tail()
     lab.play("rolling_restart", THREE)
     assert lab.pool.exec("n1", "cat", "/etc/aether/node.pem").stdout not in (aged, "")
     status = lab.play("status", THREE)

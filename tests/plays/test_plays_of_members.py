@@ -65,7 +65,7 @@ def test_site(lab, play):
 
 @pytest.mark.usefixtures("watched")
 def test_add_node(lab, play):
-    play.works(FIVE)
+    assert "Changed: added n4, n5; restarted n1, n2, n3." in play.works(FIVE)
     whole(lab, FIVE)
     unit = lab.pool.exec("n4", "cat", "/etc/systemd/system/aether.service").stdout
     repository = "-Dmaven.repo.local=/var/lib/aether/repository"

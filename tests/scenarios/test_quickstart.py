@@ -28,7 +28,7 @@ def test_from_nothing_to_five_and_again_and_down():
         pytest.fail("there is a cluster from bin/quickstart on this machine, which this test would take down; do it yourself: bin/quickstart --down")
     try:
         first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
-        assert "5 of 5 healthy" in first and "Warning" not in first and len(first.splitlines()) <= 60, first
+        assert "5 of 5 healthy" in first and "Warning" not in first and len(first.splitlines()) <= 61, first
         inventory = HOME / "five.json"
         assert inventory.stat().st_mode & 0o077 == 0, "the cluster's secret can be read by others"
         stop, status, site = (line.strip() for line in first.splitlines() if line.startswith("    "))

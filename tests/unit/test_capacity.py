@@ -419,7 +419,10 @@ def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three, 
         result["table"]
     )
     assert result["msg"].startswith("Scale out, from 3 to 5 nodes. n = ceil(")
-    assert "- warning: n3 uses 80 % of its processors, more than 70 %." in result["table"]
+    assert (
+        "- warning: n1, n2, n3: each uses 80 % of its processors, more than 70 %."
+        in result["table"]
+    )
     assert measured(three, fail_on="critical")["advice"] == result["advice"]
     with pytest.raises(AetherError) as caught:
         measured(three, fail_on="warning")
@@ -466,9 +469,7 @@ def test_when_nobody_tells_anything_nothing_is_advised(three, busy):
         busy(node, no_metrics=True)
     with pytest.raises(AetherError) as caught:
         measured(three)
-    assert caught.value.kind == "not_measured" and all(
-        "%s: " % n in caught.value.message for n in three.ids
-    )
+    assert caught.value.kind == "not_measured" and "n1, n2, n3: " in caught.value.message
 
 
 @pytest.mark.parametrize("window", [0, -1.0, 0.01, 3601.0, float("nan")])

@@ -91,6 +91,8 @@ def test_every_option_of_ansible_playbook_was_looked_at():
         ("site -e ansible_check_mode=true", "Use --check"),
         ("add_node -e aether_change=remove", "Run the play for that change"),
         ("upgrade -e 'aether_window=20:00-23:59 Asia/Tokyo'", "cuts the value of aether_window"),
+        ("preflight -e 'aether_java_options=-Xss512k -Dshop.mode=live'", "of aether_java_options"),
+        ("site -e 'aether_java_options=-Da=1 -XX:MaxRAM=1g --add-opens=a/b=c'", "Put quotes"),
         ("site -e 'aether_yes: true'", "Write -e NAME=VALUE"),
         ("site -e secrets.yml", "-e @FILE"),
         ("remove_node -e aether_remove=n2 -e aether_remove=n3", "aether_remove=FIRST,SECOND"),
@@ -115,6 +117,7 @@ def test_a_command_is_refused_with_the_form_that_works(line, advice):
     [
         *(shlex.join([play, *words]) for play, words in commands().items()),
         "status -c local",
+        "site -e \"aether_java_options='-Xss512k -Dshop.mode=live' build-id=7\"",
         "keeper -c local -l n1",
         "scale_slices -c local -e aether_lock=false -e artifact=a:b:1",
         "deploy -l '!n3' -e aether_yes=true -e aether_heap=1g -e aether_heap=2g",
@@ -197,6 +200,12 @@ def test_a_play_ends_with_the_refusal(tmp_path, play, words, advice):
 def test_two_hosts_with_one_address_are_named():
     with pytest.raises(Exception, match="n1 and n3 have the same address, 192.0.2.1"):
         members(inventory_of(n3={"ansible_host": "192.0.2.1"}).hostvars, THREE)
+
+
+@pytest.mark.parametrize("same", [{"ansible_host": "192.0.2.9"}, {"aether_node_id": "one"}])
+def test_three_hosts_that_share_a_value_are_one_mistake(same):
+    with pytest.raises(Exception, match=r"refused: n1 and n2 and n3 have the [^;]*$"):
+        members(inventory_of(same).hostvars, THREE)
 
 
 # --- files on the controller

@@ -78,7 +78,7 @@ def give_up(cluster, *nodes):
 def test_a_slice_that_was_given_up_has_all_its_instances_again(shop):
     assert started(shop) == []
     give_up(shop, "n2", "n3")
-    assert started(shop) == [CART + " had 1 of 3 instances. Its blueprint is applied again."]
+    assert started(shop) == [CART + " had 1 of 3 instances. The blueprint is applied again."]
     shop.wait(lambda: instances(shop)[CART] == ["ACTIVE"] * 3, "three instances")
 
 
@@ -157,7 +157,7 @@ def test_a_number_that_the_autoscaler_lowers_during_a_restart_comes_back(shop):
     on_host.name = "n3"
     change(shop, on_host, progress=said.append)
     assert numbers(shop) == before == (3, 1) and instances(shop)[CART] == ["ACTIVE"] * 3
-    assert any("the autoscaler set %s to 2 instances, not 3" % CART in line for line in said)
+    assert any("%s was autoscaled from 3 to 2 instances" % CART in line for line in said)
 
 
 def test_a_former_version_that_the_autoscaler_starts_during_a_restart_is_replaced(shop):

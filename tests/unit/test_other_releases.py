@@ -100,7 +100,7 @@ def test_one_such_node_stops_a_change_and_is_shown_by_status():
     with pytest.raises(AetherError, match=r"^n3 runs Aether 1\.0\.0-rc3"):
         run(quorum_check, *nodes)
     result = run(info, *nodes)
-    assert "Release: 1.0.0-alpha or the April candidate." in result["table"]
+    assert "Aether version: 1.0.0-alpha or the April candidate." in result["table"]
     assert result["attention"][0]["sentence"].startswith("n3: It runs Aether 1.0.0-rc3")
     assert result["attention"][0]["play"] == ""
 
@@ -169,6 +169,7 @@ def test_a_plan_neither_stops_nor_starts_such_a_node(active, starts_with, refuse
     [
         (RC3, None, False, ["error"]),
         (ALPHA, RC3, False, ["note"]),
+        (ALPHA, ALPHA, True, ["note"]),
         (ALPHA, RC3, True, ["error", "note"]),
     ],
 )

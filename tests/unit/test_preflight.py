@@ -319,7 +319,7 @@ def test_nodes_that_run_say_what_the_key_may_do():
 
         for key, role, said in (
             ("reading-key-000000", "OPERATOR", ["key"]), ("drain-key-00000000", "OPERATOR", []), ("drain-key-00000000", "ADMIN", ["key"]), ("admin-key-00000000", "ADMIN", []),
-            ("reading-key-000000", "VIEWER", []), ("no-key-of-theirs-0", "OPERATOR", ["unauthorized"] * 3), (None, "OPERATOR", ["unauthorized"] * 3),
+            ("reading-key-000000", "VIEWER", []), ("no-key-of-theirs-0", "OPERATOR", ["unauthorized"]), (None, "OPERATOR", ["unauthorized"]),
         ):
             assert codes(key_role=role, api_key=key) == said, (key, role)
         secure = [dict(e, wants=dict(e["wants"], endpoint=e["wants"]["endpoint"].replace("http:", "https:"))) for e in running]

@@ -60,7 +60,7 @@ def parse_endpoints(texts: Sequence[str]) -> tuple[Endpoint, ...]:
             wrong.append(re.sub(r"//.*@", "//***@", text))  # without a password
             continue
         endpoint = Endpoint(entry["url"], entry["name"])
-        if any(endpoint.url == e.url or e.name and endpoint.name == e.name for e in found):
+        if any(_is_repeated(endpoint, earlier) for earlier in found):
             wrong.append("%s (given twice)" % text)
         found.append(endpoint)
     if wrong:
@@ -76,4 +76,19 @@ def parse_endpoints(texts: Sequence[str]) -> tuple[Endpoint, ...]:
             " AETHER_ENDPOINTS."
         )
         raise AetherError("no_hosts", text)
+    _refuse_shared(found)
     return tuple(found)
+
+
+def _is_repeated(one: Endpoint, other: Endpoint) -> bool:
+    return one.name == other.name if one.name and other.name else one.url == other.url
+
+
+def _refuse_shared(endpoints: Sequence[Endpoint]) -> None:
+    """The message names no option, because the endpoints may come from the inventory."""
+    for endpoint in endpoints:
+        same = [other for other in endpoints if other.url == endpoint.url]
+        if len(same) > 1:
+            text = "%s have the same address and port, %s. Give each member its own."
+            text %= " and ".join(str(other.name) for other in same), endpoint.url
+            raise AetherError("bad_input", text, wrong=["%s (given twice)" % e for e in same[1:]])

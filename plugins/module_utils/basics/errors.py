@@ -6,11 +6,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
-from typing import TYPE_CHECKING, Any
-
-if TYPE_CHECKING:  # a host would compile it at every visit
-    from .findings import Finding
+from collections.abc import Mapping
+from typing import Any
 
 Data = dict[str, Any]  # plain data, such as the result of a task
 Options = Mapping[str, Any]  # those of a task, each in its type
@@ -19,17 +16,6 @@ Options = Mapping[str, Any]  # those of a task, each in its type
 def with_code(sentence: str, code: str) -> str:
     """The message with its code. docs/site/messages.md explains each code."""
     return "%s [%s]" % (sentence, code)
-
-
-def explain(findings: Iterable[Finding]) -> str:
-    """One text, with the code of each and the option that overrides it."""
-    texts = []
-    for finding in findings:
-        text, option = finding.sentence, finding.option or ""
-        texts.append(
-            with_code(text if option in text else "%s (%s)" % (text, option), finding.code)
-        )
-    return " ".join(texts)
 
 
 class AetherError(Exception):

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
+from ..basics.causes import in_words, once_each
 from ..basics.findings import Finding
 from .failures import Event
 from .look import NO_VIEW, Layout, Look
@@ -64,16 +65,16 @@ def plan_drain(
     is_draining = seen.states.get(node) == DRAINING
     survives = look.survives_without.get(node)  # None if the node does not answer
     # Peer lists differ while members are added or removed. Slices can move all the same.
-    wrong = [r.sentence for r in look.explaining("complete") if r.code != "lists_differ"]
+    wrong = [r for r in look.explaining("complete") if r.code != "lists_differ"]
     cases = {
         "down": node if survives is None else "",
         "majority": node if survives is False else "",
-        "unhealthy": " ".join(wrong),
+        "unhealthy": in_words(wrong),
         "deployment": "; ".join(deployments),
         "no_member_answers": "" if look.reliable else NO_VIEW,
         "only_instance": ", ".join(only_host_of(look, node)),
         "not_a_member": node if seen.states and node not in seen.states else "",
-        "unsettled": " ".join(unsettled(look, () if is_draining else seen.on(node))),
+        "unsettled": " ".join(once_each(unsettled(look, () if is_draining else seen.on(node)))),
     }
     stuck: list[Finding] = []
     scale: Counts = {}

@@ -18,6 +18,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
+from ..basics.causes import in_words
 from ..basics.errors import Data
 from ..basics.findings import Finding
 from .model import ACTIVE, ON_DUTY, Instance, View
@@ -316,6 +317,15 @@ class Look:
     def reasons(self) -> tuple[Finding, ...]:
         return tuple(symptoms(self))
 
+    @property
+    def refusing_key(self) -> list[str]:
+        """Members that reject the API key. They may be healthy."""
+        return [v.id for v in self.views if v.trouble and v.trouble.kind == "unauthorized"]
+
+    @property
+    def is_locked_out(self) -> bool:
+        return bool(self.refusing_key) and not self.answering
+
     def holds(self, requirement: str) -> bool:
         """``requirement``: ``majority`` or ``complete``."""
         return not any(requirement in reason.blocks for reason in self.reasons)
@@ -327,7 +337,7 @@ class Look:
 
     def why_not(self, requirement: str) -> str:
         """Empty if it holds."""
-        return " ".join(reason.sentence for reason in self.explaining(requirement))
+        return in_words(self.explaining(requirement))
 
     @property
     def agreed(self) -> bool:

@@ -15,6 +15,7 @@ from .model import UNASKED, View
 DAY = 86400  # seconds
 WIDTH = 96  # characters of a line, which is indented in a terminal of 100
 NAMES_WIDTH = 32  # characters for names of slices within a line
+VERSION_LINE = "Aether version: %s."
 
 
 def slices_per_node(look: Look) -> dict[str, list[str]]:
@@ -32,11 +33,12 @@ def status_table(look: Look) -> list[str]:
     for node, member in look.members.items():
         view = look.view(node) or View("")
         others = [other.peers for other in look.answering if other.id != node]
+        trouble = "refuses the key" if node in look.refusing_key else member.trouble
         rows.append(
             [
                 node + " *" if node == look.leader else node,
                 "yes" if member.healthy else "no",
-                member.trouble or member.state or "ready",
+                trouble or member.state or "ready",
                 view.leader or "-",
                 "%d of %d" % (sum(node in peers for peers in others), len(others)),
                 "%d of %d" % (len(view.core_nodes & ids), len(ids)) if view.core_nodes else "-",

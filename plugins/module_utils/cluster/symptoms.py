@@ -163,7 +163,9 @@ def _of_cluster(look: Look) -> Iterator[Finding]:
             yield _found("lists_differ", view.id, ", ".join(sorted(peers)), size)
     if look.answering and look.state_evidence == "none":
         yield _found("state_evidence_none", None, blocks=())
-    if look.have < look.needed:
+    if look.is_locked_out:
+        yield Finding("lost_majority", "The majority is unknown without a valid key.", blocks=BOTH)
+    elif look.have < look.needed:
         others = ", ".join(member.id for member in look.members.values() if not member.healthy)
         yield _found("lost_majority", None, look.have, look.needed, others, blocks=BOTH)
     lost = frozenset(look.without)

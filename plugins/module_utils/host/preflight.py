@@ -190,13 +190,14 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
 
 
 def _releases(entry: Entry) -> Iterator[Finding]:
-    """Names the release of the inventory, and that of the host if its node uses it."""
+    """Names the release of the inventory, and that of the host if its node uses another."""
     facts, wants = entry["facts"] or {}, entry["wants"]
     is_used = facts.get("active") or not (wants["jar"] or wants["jar_url"])
     current = is_used and facts.get("jar_releases", {}).get("current")
+    wanted = entry["jar"].get("release")
     for subject, data in (
-        ("The JAR of the inventory is", entry["jar"].get("release")),
-        ("The installed JAR is", current),
+        ("The JAR of the inventory is", wanted),
+        ("The installed JAR is", current != wanted and current),
     ):
         if data:
             why = refusal(subject, Release(**data))

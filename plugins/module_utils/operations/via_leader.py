@@ -16,7 +16,8 @@ from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
 from ..api.client import Answer, EndpointTrouble, Write
-from ..basics.errors import AetherError, Data, explain
+from ..basics.causes import explain
+from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
 from ..host.config_rules import KEY_ROLES

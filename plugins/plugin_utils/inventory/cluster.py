@@ -14,7 +14,7 @@ import re
 import shlex
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
-from itertools import combinations, product
+from itertools import product
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -162,19 +162,27 @@ def members_of(hosts: Sequence[HostVariables]) -> list[Member]:
     wrong = wrong_variables(hosts, MEMBER_VARIABLES)
     found = [] if wrong else [member_of(host) for host in hosts]
     wrong += wrong_members(found).values()
-    ids = [member["id"] for member in found]
-    twice = "%(host)s and another host have the node id %(id)s. Set aether_node_id"
-    wrong += [twice % member for member in found if ids.count(member["id"]) > 1]
     wrong += [
-        "%s and %s have the same address, %s, and the same port. Correct ansible_host or"
-        " aether_address" % (one["host"], other["host"], one["address"])
-        for one, other in combinations(found, 2)
-        if all(one[name] == other[name] for name in ("address", "management_port"))
-        and not LOOPBACK.fullmatch(one["address"])
+        "%s have the node id %s. Set aether_node_id" % (names, member["id"])
+        for names, member in _sharing(found, "id")
+    ]
+    wrong += [
+        "%s have the same address, %s, and the same port. Correct ansible_host or aether_address"
+        % (names, member["address"])
+        for names, member in _sharing(found, "address", "management_port")
+        if not LOOPBACK.fullmatch(member["address"])
     ]
     if wrong:
         raise AnsibleError(with_code(REFUSED % "; ".join(wrong), "bad_inventory"))
     return found
+
+
+def _sharing(found: Sequence[Member], *fields: str) -> list[tuple[str, Member]]:
+    """(their names, the first of them) for each set of hosts that are equal in these fields."""
+    alike: dict[tuple[Any, ...], list[Member]] = {}
+    for member in found:
+        alike.setdefault(tuple(member[field] for field in fields), []).append(member)
+    return [(" and ".join(m["host"] for m in same), same[0]) for same in alike.values() if same[1:]]
 
 
 def member_of(variables: HostVariables) -> Member:

@@ -85,7 +85,9 @@ class Command:
         known = check.own_variables(self.playbooks) | set(VARIABLES)
         for text in (text for text in self.texts if text[0] not in "[{"):
             names = parse_kv(text)
-            if not names.pop("_raw_params", ""):
+            # Ansible takes a word such as -Dshop.mode=live for another variable.
+            has_option = any(name.startswith("-") for name in names)
+            if not (names.pop("_raw_params", "") or has_option):
                 continue
             if known & set(names):
                 yield (

@@ -2,12 +2,71 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What a change of members says below its last table."""
+"""How a change of members ends: what has changed, the last table, and the notes below it."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from typing import Any
+
+from ...module_utils.api.node_release import OF_APRIL
+from ...module_utils.cluster.report import VERSION_LINE
+from ..inventory.variables import HostVariables
+from ..render.generations import of_inventory
+
+DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
+
+
+def changed_members(plan: Mapping[str, Any]) -> list[str]:
+    """One line. A member with several steps is named once."""
+    verbs = {step["node"]: DONE[step["action"]] for step in plan["steps"]}
+    verbs.update({s["node"]: "added" for s in plan["steps"] if s["new"]})
+    verbs.update({node: "removed" for node in verbs if node not in plan["members"]})
+    parts = [
+        "%s %s" % (verb, ", ".join(sorted(node for node in verbs if verbs[node] == verb)))
+        for verb in sorted(set(verbs.values()))
+    ]
+    return ["Changed: %s." % "; ".join(parts)] if parts else []
+
+
+def installed_versions(hostvars: Any, plan: Mapping[str, Any]) -> str:
+    """Which Aether the JARs of the members are after the plan. Empty if one is unknown."""
+    seen = {host: hostvars[host].get("aether__host") or {} for host in plan.get("everyone", ())}
+    jars = {host: facts.get("jar_releases") or {} for host, facts in seen.items()}
+    known = {checksum: jar for own in jars.values() for checksum, jar in own.items()}
+    running = {host: jars[host].get("current") for host in seen if seen[host].get("active")}
+    for step in plan["steps"]:
+        host = step["host"]
+        if step["action"] == "stop":
+            running.pop(host, None)
+        elif step["release"] in known:
+            running[host] = known[step["release"]]
+        elif step["release"] and plan["change"] != "adopt":  # this run has installed it
+            running[host] = of_inventory(HostVariables(hostvars, host), seen.values())
+    names = {jar["name"] if jar else "" for jar in running.values()}
+    return "; ".join(sorted(names)) if all(names) else ""
+
+
+def closing_table(hostvars: Any, host: str, plan: Mapping[str, Any], is_paused: bool) -> list[str]:
+    """What has changed, and the table of status. The Aether version is named once in a run.
+
+    ``is_paused``: the maintenance window has left some steps for later.
+    """
+    own = hostvars[host]
+    status = own.get("aether__status") or {}
+    if is_paused or not status.get("table"):
+        return list(status.get("table") or ())
+    if own.get("ansible_check_mode"):
+        plan = {**plan, "steps": []}
+    version = shown = status["release"]
+    if shown == OF_APRIL.name:  # only their JARs tell them apart
+        version = installed_versions(hostvars, plan) or shown
+    preflight = (own.get("aether__ready") or {}).get("findings") or ()
+    named = [finding["message"] for finding in preflight if finding["code"] == "release"]
+    is_named = bool(named) and all(text.endswith(" %s." % version) for text in named)
+    instead = {VERSION_LINE % shown: [] if is_named else [VERSION_LINE % version]}
+    table = [new for line in status["table"] for new in instead.get(line, [line])]
+    return [*changed_members(plan), *table]
 
 
 def failed_probes(probes: Sequence[Mapping[str, int]], path: str) -> list[str]:

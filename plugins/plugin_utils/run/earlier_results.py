@@ -16,7 +16,7 @@ from functools import cache
 from typing import Any
 
 from ...module_utils.generations.nodes import api_of
-from ..report.closing_notes import closing_notes
+from ..report.closing_notes import closing_notes, closing_table
 from .once_per_task import once_per_task
 from .steps_left import NO_PLAN, is_open, plan_of, steps_left
 
@@ -57,14 +57,17 @@ def results_of(
             step.update(adoption=runs, repositories=runs.get("repositories", order))
     hours, saved = own.get("aether_window"), own.get("aether__seen") or {}
     left = steps_left(hostvars) if hours else {}
+    remaining, to_do = plan.get("remaining", ()), []
     if left:  # the new nodes are no members yet
-        plan = {**plan, "members": left["members"], "notes": [*plan["notes"], left["msg"]]}
+        plan = {**plan, "members": left["members"]}
+        to_do.append(left["msg"])
     changes = plan["change"] in ("add", "remove", "replace") and bool(plan["steps"])
     if changes and own.get("groups", {}).get("aether_monitoring"):
-        plan = {**plan, "notes": [*plan["notes"], WATCH]}
+        to_do.append(WATCH)
     return {
-        "plan": plan,
-        "closing_notes": closing_notes(hostvars, host, plan),
+        "plan": {**plan, "notes": [*plan["notes"], *to_do]},
+        "closing_notes": [*remaining, *to_do, *closing_notes(hostvars, host, plan)],
+        "closing_table": closing_table(hostvars, host, plan, is_paused=bool(left)),
         "is_planned": is_planned,
         "changes_members": changes,
         "require": "majority" if left else "complete",

@@ -19,7 +19,8 @@ from functools import partial
 from typing import Callable
 
 from ...api.client import Write
-from ...basics.errors import AetherError, Data, Options, explain
+from ...basics.causes import explain
+from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.drain_plan import (
     Counts,

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...basics.causes import once_each
 from ...basics.errors import AetherError
 from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
@@ -27,7 +28,7 @@ from ...operations.via_leader import write_through
 def start_missing(session: Session, look: Look) -> list[str]:
     """Apply the blueprints again whose slices stay on another number of instances than wanted.
 
-    Returns a sentence for each of these slices.
+    Returns sentences about these slices.
     """
     wrong = _may_start(session, given_up(look)) if session.dialect.CAN_APPLY else {}
     numbers = wanted_numbers(look)
@@ -38,11 +39,11 @@ def start_missing(session: Session, look: Look) -> list[str]:
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     """Restore the versions and numbers of instances in ``before``. ``room``: how many members stay.
 
-    Returns a sentence for each slice that has others.
+    Returns sentences about the slices that have others.
     """
-    text = "While members changed, the autoscaler set %s to %d instances, not %d."
+    text = "%s was autoscaled from %d to %d instances."
     now, wrong = wanted_numbers(session.last), autoscaled(before, session.last, room)
-    reasons = {a: text % (a, count, before[a][0]) for a, count in wrong.items()}
+    reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
     if not set(before) <= set(now):
         reasons.update(downgraded(session))
     return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
@@ -81,7 +82,7 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
     dialect, done = session.dialect, list[str]()
     try:
         for document in read_documents(session) if reasons else ():
-            said = [reasons[a] for a in sorted(document.slices) if a in reasons]
+            said = once_each(reasons[a] for a in sorted(document.slices) if a in reasons)
             if said:
                 whole, *scaled = former_blueprint(session, document, numbers).steps
                 why = " ".join(said)
@@ -89,7 +90,7 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
                 keep_from_removal(session, whole["content"])
                 for step in scaled:
                     write_through(session, dialect.scale(**step), why, lambda: False)
-            done += [sentence + " Its blueprint is applied again." for sentence in said]
+                done.append(why + " The blueprint is applied again.")
     except AetherError as error:
         session.say(error.message)
     return done

@@ -15,7 +15,8 @@ from dataclasses import replace
 from functools import cached_property
 from typing import Any
 
-from ...basics.errors import AetherError, Data, Options, explain
+from ...basics.causes import explain, in_words
+from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import with_defaults
 from ...basics.waiting import SOON, Polled
@@ -230,7 +231,7 @@ class NodeChange:
             if last and not refusals and time.monotonic() - began < SLICES_TIMEOUT:
                 text = "%s runs the only instance of %s: another one must start first"
                 return session.check_mode, text % (node, ", ".join(last))
-            return not refusals, " ".join(refusal.sentence for refusal in refusals)
+            return not refusals, in_words(refusals)
 
         is_safe = session.wait(poll, 0.0 if session.check_mode else GATE_TIMEOUT).met
         look = session.last
@@ -336,7 +337,8 @@ class NodeChange:
             numbers = {**numbers, **own}
         said = undo_autoscaling(session, numbers, room)
         if said:
-            session.say(" ".join([*said, make_whole(session, SETTLE_TIMEOUT)]))
+            session.say(" ".join(said))
+            session.say(make_whole(session, SETTLE_TIMEOUT))
 
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.

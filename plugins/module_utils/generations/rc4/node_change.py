@@ -14,7 +14,8 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
-from ...basics.errors import AetherError, Data, Options, explain, with_code
+from ...basics.causes import explain, in_words
+from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.findings import Finding
 from ...basics.times import utc
 from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
@@ -286,7 +287,7 @@ class NodeChange:
                 if last and time.monotonic() - self.began < SLICES_TIMEOUT:
                     text = "%s runs the only instance of %s: another one must start first."
                     return False, text % (self.name, ", ".join(last))
-            return turn.is_final or not turn.refusals, " ".join(r.sentence for r in turn.refusals)
+            return turn.is_final or not turn.refusals, in_words(turn.refusals)
 
         session.wait(poll, 0.0 if session.check_mode else TURN_TIMEOUT)
         if turn.refusals and not (turn.other and session.check_mode):

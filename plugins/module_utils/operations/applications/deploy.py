@@ -11,6 +11,7 @@ after the change.
 
 from __future__ import annotations
 
+from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options, required
 from ...basics.waiting import SOON, Polled
@@ -23,7 +24,7 @@ from . import stand_in
 from .blueprint import once_more, restore
 from .check import Check
 from .jars import Jars
-from .messages import change_lines, once_each
+from .messages import change_lines
 from .migrate import migrate
 from .release import PREDICTIONS, Release
 from .released import Former, Record, former_blueprint, renamed, rolled_back

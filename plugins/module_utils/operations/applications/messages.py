@@ -12,11 +12,11 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import replace
 
-from ...basics.errors import AetherError, explain
+from ...basics.causes import by_cause, explain
+from ...basics.errors import AetherError
 from ...basics.findings import Finding
-from ...basics.names import ARTIFACT, base, is_artifact
+from ...basics.names import ARTIFACT, base
 from ...cluster.report import columns, short, some
 from ...cluster.slice_plan import SlicePlan
 from .. import via_leader
@@ -26,7 +26,7 @@ OFTEN = 3  # from so many times on, a group is said once
 
 def refused(refusals: Sequence[Finding]) -> AetherError:
     """One error with a line for each reason."""
-    lines = ["- " + explain([finding]) for finding in _merged(refusals)]
+    lines = ["- " + explain([finding]) for finding in by_cause(refusals)]
     error = via_leader.refused(refusals)
     if len(refusals) == 1:
         return error
@@ -45,27 +45,6 @@ def listed(head: str, reasons: Sequence[str]) -> str:
 def continued(text: str, more: str) -> str:
     """``more`` after a sentence, or below a list."""
     return "%s%s%s" % (text, "\n" if "\n" in text else " ", more)
-
-
-def once_each(remarks: Sequence[str]) -> list[str]:
-    """The remarks, each once for all slices that it concerns."""
-    return [finding.sentence for finding in _merged([Finding("", r) for r in remarks])]
-
-
-def _merged(refusals: Sequence[Finding]) -> list[Finding]:
-    """Sentences that differ only in the slice with which they begin become one."""
-    subjects: dict[Finding, list[str]] = {}
-    for finding in refusals:
-        subject, _blank, rest = finding.sentence.partition(" ")
-        if is_artifact(subject):
-            subjects.setdefault(replace(finding, sentence=rest), []).append(subject)
-        else:
-            subjects[finding] = []
-    found = []
-    for finding, slices in subjects.items():
-        start = [", ".join(map(short, slices)) + ": each"] if len(slices) > 1 else slices
-        found.append(replace(finding, sentence=" ".join([*start, finding.sentence])))
-    return found
 
 
 def group_once(lines: Sequence[str]) -> list[str]:

@@ -10,6 +10,7 @@ It also checks the access to running nodes.
 from __future__ import annotations
 
 from ...api.client import missing_httpx
+from ...basics.causes import by_cause
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import ERROR, NOTE, Finding
 from ...basics.options import options
@@ -74,4 +75,4 @@ def _access(params: Options, connect: type[Session]) -> list[Finding]:
             return [Finding("release", error.message)]
         text = "The access to the running nodes was not checked: %s" % error.message
         return [Finding("not_judged", text, level=NOTE)]
-    return [Finding(r.code, r.sentence) for r in refused]
+    return [Finding(r.code, r.sentence) for r in by_cause(refused)]

@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from ...api.client import EndpointTrouble
-from ...basics.errors import AetherError, Data, Options, explain, with_code
+from ...basics.causes import explain
+from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.options import options
 from ...basics.waiting import Lasting, Polled
 from ...cluster.entries import OLD_AFTER
@@ -69,6 +70,8 @@ def run(params: Options, session: Session) -> Data:
     what = "has no majority" if requirement == "majority" else "is not complete"
     if without:
         what = "does not survive losing %s" % ", ".join(without)
+    if look.is_locked_out:
+        what = "cannot be checked"
     if waited.polls > 1:
         what += " (asked for %.0f s)" % waited.seconds
     unstable = "The requirement was met, but not for %g s without interruption."

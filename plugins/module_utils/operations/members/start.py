@@ -13,7 +13,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...api.client import EndpointTrouble
-from ...basics.errors import AetherError, explain
+from ...basics.causes import explain
+from ...basics.errors import AetherError
 from ...basics.waiting import Polled
 from ...host.startup import KEY_DEMANDED
 from ..session import Session

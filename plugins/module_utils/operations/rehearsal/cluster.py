@@ -16,7 +16,8 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from ...basics.errors import AetherError, Data, explain
+from ...basics.causes import explain
+from ...basics.errors import AetherError, Data
 from ...basics.options import with_defaults
 from ...basics.waiting import Polled
 from ...cluster.host import Host

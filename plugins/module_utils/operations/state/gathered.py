@@ -20,6 +20,7 @@ from typing import Any
 
 from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.settings import DEFAULT_THRESHOLDS
+from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data
 from ...basics.files import sync
 from ...basics.findings import Finding
@@ -248,7 +249,8 @@ class Gathered:
     def sentence(self) -> str:
         if not self.told:
             reasons = self.troubles or [r.sentence for r in self.look.reasons]
-            return "No member answers with its state: %s" % "; ".join(reasons)
+            causes = once_each(reasons, self.look.ids)
+            return "No member answers with its state: %s" % " ".join(causes)
         text = "%s, as shown by %s." % (summary(self.state), ", ".join(self.agreed.members))
         others = [
             "%s shows something else: %s."

@@ -10,6 +10,7 @@ from collections.abc import Collection, Mapping, Sequence
 from textwrap import TextWrapper
 from typing import Any, NamedTuple, Protocol
 
+from ...basics.causes import once_each
 from ...cluster.failures import Event
 from ...cluster.look import Look
 from ...cluster.placement import given_up, not_activated, unsettled
@@ -162,14 +163,14 @@ def of_slices(
     return found
 
 
-def attention_lines(found: Sequence[ToFix], command: str) -> list[str]:
+def attention_lines(found: Sequence[ToFix], command: str, nodes: Collection[str] = ()) -> list[str]:
     """What to fix as text, with the command for it.
 
-    ``command``: the text before the name of a play.
+    ``command``: the text before the name of a play. ``nodes``: the members.
     """
     lines = ["", "Needs attention:"] if found else []
     for play in dict.fromkeys(entry.play for entry in found):
-        sentences = [entry.sentence for entry in found if entry.play == play]
+        sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
         lines += [line for sentence in sentences for line in ITEM.wrap(sentence)]
         lines += ["    %s pragmatica.aether.%s" % (command, play)] if play else []
     return lines

@@ -12,8 +12,9 @@ from dataclasses import replace
 from typing import Any
 
 from ...api.client import EndpointTrouble
-from ...basics.errors import AetherError, Data, Options, with_code
-from ...basics.findings import WARNING
+from ...basics.causes import by_cause, explain, once_each
+from ...basics.errors import AetherError, Data, Options
+from ...basics.findings import WARNING, Finding
 from ...basics.options import options
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
 from ...cluster.host import Host, read_hosts
@@ -49,13 +50,14 @@ def run(params: Options, session: Session) -> Data:
     advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES)
     result = common_result(session, look, **told(advice, loads))
     if advice["cpu"] is None:
-        why = " ".join("%s: %s" % (load.node, load.trouble) for load in loads)
+        troubles = ["%s: %s" % (load.node, load.trouble) for load in loads]
+        why = " ".join(once_each(troubles, look.ids))
         text = "No member could be measured, so there is no advice: %s" % why
         raise AetherError("not_measured", text, result=result, members=result["members"])
     least = (*LEVELS, "none").index(params["fail_on"])
     reached = [f for f in advice["findings"] if LEVELS.index(f["level"]) >= least]
     if reached:
-        text = " ".join(with_code(finding["sentence"], finding["code"]) for finding in reached)
+        text = explain(Finding(**finding) for finding in reached)
         about = {"level": advice["level"], "action": advice["action"]}
         codes = sorted({finding["code"] for finding in reached})
         text = "%s %s" % (advice["sentence"], text)
@@ -73,7 +75,8 @@ def told(advice: Mapping[str, Any], loads: Sequence[Load]) -> Data:
     """The part of the result that aether_capacity_info and aether_plan_info share."""
     table = [*columns([HEAD, *map(_row, loads)]), "", advice["sentence"], advice["formula"]]
     table += [LIMITS_OF_MORE] if advice["action"] == OUT else []
-    table += ["- %(level)s: %(sentence)s" % finding for finding in advice["findings"]]
+    causes = by_cause(Finding(**finding) for finding in advice["findings"])
+    table += ["- %s: %s" % (cause.level, cause.sentence) for cause in causes]
     return {
         "msg": ("%(sentence)s %(formula)s" % advice).strip(),
         "advice": advice,

@@ -19,16 +19,17 @@ from ...api.node_release import OF_APRIL, of_node
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...basics.query import Query
-from ...basics.waiting import Polled, Waited
+from ...basics.waiting import Polled, Waited, wait_until
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.migrations import holding
 from ...cluster.placement import not_activated, unsettled, unsettled_line
-from ...cluster.report import certificate_line, node_id, slices_per_node, status_table
+from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
 from ...saving.keepers import ask_keepers, sentence
+from ...saving.versions import Report
 from ..members.comparison import Comparison, compare, play_for
 from ..members.quorum_check import holds
 from ..session import SECOND_LOOK, Session, common_result
@@ -37,6 +38,7 @@ from .attention import RELEASE, ToFix, attention_lines, needs_attention, of_slic
 from .compared_hosts import not_compared, with_hosts
 from .document import SUBSETS, gather
 
+KEEPERS_CONFIRM = 6.0  # seconds
 DEFAULT = ["members", "lifecycle", "slices"]
 ARGUMENT_SPEC = {
     **options(settle_timeout=0.0, wait_for=[], timeout=60.0, keeper_port=0),
@@ -92,7 +94,8 @@ def run(params: Options, session: Session) -> Data:
     result["troubles"] = troubles
     with failing_with(lambda: result):
         if untrue:
-            why = "; ".join([waited.last, *(trouble.rstrip(".") for trouble in troubles)])
+            causes = [look.why_not("majority")] if look.is_locked_out else troubles
+            why = "; ".join([waited.last, *(cause.rstrip(".") for cause in causes)])
             text = "Not met after %.0f s: %s." % (waited.seconds, why)
             raise AetherError("not_met", text, conditions=params["wait_for"], last=untrue)
         return {**result, "answer": query.ask(document)} if query else result
@@ -115,6 +118,18 @@ def _release(session: Session, look: Look, hosts: Sequence[Host]) -> str:
     return "; ".join(sorted(names))
 
 
+def _keepers(params: Options, session: Session) -> dict[str, Report]:
+    """After an outage, keepers need a moment to confirm the state. That is no failure to save."""
+    reports: dict[str, Report] = {}
+
+    def confirmed() -> Polled:
+        reports.update(ask_keepers(session.endpoints, params["keeper_port"]))
+        return all(r.current or r.trouble or not r.version for r in reports.values()), ""
+
+    wait_until(confirmed, min(params["settle_timeout"], KEEPERS_CONFIRM))
+    return reports
+
+
 def _held(session: Session) -> list[ToFix]:
     """Failed migrations, where they keep slices from starting."""
     told = session.ask_witness(session.dialect.schemas) if session.dialect.HOLDS_SLICES else None
@@ -133,7 +148,7 @@ def _result(
     known = [*(document.get("certificate") or []), *document.get("own_certificates", [])]
     certificates = [c for c in known if c.get("seconds_left") is not None]
     with_keepers = params["keeper_port"] and session.dialect.SHOWS_STATE
-    keepers = ask_keepers(session.endpoints, params["keeper_port"]) if with_keepers else None
+    keepers = _keepers(params, session) if with_keepers else None
     saved = {
         member: {**r.version._asdict(), "current": r.current}
         for member, r in (keepers or {}).items()
@@ -167,10 +182,10 @@ def _result(
         or holds(look, "complete" if document["complete"] else "majority"),
         table=[
             *status_table(look),
-            *(["Release: %s." % release] if release else []),
+            *([VERSION_LINE % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
             *left_out,
-            *attention_lines(to_fix, params["command"]),
+            *attention_lines(to_fix, params["command"], look.ids),
         ],
         attention=[entry._asdict() for entry in to_fix],
         release=release,
