@@ -49,7 +49,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.lifetime imp
 PATIENCE = 10.0  # seconds for all hosts together
 LEFT = "%s cannot be reached. If the lock of this run is left there, it expires by itself."
 
-WAITS = "The lock is returned when the last task has ended. It may have to start a member again."
+WAITS = "The lock is released when the last task has ended. It may have to start a member again."
 STAYS = "A task of this run is still at work. The lock stays, and expires by itself."
 
 

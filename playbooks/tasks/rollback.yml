@@ -33,7 +33,7 @@
 - name: Fail if the former cluster cannot form
   ansible.builtin.fail: &no_way_back
     msg: >-
-      {{ aether__failed }} The former cluster cannot come back: {{ aether__back.obstacle }}
+      {{ aether__failed }} The rollback is not possible: {{ aether__back.obstacle }}
       {{ aether__back.down }} The state is saved. Fix that, and run the same command again. [no_way_back]
   run_once: true
   when: aether__back.obstacle | length > 0

@@ -145,7 +145,7 @@ class ActionModule(ActionBase):
         of_command = [name for name in bare if given_by_command(name) not in EMPTY]
         for former, name in hidden_names(of_command, self._inventory.here).items():
             yield with_code(
-                "No changes were made. %s is the former name of %s, which is set, too. Use -e %s."
+                "No changes were made. %s is the old name of %s, which is set, too. Use -e %s."
                 % (former, name, name + "=VALUE"),
                 "former_name",
             )
@@ -191,6 +191,6 @@ class ActionModule(ActionBase):
         if hours and not window(hours).is_open():
             yield with_code(
                 "No changes were made: it is outside of aether_window (%s). Run the same command"
-                " when the window is open, or go on now with -e aether_window=''." % hours,
+                " when the window is open, or resume now with -e aether_window=''." % hours,
                 "window",
             )

@@ -107,7 +107,7 @@ def _release_of(jar: str, variables: Variables) -> tuple[str, str]:
     api = api_of(release.generation if release else "", value_of("aether_api", variables))
     if not NODES[api].HAS_CONFIG:
         raise AetherError("cannot", "The API '%s' shows no state, so it has no rehearsal." % api)
-    return release.name if release else "an unknown release", api
+    return release.name if release else "an unknown version", api
 
 
 def _write(folder: str, record: Data) -> str:

@@ -21,7 +21,7 @@ from ..plugin_utils.render.scratch_node import ScratchNode
 from ..plugin_utils.report.failure_reasons import reason
 
 FAILED = (
-    "Refused, this run has stopped no node. A scratch node was started with the new release and"
+    "Refused, this run has stopped no node. A scratch node was started with the new JAR and"
     " configuration, beside the cluster, and failed."
 )
 WITHOUT_DROP_INS = (

@@ -7,7 +7,7 @@ DOCUMENTATION:
   version_added: 0.1.0
   short_description: Part of role aether_install - the sha256 of the JAR that the hosts get
   description:
-    - The checksum of the JAR identifies a release of Aether, because two builds may have one version.
+    - The checksum of the JAR identifies a build of Aether, because two builds may have one version.
     - Fails if a file on the controller has another checksum than the wanted one, or if there are both a file and a URL.
   positional: url, sha256
   options:

@@ -5,9 +5,9 @@ DOCUMENTATION:
   name: jar_refusal
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of role aether_install - why the collection cannot operate the release of a JAR
+  short_description: Part of role aether_install - why the collection cannot operate the Aether version of a JAR
   description:
-    - Reads which release of Aether a JAR on the controller is. A file that is missing, or shows no version, is not refused.
+    - Reads which Aether version a JAR on the controller is. A file that is missing, or shows no version, is not refused.
   options:
     _input:
       description: Path of the JAR on the controller.
@@ -17,5 +17,5 @@ EXAMPLES: |
   why: "{{ aether_jar | pragmatica.aether.jar_refusal }}"
 RETURN:
   _value:
-    description: Sentences that name the release, and what works instead. Empty if the JAR is not refused.
+    description: Sentences that name the version, and what works instead. Empty if the JAR is not refused.
     type: str

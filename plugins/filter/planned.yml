@@ -20,7 +20,7 @@ DOCUMENTATION:
       type: raw
       default: 1
     anew:
-      description: If given, no hosts unless the plan says the same about stopping all nodes and forming anew.
+      description: If given, no hosts unless the plan says the same about a full restart.
       type: bool
       version_added: 0.5.0
 EXAMPLES: |

@@ -31,8 +31,8 @@ RETURN:
       - C(lock), the cluster's lock; C(lock_age), for how many seconds this run has it; C(group), the default group of the node's user.
       - C(require), what the cluster must be at the end of the run, V(complete) or V(majority).
       - C(full_restart), the state whose full restart was interrupted.
-      - C(brings_state), whether the run saves the state and puts it back; C(is_in_window), whether C(aether_window) is open.
-      - C(restart_since), when the restart began that goes on with this host. Empty without one.
+      - C(brings_state), whether the run saves and restores the state; C(is_in_window), whether C(aether_window) is open.
+      - C(restart_since), when the restart began that resumes with this host. Empty without one.
       - C(has_states), whether a host of the plan may have a saved state from before this run.
       - C(closing_table) and C(closing_notes), the lines with which the run ends.
       - C(may_have_keeper), false if the plan has seen that the host has no keeper.

@@ -7,7 +7,7 @@ DOCUMENTATION:
   version_added: 0.5.0
   short_description: Part of several plays - how many nodes start at the same time when the newest plan forms a cluster
   description:
-    - All of them from 1.0.0-rc4 on. Nodes of earlier releases find each other only one after the other.
+    - All of them from 1.0.0-rc4 on. Nodes of earlier Aether versions find each other only one after the other.
   options:
     _input:
       description: The variable C(hostvars).

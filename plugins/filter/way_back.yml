@@ -5,10 +5,10 @@ DOCUMENTATION:
   name: way_back
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of play full_restart - plan how the former cluster comes back after a full restart has failed
+  short_description: Part of play full_restart - plan the rollback after a full restart has failed
   description:
     - Reads what the hosts have noted before the first stop, from C(aether__former) of each.
-    - Hosts with C(aether__back_failure) have failed on the way back, and get no step.
+    - Hosts with C(aether__back_failure) have failed during the rollback, and get no step.
   positional: hosts
   options:
     _input:
@@ -25,8 +25,8 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - C(obstacle), why the former cluster cannot come back, else empty. C(steps) by host, in their order, each with the former cluster C(port).
+      - C(obstacle), why the rollback is not possible, else empty. C(steps) by host, in their order, each with the previous cluster C(port).
       - C(tries), how often the cluster may be formed until it has its majority.
       - C(since), the time of the first stop; C(down), a sentence with the seconds since then.
-      - Without an obstacle also C(connection), the options that reach the former members, and C(msg).
+      - Without an obstacle also C(connection), the options that reach the previous members, and C(msg).
     type: dict

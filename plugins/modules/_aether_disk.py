@@ -10,7 +10,7 @@ module: _aether_disk
 short_description: Private - read and write JARs, notes and saved states on a member's host
 version_added: 0.6.0
 description:
-  - The other modules of the collection run it on the members' hosts. Any release may change it.
+  - The other modules of the collection run it on the members' hosts. Any version may change it.
 options:
   disk:
     description: The node's folders, user and service.

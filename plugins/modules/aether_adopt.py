@@ -11,7 +11,7 @@ short_description: Part of play adopt - prepare a host whose node was installed 
 version_added: 0.5.0
 description:
   - Keeps a copy of the node's unit and configuration in F(/var/backups/SERVICE-before-adopt).
-  - Copies the JAR that runs to the releases in O(install_dir), and every JAR of the node's Maven
+  - Copies the JAR that runs to the builds in O(install_dir), and every JAR of the node's Maven
     repository to O(data_dir). That folder and O(user) must exist.
   - A node without a unit gets one with its present command, which is not started.
   - The node runs on as it is. The play C(adopt) restarts it afterwards.

@@ -25,7 +25,7 @@ options:
     description:
       - The version for O(baseline). By default the one that the cluster shows, whose migration is
         then skipped.
-      - With the version before that, the next release runs the migration again.
+      - With the version before that, the next deployment runs the migration again.
     type: int
   timeout:
     description: Seconds that the migration may take.
@@ -87,7 +87,7 @@ waited:
 applications:
   description:
     - C(blueprint), the id in the cluster; C(version), the released one; C(since) when it runs;
-      C(outcome) of the last release; C(slices), artifact and number of instances.
+      C(outcome) of the last deployment; C(slices), artifact and number of instances.
     - C(since) and C(outcome) are null for what other tools have applied.
   returned: success
   type: list

@@ -11,7 +11,7 @@ short_description: Put the JAR of a slice where the members look for it
 version_added: 0.1.0
 description:
   - Copies the JAR to the disk of each host of the cluster. Changes nothing where it is already, with the same SHA-1.
-  - Uploads it to the cluster's own repository, too, if a member looks there first, as in a cluster of an earlier release. Such an upload must have less
+  - Uploads it to the cluster's own repository, too, if a member looks there first, as in a cluster of an older collection. Such an upload must have less
     than 10 MB.
   - >-
     With C(async), without ssh, or with O(endpoints) that are not in the inventory, the task only uploads the JAR. The members find it if

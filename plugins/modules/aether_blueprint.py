@@ -84,8 +84,8 @@ options:
     default: false
   rollback_on_failure:
     description:
-      - Restore the former number or blueprint if an instance fails, or if the task times out. Not if something else has changed the number.
-      - If a slice cannot start, the cluster removes its whole blueprint. Then the former one is restored also without this option.
+      - Restore the previous number or blueprint if an instance fails, or if the task times out. Not if something else has changed the number.
+      - If a slice cannot start, the cluster removes its whole blueprint. Then the previous one is restored also without this option.
       - New slices are only removed with O(allow_downtime), because the blueprint is deleted and applied again for that.
     type: bool
     default: false
@@ -233,12 +233,12 @@ remarks:
   type: list
   elements: str
 true_after:
-  description: Seconds from the first look after the write until every member showed the change. Null without a change.
+  description: Seconds from the first status poll after the write until every member showed the change. Null without a change.
   returned: when the members were compared
   type: float
   sample: 1.4
 rolled_back:
-  description: Whether the former blueprint or number was restored. Null if that was not necessary.
+  description: Whether the previous blueprint or number was restored. Null if that was not necessary.
   returned: when the members were compared
   type: bool
 """

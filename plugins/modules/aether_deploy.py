@@ -7,17 +7,17 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_deploy
-short_description: Release a new version of an application, and put the former one back if it is bad
+short_description: Deploy a new version of an application, and roll back if it is bad
 version_added: 0.3.0
 description:
   - Finds the JARs of the blueprint's slices, and reads what they need. Refuses everything that
     cannot run on this cluster, with all reasons at once.
-  - Copies the JARs to the disks of the hosts, migrates the databases, replaces the former
+  - Copies the JARs to the disks of the hosts, migrates the databases, replaces the previous
     version, and follows the new one until every member runs it.
   - Then it asks the application itself, on every member, and compares the answers with those of
-    the former version.
+    the previous version.
   - A new version that does not start, answers with errors, or has become slow, is replaced by
-    the former one.
+    the previous one.
   - A new version of a blueprint may have a new id. The cluster keeps the id that runs, because
     it would not give the slices to another one.
 options:
@@ -46,7 +46,7 @@ options:
     description: Headers for these requests, such as C(Authorization). The API key is always sent.
     type: dict
   min_healthy_time:
-    description: Seconds for which the new version must answer as well as the former one.
+    description: Seconds for which the new version must answer as well as the previous one.
     type: float
     default: 10.0
   healthy_deadline:
@@ -61,13 +61,13 @@ options:
     default: 3.0
   auto_revert:
     description:
-      - Put the former version back if the new one is bad. If the cluster has removed the former
+      - Roll back if the new one is bad. If the cluster has removed the previous
         one, it comes back in any case.
     type: bool
     default: true
   stand_in:
     description:
-      - Let a copy of the former version serve while the new one replaces it, so that hardly any
+      - Let a copy of the previous version serve while the new one replaces it, so that hardly any
         request fails. It needs memory for both versions. There is no copy on 1.0.0-rc4.
       - Slices that also do something without requests, such as scheduled tasks, get no copy. Nor do
         slices that call others which are replaced, too. There is none either unless every slice of
@@ -75,7 +75,7 @@ options:
     type: bool
     default: true
   migration_timeout:
-    description: Seconds that the migrations may take. The former version serves meanwhile.
+    description: Seconds that the migrations may take. The previous version serves meanwhile.
     type: float
     default: 600.0
   prune:
@@ -205,7 +205,7 @@ remarks:
 failure:
   description:
     - For branching on a failure, C(kind) and what belongs to it; C(refusals) with C(code),
-      C(sentence) and C(option); C(rolled_back), whether the former
+      C(sentence) and C(option); C(rolled_back), whether the previous
       version runs again.
     - C(kind) is C(bad_input), C(refused), C(not_migrated), C(bad_version), or one of
       M(pragmatica.aether.aether_artifact) and

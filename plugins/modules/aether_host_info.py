@@ -10,22 +10,22 @@ module: aether_host_info
 short_description: Part of several roles - gather facts about Aether on a host
 version_added: 0.1.0
 description:
-  - Returns Java, user, directories, releases, service, peer list, the running process, and the load
+  - Returns Java, user, directories, versions, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
 options:
   cpu_seconds:
     description:
       - Seconds for which the processors are measured. V(0) does not measure them.
-      - If more than 90 % of them are in use, the measurement goes on until that ends, for 15
+      - If more than 90 % of them are in use, the measurement continues until that ends, for 15
         seconds at most. So a short peak does not count.
     type: float
     default: 0.0
   wanted_release:
-    description: Name of the release that is going to be used.
+    description: Name of the Aether build that is going to be used.
     type: str
     default: ""
   keep_releases:
-    description: How many releases stay. The current and the wanted one always stay.
+    description: How many Aether versions stay. The current and the wanted one always stay.
     type: int
     default: 3
   paths:
@@ -35,7 +35,7 @@ options:
     elements: path
     default: []
   refuse_foreign:
-    description: Fail if there are RV(foreign) files, or if the node runs a release that the
+    description: Fail if there are RV(foreign) files, or if the node runs an Aether version that the
       collection cannot operate.
     type: bool
     default: false
@@ -125,12 +125,12 @@ obstacles:
   type: list
   elements: dict
 release:
-  description: Name of the current release. Empty without one.
+  description: Name of the current Aether build. Empty without one.
   returned: always
   type: str
 jar_releases:
   description:
-    - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
+    - Which Aether each installed build is, and the one that C(current) leads to. A JAR without a
       version is left out.
     - Each has a C(name), a C(generation) (V(alpha), V(rc4) or V(none)), and C(is_later), whether it
       is later than 1.0.0-rc4.
@@ -139,12 +139,12 @@ jar_releases:
   version_added: 0.5.0
   sample: {current: {name: 1.0.0-alpha, generation: alpha, is_later: false}}
 releases:
-  description: Names of the installed releases, newest first.
+  description: Names of the installed Aether versions, newest first.
   returned: always
   type: list
   elements: str
 removable:
-  description: Names of releases beyond O(keep_releases).
+  description: Names of Aether builds beyond O(keep_releases).
   returned: always
   type: list
   elements: str
@@ -161,12 +161,12 @@ reload_needed:
   returned: always
   type: bool
 marker:
-  description: The mark that an interrupted run of release 0.1.0 left in O(data_dir). Later releases
+  description: The mark that an interrupted run of version 0.1.0 left in O(data_dir). Later versions
     write none.
   returned: always
   type: str
 restarted_for:
-  description: The token of the last rolling restart by release 0.1.0. Later releases write none.
+  description: The token of the last rolling restart by version 0.1.0. Later versions write none.
   returned: always
   type: str
 has_secrets:

@@ -40,7 +40,7 @@ options:
     default: []
     version_added: 0.5.0
   moved:
-    description: Members that a peer list has at a former address, as a plan has found them. The cluster cannot count on them.
+    description: Members that a peer list has at an old address, as a plan has found them. The cluster cannot count on them.
     type: list
     elements: str
     default: []
@@ -171,7 +171,7 @@ node_ids:
   sample: {n1: n1-4, n2: n2-5, n3: n3-7}
 release:
   description:
-    - The release of Aether that the members run. Empty if none of them shows it.
+    - The Aether version that the members run. Empty if none of them shows it.
     - Nodes of 1.0.0-alpha and of the April candidate give the same answers. With O(hosts), their JARs tell them apart.
   returned: always
   type: str

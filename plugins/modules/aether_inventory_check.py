@@ -12,7 +12,7 @@ version_added: 0.2.0
 description:
   - The first task of every play of this collection. It runs on the controller, and changes nothing.
   - It refuses a cluster without hosts, tags that leave out every step, and variables of earlier
-    releases that have no equivalent, and values that cannot be used.
+    collection versions that have no equivalent, and values that cannot be used.
   - It refuses parts of the command that Ansible would cut, drop or redirect, or that have no effect
     on the play, and a file on the controller that the play could not write.
   - It warns of unknown variables that look like typing errors, and of C(group_vars) and

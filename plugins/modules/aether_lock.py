@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_lock
-short_description: Part of role aether_lock - take, renew or return the cluster's lock on one host
+short_description: Part of role aether_lock - take, renew or release the cluster's lock on one host
 version_added: 0.1.0
 description:
   - A file on the host says which run of which controller changes the cluster, what it does, since
@@ -25,7 +25,7 @@ options:
         RV(held) is false, and RV(holder) describes that run.
       - V(kept) renews the lock, and fails if this run has lost it. If the host has rebooted since
         O(boot), this run gets the lock back unless another one has it.
-      - V(freed) returns the lock.
+      - V(freed) releases the lock.
     type: str
     choices: [taken, kept, freed]
     default: taken
@@ -50,7 +50,7 @@ options:
     type: str
     default: ""
   hosts:
-    description: Has no effect. For plays that were written for release 0.3.
+    description: Has no effect. For plays that were written for collection version 0.3.
     type: dict
     default: {}
   path:
@@ -112,7 +112,7 @@ holder:
       description: Seconds until the lock expires.
       type: float
 expiring:
-  description: Always empty. For plays that were written for release 0.3.
+  description: Always empty. For plays that were written for collection version 0.3.
   returned: always
   type: list
   elements: str

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Directly before a restart or a stop, the task checks with every member that the cluster survives it. If not, the task is refused.
   - After a start, the task waits until the node is in sync. A node can be ready and out of sync. Then it is restarted until it is in sync.
-  - If a member does not get in sync with a new configuration or release, it gets the former ones back. A new node is stopped again.
+  - If a member does not get in sync with a new configuration or Aether version, it is rolled back. A new node is stopped again.
   - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,
     and waits until the cluster has closed the replacement. Nothing is undone there. If the replacement stays open, the last step of a plan warns,
     and any other fails. This is built from the sources of rc4, and not yet run on a real node.
@@ -59,7 +59,7 @@ options:
   trial_seconds:
     description:
       - After a restart, watch the member for so many seconds. It must be as good as the others.
-      - If it is out of sync, a slice does not run on it, its answers are worse or its heap is fuller, it gets its former configuration and release back.
+      - If it is out of sync, a slice does not run on it, its answers are worse or its heap is fuller, it is rolled back.
     type: float
     default: 0.0
     version_added: 0.3.0
@@ -190,7 +190,7 @@ needs_restart:
   returned: when the node was waited for
   type: bool
 has_state:
-  description: The former name of C(in_sync) in RV(node).
+  description: The old name of C(in_sync) in RV(node).
   returned: when the node was waited for
   type: bool
 starts:
@@ -198,7 +198,7 @@ starts:
   returned: when it was started
   type: int
 changed_files:
-  description: Files that were written, C(current) for another release.
+  description: Files that were written, C(current) for another Aether version.
   returned: when it was started, restarted or stopped
   type: list
   elements: str

@@ -15,7 +15,7 @@ description:
   - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_step) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
   - On Aether 1.0.0-rc4, V(start), V(replace) and V(restart) replace one member after the other, each under a fresh id. V(add), V(remove), V(upgrade)
-    and V(full_restart) form the cluster anew, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
+    and V(full_restart) bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.
 options:
   change:
     description:
@@ -24,8 +24,8 @@ options:
       - V(remove) - the nodes in O(remove) leave.
       - V(replace) - a new host takes the place of O(replace).
       - V(restart) - every member restarts, with --limit only those.
-      - V(upgrade) - members that run another release than the inventory names restart.
-      - V(full_restart) - every node stops, and those that stay form the cluster anew.
+      - V(upgrade) - members that run another version than the inventory names restart.
+      - V(full_restart) - every node stops, and those that stay bootstrap the cluster.
       - V(adopt) - members that were installed by hand restart, as M(pragmatica.aether.aether_adopt_check) has found them.
     type: str
     choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
@@ -68,7 +68,7 @@ options:
   trial_seconds:
     description:
       - The step of the first member that restarts gets so many seconds as C(trial), if others follow. See M(pragmatica.aether.aether_node).
-      - In an upgrade that goes on there is no other trial.
+      - In a resumed upgrade there is no other trial.
     type: float
     default: 0.0
     version_added: 0.3.0
@@ -78,8 +78,8 @@ options:
     default: ""
   state_dir:
     description:
-      - A directory with saved states on the controller. Other changes are refused if the first release of this collection has left the state of an
-        interrupted full restart there, and the cluster does not have it. Later releases leave it on the hosts, too.
+      - A directory with saved states on the controller. Other changes are refused if the first version of this collection has left the state of an
+        interrupted full restart there, and the cluster does not have it. Later versions leave it on the hosts, too.
     type: path
     default: ""
   recover:

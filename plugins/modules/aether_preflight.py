@@ -41,7 +41,7 @@ options:
     choices: [VIEWER, OPERATOR, ADMIN]
     default: VIEWER
   on_errors:
-    description: V(report) ends well, with RV(ready) false.
+    description: V(report) succeeds, with RV(ready) false.
     type: str
     choices: [fail, report]
     default: fail

@@ -41,7 +41,7 @@ options:
     type: int
     default: 8070
   cluster_protocol:
-    description: V(quic), or V(tcp) for releases before QUIC.
+    description: V(quic), or V(tcp) for Aether versions before QUIC.
     type: str
     choices: [quic, tcp]
     default: quic
@@ -102,7 +102,7 @@ disks:
   elements: dict
 jar_releases:
   description:
-    - Which Aether each installed release is, and the one that C(current) leads to. A JAR without a
+    - Which Aether each installed build is, and the one that C(current) leads to. A JAR without a
       version is left out.
     - Each has a C(name), a C(generation) (V(alpha), V(rc4) or V(none)), and C(is_later), whether it
       is later than 1.0.0-rc4.
@@ -111,7 +111,7 @@ jar_releases:
   version_added: 0.5.0
   sample: {current: {name: 1.0.0-alpha, generation: alpha, is_later: false}}
 releases:
-  description: Names of the installed releases, newest first.
+  description: Names of the installed Aether versions, newest first.
   returned: always
   type: list
   elements: str

@@ -10,7 +10,7 @@ short_description: Part of play rehearse - try what the plays rely on, with thre
 version_added: 0.5.0
 description:
   - Starts three nodes of a JAR on the host, and does with them what the plays do with a cluster.
-    It forms one, reads, writes, changes a member, forms anew and puts the state back.
+    It forms one, reads, writes, changes a member, does a full restart and restores the state.
   - The nodes run as those of M(pragmatica.aether.aether_scratch) do. They reach no member and no
     database, and systemd removes them and the JAR also if this task is killed.
   - The task only reports. The play C(rehearse) fails if RV(not_good) is not empty.
@@ -79,7 +79,7 @@ table:
   type: list
   elements: str
 release:
-  description: The release of the JAR.
+  description: The Aether version of the JAR.
   returned: success
   type: str
   sample: 1.0.0-rc4

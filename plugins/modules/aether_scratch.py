@@ -19,7 +19,7 @@ description:
 options:
   step:
     description: A step of a plan of M(pragmatica.aether.aether_plan_info) that starts a node, from
-      filter P(pragmatica.aether.results_of#filter). Its release must be on the host.
+      filter P(pragmatica.aether.results_of#filter). Its JAR must be on the host.
     type: dict
   nodes:
     description: The nodes to start, one after the other. They can reach each other on loopback.
@@ -116,13 +116,13 @@ options:
     type: float
     default: 60.0
   settle:
-    description: Seconds for which a node must go on running after its first answer.
+    description: Seconds for which a node must keep running after its first answer.
     type: float
     default: 2.0
 attributes:
   check_mode:
     support: none
-    description: Is skipped, because the host may not have the release yet.
+    description: Is skipped, because the host may not have the JAR yet.
   diff_mode:
     support: none
     description: Has no differences to show.

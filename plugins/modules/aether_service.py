@@ -10,7 +10,7 @@ module: aether_service
 short_description: Part of several roles - write a node's files, and change its service
 version_added: 0.2.0
 description:
-  - Writes the files that differ, moves the link C(current) to the wanted release, reloads systemd
+  - Writes the files that differ, moves the link C(current) to the wanted version, reloads systemd
     if a unit has changed, and
     then changes the service. Without O(state), it reports how the last start went.
   - It does not check the majority of the cluster. To restart a member of a running cluster, use
@@ -99,7 +99,7 @@ options:
   purge:
     description:
       - With O(state=stopped), remove unit, configuration and data of this node or keeper.
-      - Releases, users, saved states and files of others stay.
+      - Aether versions, users, saved states and files of others stay.
     type: bool
     default: false
     version_added: 0.5.0
@@ -108,18 +108,18 @@ options:
     type: path
     default: /opt/aether
   release:
-    description: Name of the release that C(current) must link to. If empty, the link is not
+    description: Name of the Aether build that C(current) must link to. If empty, the link is not
       changed.
     type: str
     default: ""
   former:
-    description: Instead of writing O(files), restore the files and the release that the last call
+    description: Instead of writing O(files), restore the files and the version that the last call
       of this module replaced. With O(snapshot), restore those of the snapshot.
     type: bool
     default: false
   snapshot:
     description:
-      - Keep files as they are now on the disk, for root only. With O(former=true), put them back.
+      - Keep files as they are now on the disk, for root only. With O(former=true), restore them.
     type: dict
     version_added: 0.5.0
     suboptions:
@@ -128,7 +128,7 @@ options:
         type: path
         required: true
       id:
-        description: Names the snapshot. One with another id is not put back, and the module fails.
+        description: Names the snapshot. One with another id is not restored, and the module fails.
         type: str
         required: true
       paths:
@@ -137,12 +137,12 @@ options:
         elements: path
         default: []
       note:
-        description: Data to keep with them. It is returned when they are put back.
+        description: Data to keep with them. It is returned when they are restored.
         type: dict
         default: {}
   identity:
     description: Give the unit that the host has another id and peer list. A node of 1.0.0-rc4 needs
-      that to start with its former files.
+      that to start with its previous files.
     type: dict
     version_added: 0.5.0
     suboptions:
@@ -246,12 +246,12 @@ EXAMPLES = r"""
 RETURN = r"""
 changed_files:
   description: Paths that were written or removed, or would be in check mode. The link C(current)
-    stands for another release.
+    stands for another Aether version.
   returned: always
   type: list
   elements: str
 note:
-  description: The O(snapshot.note) of the snapshot that was put back.
+  description: The O(snapshot.note) of the snapshot that was restored.
   returned: with O(former=true) and O(snapshot)
   type: dict
   version_added: 0.5.0
@@ -267,7 +267,7 @@ start:
     - C(lines) of the journal, the first 128 KiB and the last 200 lines; C(truncated), whether lines
       between are left out.
     - C(command), the command line of the process; C(jar) and its C(sha256); C(release), the name of
-      the release.
+      the Aether version.
     - C(config), the configuration file; C(placeholders) in it, which the product does not replace;
       C(keys), whether API keys are
       configured.

@@ -37,7 +37,7 @@ options:
     default: ""
   banner:
     description: >-
-      A text that the release shows in the journal when it starts. If empty, it is not checked.
+      A text that Aether shows in the journal when it starts. If empty, it is not checked.
     type: str
     default: ""
   cluster_port:

@@ -38,7 +38,7 @@ options:
     type: bool
     default: false
   refuse_unfit:
-    description: Fail if the release that the inventory names would not take the cluster's state,
+    description: Fail if the inventory's Aether version would not take the cluster's state,
       such as a slice with fewer than 3 instances on 1.0.0-rc4.
     type: bool
     default: false

@@ -62,7 +62,7 @@ def test_a_step_that_fails_is_undone_and_the_next_run_goes_on(lab):
     printed = by_hand.paste(lab, lab.play("adopt", THREE, "--check", ok=False).output)
     wrong = {"aether_java_options": ["-XX:Nothing"], "aether_adopt_accept": ["aether_java_options"]}
     failed = lab.play("adopt", THREE, *printed, *lab.of_hosts(n2=wrong), ok=False)
-    assert "n2 has its former configuration and release again" in failed.text, failed.tail()
+    assert "n2 has its previous configuration and JAR again" in failed.text, failed.tail()
     assert command(lab, "n2").split() == ["root", *JAVA.split()]
     assert by_hand.environment(lab, "n2")["SHOP_MODE"] == "live"
 

@@ -172,7 +172,7 @@ def test_a_member_that_does_not_start_with_its_new_configuration(lab):
     before = {h: lab.started(h) for h in THREE}
     with lab.witness() as witness:
         result = lab.play("rolling_restart", THREE, ok=False, **BROKEN_JAVA)
-        assert "has its former configuration and release again" in result.text, result.tail()
+        assert "has its previous configuration and JAR again" in result.text, result.tail()
         assert "NoSuchOption" not in lab.pool.exec("n2", "cat", "/etc/systemd/system/aether.service").stdout
         assert lab.has_state("n2") and {h: lab.started(h) for h in ("n1", "n3")} == {h: before[h] for h in ("n1", "n3")}
         lab.play("rolling_restart", THREE, aether_java_options=["-Dmy.option=1"])

@@ -113,7 +113,7 @@ def test_releases_are_downloaded_verified_and_upgraded_to(lab, served, tmp_path)
     for host in THREE:
         lab.pool.exec(host, "sh", "-c", "cat > /usr/local/bin/java17 && chmod 755 /usr/local/bin/java17", input=JAVA_17)
     result = lab.play("rolling_restart", THREE, ok=False, aether_java="/usr/local/bin/java17", aether_java_install=False)
-    assert "n1 has Java 17. This release needs Java 25" in result.text and state_of(lab) == before, result.tail()
+    assert "n1 has Java 17. This Aether version needs Java 25" in result.text and state_of(lab) == before, result.tail()
 
     result = lab.play("upgrade", THREE, ok=False, **given("two", aether_jar_sha256="0" * 64))
     assert "The JAR cannot be downloaded from %stwo.jar" % address in result.text and "aether_jar_sha256" in result.text, result.tail()

@@ -41,5 +41,5 @@ def test_new_hosts_without_a_release(lab):
         lab.play("site", THREE)
     before = {host: lab.started(host) for host in THREE}
     result = lab.play("add_node", FIVE, ok=False, aether_jar="")
-    assert "No release of Aether is installed here" in result.text
+    assert "No Aether version is installed here" in result.text
     assert {host: lab.started(host) for host in THREE} == before

@@ -120,7 +120,7 @@ def test_everything_wrong_at_once_is_one_list_and_mended_it_is_gone(lab):
         ("id_twice", ""), ("size", ""), ("unreachable", "n4"), ("configuration", "n3"), ("port_taken", "n3"), ("java", "n2"), ("jar", "n1, n2, n3, n4"), ("blocked", "n1"),
     }, result.tail()
     for part in (
-        "n2 and n3 have the same node id n2", "would have 4 members.", "8080/tcp is in use by python3", "unit squatter.service", "'/usr/local/bin/java17' is Java 17, and this release needs Java 25",
+        "n2 and n3 have the same node id n2", "would have 4 members.", "8080/tcp is in use by python3", "unit squatter.service", "'/usr/local/bin/java17' is Java 17, and this Aether version needs Java 25",
         "aether_jar_sha256 is " + "0" * 64, "storage.a.b is not possible here", "n1 cannot reach n2",
     ):
         assert part in result.text, part

@@ -175,7 +175,7 @@ def test_tls_that_never_forms_is_recognised_and_explained(lab):
         lab.wipe(host)
         lab.switch(host, tls_forms=False)
     result = lab.play("site", THREE, ok=False, aether_ready_timeout=8)
-    assert "TLS between the nodes does not work in this release" in result.text, result.tail()
+    assert "TLS between the nodes does not work in this version" in result.text, result.tail()
 
 
 @pytest.fixture(scope="module")

@@ -67,7 +67,7 @@ def test_a_new_address(lab, monkeypatch):
     try:
         lab.wait(lambda: lab.seen("n3") == set(THREE), "n3 to see the others")
         status = lab.play("status", THREE, *own).text
-        assert "can lose 0" in status and "has n3 at a former address, " + former in status, status
+        assert "can lose 0" in status and "has n3 at an old address, " + former in status, status
         site = lab.play("site", THREE, *own).text
         assert "[former_address]" in site and "can lose 1" not in site, site
         # No witness: until their restarts the members lose n3 every 19 s (docs/product.md 2).
@@ -87,7 +87,7 @@ def test_a_host_from_a_snapshot(lab):
     lab.pool.exec("n3", "sh", "-c", "rm -r /var/lib/aether/repository/*")
     assert "the host lacks the JAR of" in lab.play("site", THREE, **newer).text
     status = lab.play("status", THREE, **newer).text
-    assert "n3: the release is" in status and "lacks the JAR" not in status, status
+    assert "n3: the build is" in status and "lacks the JAR" not in status, status
     lab.play("upgrade", THREE, **newer)
     assert is_fine(lab, **newer)
 

@@ -369,7 +369,7 @@ def test_a_dead_member_is_replaced():
     assert outcome(healthy(FIVE), dead) == "", "the new host runs already"
     moved = Want("replace", replace="n5", gone=("n5",), misled=tuple(FIVE[:4]))
     assert outcome(without("n5"), moved) == "+n5 n2 n3 n4 n1", "the others learn its new address"
-    assert "former address" in plan_changes(healthy(FIVE), moved).steps[0].reason
+    assert "old address" in plan_changes(healthy(FIVE), moved).steps[0].reason
     other_id = without("n5", ids=(*FIVE[:4], "n9"))
     why = "the others restart when the cluster has a member to spare again"
     assert outcome(other_id, dead) == "n1 +n9 n2 n3 n4", why

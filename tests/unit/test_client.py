@@ -131,8 +131,8 @@ def test_a_member_that_hangs_is_not_asked_again():
     [
         (401, "X-API-Key header required", "unauthorized", "needs an API key"),
         (403, "Invalid API key", "unauthorized", "refuses the API key"),
-        (302, "", "not_aether", "another release"),
-        (404, "", "not_aether", "another release"),
+        (302, "", "not_aether", "another version"),
+        (404, "", "not_aether", "another version"),
         (500, "Blueprint not found", "error", "Blueprint not found"),
     ],
 )

@@ -182,7 +182,7 @@ def test_a_member_at_a_former_address_is_not_counted_on(shop, where):
     status = shop.status()
     assert "can lose 0" in "\n".join(status["table"])
     assert status["quorum"]["can_lose"] == status["document"]["can_lose"] == 0
-    text = "n1, n2, n3: the peer list has n3 at a former address, 127.0.0.9:8090."
+    text = "n1, n2, n3: the peer list has n3 at an old address, 127.0.0.9:8090."
     assert shop.attention()[0] == (text, "rolling_restart")
 
 
@@ -248,7 +248,7 @@ def test_the_inventory_has_changed_since_the_start(shop, changed, text):
     ("seen", "text"),
     [
         ({"changed_since_start": [TOML]}, TOML + " was written after the node started."),
-        ({"release": OLDER}, "the next start changes the release to %s." % OLDER),
+        ({"release": OLDER}, "the next start changes the build to %s." % OLDER),
         ({"enabled": False}, "the service does not start at boot."),
     ],
 )

@@ -128,7 +128,7 @@ def test_no_message_has_a_password():
 
 def test_a_section_without_effect_is_named():
     made = configure(OWN, {"timeouts": {"swim": {"period": "1s"}}})
-    assert made.remarks == ["aether_config: timeouts has no effect in this release of Aether."]
+    assert made.remarks == ["aether_config: timeouts has no effect in this Aether version."]
     assert not made.errors
 
 

@@ -169,7 +169,7 @@ def test_the_same_release_replaces_a_former_version_that_the_autoscaler_has_star
         cluster.autoscale("n1", "org.example:cart:1.0.0", 3)
         cluster.wait(lambda: running(cluster) == {"org.example:cart:1.0.0": 3}, "the former one")
         ((play, sentence),) = to_fix()
-        assert play.startswith("deploy") and "former version org.example:cart:1.0.0" in sentence
+        assert play.startswith("deploy") and "previous version org.example:cart:1.0.0" in sentence
         changes = release(cluster, tmp_path, "1.1.0")["release"]["changes"]
         assert changes == ["org.example:cart:1.1.0: 0 -> 1"]
         cluster.wait(lambda: running(cluster) == {"org.example:cart:1.1.0": 1}, "the new one")
@@ -200,7 +200,7 @@ def test_a_first_version_that_cannot_start_is_deleted(tmp_path):
     with members(tmp_path, slice_fail="cart:1.0") as cluster:
         error = failure(cluster, tmp_path, "1.0.0")
         assert error.data["rolled_back"]
-        assert "former version" not in error.message
+        assert "previous version" not in error.message
         assert running(cluster) == {}
 
 

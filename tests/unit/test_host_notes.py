@@ -13,7 +13,6 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     host_notes,
-    host_notes,
     intents,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain

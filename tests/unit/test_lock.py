@@ -169,7 +169,7 @@ def test_a_lock_of_a_newer_release_is_respected(tmp_path):
     code, answer = module(tmp_path / "lock", run="here/1/1")
     assert (
         code == 1
-        and "made by a newer release " in answer["msg"]
+        and "made by a newer version " in answer["msg"]
         and answer["msg"].endswith("[newer_lock]")
     )
 

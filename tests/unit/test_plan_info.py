@@ -93,7 +93,7 @@ def test_only_a_release_that_the_hosts_have_can_be_named(three):
     plan = planned(three, "upgrade", hosts=hosts)
     assert {(s["former"], s["release"]) for s in plan["steps"]} == {("b", "a")}
     hosts[2]["seen"]["releases"] = ["b"]
-    assert planned(three, "upgrade", hosts=hosts)["refusals"][0]["sentence"].startswith("n3 does not have the release of aether_release.")
+    assert planned(three, "upgrade", hosts=hosts)["refusals"][0]["sentence"].startswith("n3 does not have the version of aether_release.")
 
 
 def test_a_restart_keeps_the_release_and_a_new_node_gets_it_from_a_member(three):
@@ -107,7 +107,7 @@ def test_a_restart_keeps_the_release_and_a_new_node_gets_it_from_a_member(three)
     assert (steps["n4"]["release"], steps["n4"]["release_from"]) == (newer, "host-n1")
     assert steps["n1"]["release_from"] == ""
     upgrade = planned(three, "upgrade", hosts=hosts[:3])["summary"]
-    change = "The release changes from %s to %s." % (newer, older)
+    change = "The Aether build changes from %s to %s." % (newer, older)
     assert change in upgrade
     assert change in planned(three, "full_restart", hosts=hosts[:3])["summary"]
 

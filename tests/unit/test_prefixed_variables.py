@@ -49,7 +49,7 @@ def test_a_former_name_of_the_command_does_not_lose_silently(monkeypatch):
     monkeypatch.setattr(aether_inventory_check, "given_by_command", {"instances": "5"}.get)
     assert "failed" not in checked(play={"instances": "5"})
     refused = checked(play={"instances": "5", "aether_instances": 3})
-    assert "instances is the former name of aether_instances" in refused["msg"]
+    assert "instances is the old name of aether_instances" in refused["msg"]
 
 
 def test_a_missing_blueprint_is_refused_by_the_name_that_was_used():

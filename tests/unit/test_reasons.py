@@ -69,7 +69,7 @@ FAILING = [
     ("a key that one endpoint refuses", {"require": "complete", "api_key": "sesame"}, of(THREE, n3=httpx.Response(403, json={"error": "Invalid API key"})), [
         ("unauthorized", "n3", "n3: http://n3:8080 refuses the API key (403: Invalid API key). Set 'api_key' or AETHER_API_KEY.")]),
     ("an endpoint that is no Aether", {"require": "complete"}, of(THREE, n3=httpx.Response(404)), [
-        ("not_aether", "n3", "n3: http://n3:8080 answers /health/ready with 404: it is not an Aether management port, or has another release.")]),
+        ("not_aether", "n3", "n3: http://n3:8080 answers /health/ready with 404: it is not an Aether management port, or has another version.")]),
     ("a member that is not ready", {"require": "complete"}, of(THREE, n3={"ready": False}), [
         ("not_ready", "n3", "n3 answers but is not ready.")]),
     ("a stop that leaves too few", {"without": ["n2", "n3"]}, of(THREE), [

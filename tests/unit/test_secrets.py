@@ -45,7 +45,7 @@ def test_what_is_right(config):
 
 @pytest.mark.parametrize(("config", "parts"), [
     ({"tls": True}, ["the nodes run without TLS"]),
-    ({"api": "rc4"}, ["no node of this release starts without it"]),
+    ({"api": "rc4"}, ["no node of this version starts without it"]),
     ({"cluster_secret": SECRET}, ["the nodes run without TLS"]),
     ({"tls": True, "cluster_secret": "short"}, ["needs %d characters or more" % SHORTEST_SECRET]),
     ({"tls": True, "cluster_secret": "${env:SOMETHING_LONG}"}, ["which the product does not replace"]),

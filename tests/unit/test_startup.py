@@ -190,8 +190,8 @@ def test_another_release_is_told_by_its_banner_when_one_is_wanted():
 @pytest.mark.parametrize(
     "line, part",
     [
-        ("WARN onConnectFailed() - Failed to connect: NO_APPLICATION_PROTOCOL", "does not work in this release"),
-        ("WARN x - Failed to deserialize Hello response", "the same release"),
+        ("WARN onConnectFailed() - Failed to connect: NO_APPLICATION_PROTOCOL", "does not work in this version"),
+        ("WARN x - Failed to deserialize Hello response", "the same Aether version"),
         ("ERROR startClusterAsync - Cluster formation failed: who knows", "gave up forming"),
     ],
 )

@@ -195,8 +195,8 @@ def test_a_state_of_a_newer_release_is_refused(tmp_path):
     path = spoilt(tmp_path / "one", "manifest.json", format=99)
     with pytest.raises(AetherError) as caught:
         saved.read(path)
-    assert caught.value.kind == "newer_release" and "Use that release" in caught.value.message
-    assert "a newer release" in saved.listing(str(tmp_path))[0]["why"]
+    assert caught.value.kind == "newer_release" and "Use that version" in caught.value.message
+    assert "a newer version" in saved.listing(str(tmp_path))[0]["why"]
 
 
 def test_a_drain_of_each_release_is_known():

@@ -404,7 +404,7 @@ def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:
         text = "%s %s (%d: %s). Set 'api_key' or AETHER_API_KEY."
         return EndpointTrouble("unauthorized", text % (url, what, status, error))
     if 300 <= status < 400 or status == 404:
-        text = "%s answers %s with %d: it is not an Aether management port, or has another release."
+        text = "%s answers %s with %d: it is not an Aether management port, or has another version."
         return EndpointTrouble("not_aether", text % (url, path, status))
     text = "%s answers %s with %d: %s" % (url, path, status, error)
     return EndpointTrouble("error", text, may_pass=status in RETRY_STATUS)

@@ -18,7 +18,7 @@ ALPHA, RC4, NONE = "alpha", "rc4", "none"
 OPERATED = {
     (ALPHA, False): "1.0.0-alpha and the April candidate",
     (RC4, False): "1.0.0-rc4",
-    (RC4, True): "later releases",
+    (RC4, True): "later versions",
 }
 
 VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")

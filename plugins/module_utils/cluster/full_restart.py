@@ -65,7 +65,7 @@ def plan_full_restart(cluster: Situation) -> Plan:
         saved,
         "Every node stops, and with them every slice.",
         "Then %s start, one at a time, and the state is restored." % ", ".join(cluster.staying),
-        "If that fails, the former release and configuration come back where they can.",
+        "If that fails, the Aether version and configuration are rolled back where possible.",
         "If this run ends early, run the same command again, on any controller.",
     )
     if not steps:

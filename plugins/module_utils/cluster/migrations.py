@@ -66,7 +66,7 @@ def holding(told: Mapping[str, Schema]) -> list[Finding]:
     """Failed migrations that keep slices from starting (docs/product-rc4.md 9)."""
     text = (
         "The migration %s of %s has failed, and no instance of %s can start until it is repaired."
-        " Release a corrected one, or repair it with the play migrations."
+        " Deploy a corrected one, or repair it with the play migrations."
     )
     return [
         Finding("migrating", text % (schema.last, section, schema.holds))

@@ -227,7 +227,7 @@ def _without_resources(
     needed = sorted((m.artifact, *r) for m in manifests for r in m.resources)
     for artifact, kind, section in needed:
         if kind not in KINDS:
-            text = "%s needs the resource %s, which this release of Aether cannot make."
+            text = "%s needs the resource %s, which this Aether version cannot make."
             yield Finding("no_factory", text % (artifact, kind))
         elif kind != VALUES:
             about = "%s needs the section %s of the configuration, " % (artifact, section)
@@ -248,7 +248,7 @@ def _without_resources(
     for manifest in manifests:
         if manifest.needs_values:
             text = (
-                "%s needs values of the configuration that are not optional, and this release of"
+                "%s needs values of the configuration that are not optional, and this version of"
                 " Aether gives a slice none while it starts. Make them optional: Option<String>."
             )
             yield Finding("values", text % manifest.artifact)
@@ -261,7 +261,7 @@ def _bound(manifests: Sequence[Manifest], others: Mapping[str, str]) -> Iterator
     callers.update({called: m.artifact for m in manifests for called in m.calls})
     text = (
         "%s calls %s, and can call no other version, but the new one is %s. Build the caller with"
-        " that version, and release both together."
+        " that version, and deploy both together."
     )
     for called, caller in sorted(callers.items()):
         new = versions.get(base(called), called)

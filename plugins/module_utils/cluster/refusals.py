@@ -77,7 +77,7 @@ REFUSALS = {
         " service only if the other members answer: it may have the only copy of the state."
     ),
     "no_release": (
-        "%s does not have the release of aether_release. Set aether_jar to its JAR instead."
+        "%s does not have the version of aether_release. Set aether_jar to its JAR instead."
     ),
     "disk": "The disk of %s is full: a step needs 100 MB. Free space, and run the play again.",
     "another_cluster": (
@@ -86,7 +86,7 @@ REFUSALS = {
     ),
     "interrupted": (
         "A full restart was interrupted, and the cluster does not have its state. Run"
-        " full_restart.yml with the same options. To begin anew with an empty cluster, move the"
+        " full_restart.yml with the same options. To start over with an empty cluster, move the"
         " saved state away."
     ),
     # The cluster as it runs now

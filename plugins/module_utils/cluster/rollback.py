@@ -52,7 +52,7 @@ def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[
     host_of = {former.node: host for host, former in members.items() if host in usable}
     nodes = [node for node in peers if node in host_of]
     if len(nodes) < needed(peers):
-        text = "The former cluster needs %d of its %d members, and %s cannot start."
+        text = "The previous cluster needs %d of its %d members, and %s cannot start."
         missing = ", ".join(node for node in peers if node not in nodes)
         raise AetherError("no_way_back", text % (needed(peers), len(peers), missing))
     steps = start_in_turn(nodes, peers, (), "%s starts as it was.")

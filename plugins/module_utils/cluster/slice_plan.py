@@ -137,7 +137,7 @@ def plan_apply(
         former = mine.pop(name, artifact)
         if name in owner:
             text = (
-                "%s belongs to the blueprint %s already. Remove it from one of the two, or release"
+                "%s belongs to the blueprint %s already. Remove it from one of the two, or deploy"
                 " a version with a new id with the playbook deploy."
             )
             plan.refuse("owned", text % (artifact, owner[name]))

@@ -54,7 +54,7 @@ OWN = {
     "app-http.api-keys": "aether_api_keys",
     "app-http.api_keys": "aether_api_keys",
     "backup": "the state keepers: Aether cannot read what its own backup has written",
-    "storage": "no such section: it ends the node at its start in this release of Aether",
+    "storage": "no such section: it ends the node at its start in this Aether version",
 }
 NO_EFFECT = re.compile(
     r"(docker|endpoints|http|kubernetes|node|notification|timeouts|ttm|worker)(\.|$)"
@@ -83,7 +83,7 @@ RULES = (
     (DATABASE + ".async_url", POSTGRESQL, "postgresql://HOST:5432/NAME"),
     (DATABASE + r"\.port", '"?(0|%s)"?' % PORT, "a port such as 5432"),
     (DATABASE + r"\.(host|database)", r'"\S+"|\d+', "a name, or leave it out"),
-    (DATABASE + ".(jdbc|r2dbc)_url", "", "async_url: this release has no driver for other URLs"),
+    (DATABASE + ".(jdbc|r2dbc)_url", "", "async_url: this version has no driver for other URLs"),
     (DATABASE + ".pool_config", "", "pool_config: {max_connections: 20}"),
     (DATABASE + r".pool_config.max_connections", r"[1-9]\d*", "a whole number from 1"),
     (
@@ -140,9 +140,7 @@ def configure(  # pylint: disable=dangerous-default-value
         elif without_effect:
             section = without_effect[1]
             when = (
-                "before Aether 1.0.0-rc4"
-                if section in LATER_EFFECT
-                else "in this release of Aether"
+                "before Aether 1.0.0-rc4" if section in LATER_EFFECT else "in this Aether version"
             )
             remarks.append("aether_config: %s has no effect %s." % (section, when))
     errors += [*(() if is_rc4 else _incomplete(given)), *_of_access(given, access, keys)]

@@ -243,7 +243,7 @@ class ForeignNode:
                 )
                 yield problem(text % path, path)
         if self.config and not os.path.isfile(self.config):
-            text = "%s is missing, so the node's configuration is unknown. Put the file back."
+            text = "%s is missing, so the node's configuration is unknown. Restore the file."
             yield problem(text % self.config, self.config)
 
     def _problems_of_files(self) -> Iterator[Data]:

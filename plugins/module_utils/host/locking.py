@@ -86,8 +86,8 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
             former = read_json(path)
             if former.get("format", FORMAT) > FORMAT:
                 text = (
-                    "The lock in %s was made by a newer release of this collection. Use that"
-                    " release. If no play of it runs any more, remove the file."
+                    "The lock in %s was made by a newer version of this collection. Use that"
+                    " version. If no play of it runs any more, remove the file."
                 )
                 module.fail_json(msg=with_code(text % path, "newer_lock"))
             record = decide(former, state, lock, boot, now)

@@ -167,7 +167,7 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
     if not (wants["jar"] or wants["jar_url"] or facts["releases"]):
         yield Finding(
             "jar",
-            "No release of Aether is installed here, and the inventory names none. Set aether_jar,"
+            "No Aether version is installed here, and the inventory names none. Set aether_jar,"
             " or aether_jar_url with aether_jar_sha256.",
         )
     for obstacle in facts["obstacles"]:
@@ -229,7 +229,7 @@ def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
         )
     yield Finding(
         "java",
-        "'%s' is Java %s, and this release needs Java %d. %s."
+        "'%s' is Java %s, and this Aether version needs Java %d. %s."
         % (wants["java"], facts["java_version"] or "(missing)", needed, fix),
         level=NOTE if installs else ERROR,
     )

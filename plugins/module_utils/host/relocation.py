@@ -24,7 +24,7 @@ from .unit import UNIT, is_own, named_in
 CONTENTS = {
     "data_dir": "the JARs of slices and the node's files",
     "config_dir": "the previous configuration and its secrets",
-    "install_dir": "the installed releases",
+    "install_dir": "the installed Aether versions",
     "keeper_dir": "the saved states",
 }
 PORTS = {

@@ -31,12 +31,12 @@ CAUSES = {
     "Address already in use": "Another process uses that port. Find it with 'ss -lntup' on the host"
     " and stop it, or choose another port.",
     "NumberFormatException": "A port in the arguments of the service is no number. Correct it.",
-    "UnsupportedClassVersionError": "Java is too old for this release. Install a newer one, or set"
+    "UnsupportedClassVersionError": "Java is too old for this Aether. Install a newer one, or set"
     " aether_java to it.",
-    "Unable to access jarfile": "The JAR is missing. Install the release again.",
-    "Failed to start node": "Correct what this error names, or use another release.",
-    "Exception in thread": "Correct what this error names, or use another release.",
-    "Error: ": "Correct what this error names, or use another release.",
+    "Unable to access jarfile": "The JAR is missing. Install Aether again.",
+    "Failed to start node": "Correct what this error names, or use another Aether version.",
+    "Exception in thread": "Correct what this error names, or use another Aether version.",
+    "Error: ": "Correct what this error names, or use another Aether version.",
 }
 CLOSE_API = (
     'In its aether.toml, [app-http] needs enabled = true, and no security_mode = "none". Correct'
@@ -108,8 +108,8 @@ def of_release(start: Facts, wanted: Facts) -> Iterator[Finding]:
     if release and runs and not runs.startswith(release) or has_other_banner:
         yield Finding(
             "wrong_release",
-            "%s runs another release than the inventory wants: %s, not %s. Install the wanted"
-            " release, then restart the node."
+            "%s runs another version than the inventory wants: %s, not %s. Install the wanted"
+            " Aether version, then restart the node."
             % (wanted["node"], runs[:12], banner or release[:12]),
             evidence="%s %s" % (start.get("jar"), runs),
         )

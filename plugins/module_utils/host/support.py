@@ -111,7 +111,7 @@ def host_findings(host: Host) -> Iterator[str]:
         yield text % (node, machine["available_mb"], machine["memory_mb"])
     release = host["seen"].get("release")
     if release and host["wanted_release"] not in ("", release):
-        yield "%s has the release %s, and the inventory another one. Run upgrade." % (node, release)
+        yield "%s has the build %s, and the inventory another one. Run upgrade." % (node, release)
 
 
 def files(

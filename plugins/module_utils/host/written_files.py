@@ -147,7 +147,7 @@ class WrittenFiles:
         """Returns its note. Ends the module if the file is missing, damaged, or of another id."""
         kept = read_json(snapshot["file"])
         if (kept.get("format"), kept.get("id")) != (SNAPSHOT_FORMAT, snapshot["id"]):
-            text = "%(file)s does not have the former files of %(id)s." % snapshot
+            text = "%(file)s does not have the previous files of %(id)s." % snapshot
             self.module.fail_json(msg=with_code(text, "no_way_back"))
         for path, former in kept["files"].items():
             self.replace(path, former)

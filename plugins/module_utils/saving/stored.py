@@ -37,7 +37,7 @@ def check(data: Any, form: Any, newest: int, where: str) -> Any:
     """
     if fits(data, {"format": int}) and data["format"] > newest:
         text = (
-            "%s was made by a newer release of this collection. Use that release here, or a later"
+            "%s was made by a newer version of this collection. Use that version here, or a later"
             " one. No changes were made."
         )
         raise AetherError("newer_release", text % where)

@@ -101,7 +101,7 @@ class Member:
 
     def notes(self) -> Iterator[str]:
         facts, user = self.facts, value_of("aether_user", self.given)
-        yield "Copies of the former files go to %s on each host." % (COPIES % facts["service"])
+        yield "Copies of the previous files go to %s on each host." % (COPIES % facts["service"])
         if facts["user"] != user:
             yield "Nodes that run as %s will run as %s (aether_user)." % (facts["user"], user)
         folder = os.path.normpath(value_of("aether_data_dir", self.given))
@@ -161,7 +161,7 @@ class Adoption:
         for problem in problems:
             text, name = problem["sentence"], problem["name"]
             if not name or name not in value_of("aether_adopt_accept", host):
-                more = " To go on all the same, add %s to aether_adopt_accept." % name
+                more = " To continue anyway, add %s to aether_adopt_accept." % name
                 yield Finding("not_understood", text + (more if name else ""))
         if names:
             text = (
@@ -177,10 +177,10 @@ class Adoption:
         by_release: dict[str, list[str]] = {}
         for host, member in self.foreign.items():
             facts = member.facts
-            name = "".join(facts["release"][:1]) or "unknown release"
+            name = "".join(facts["release"][:1]) or "unknown version"
             text = "%s (%s), sha256 %s" % (facts["jar"], name, facts["sha256"])
             by_release.setdefault(text, []).append(host)
         comments = ["%s: %s" % (", ".join(hosts), text) for text, hosts in by_release.items()]
-        comments.append("adopt keeps this release. For new hosts, set aether_jar to a copy of it.")
+        comments.append("adopt keeps this version. For new hosts, set aether_jar to a copy of it.")
         variables = {host: member.variables for host, member in self.foreign.items()}
         return inventory_text(group, variables, comments)

@@ -178,7 +178,7 @@ class RunningNode:
             yield problem(
                 "The node runs with %s, and its peer list has the ids %s. So the members count"
                 " nodes that do not exist, and none can restart safely. Give each node --node-id,"
-                " and the same --peers=ID:HOST:PORT,... with all members, start them anew, and"
+                " and the same --peers=ID:HOST:PORT,... with all members, restart them, and"
                 " apply the blueprints again."
                 % ("the id " + self.id if self.id else "a random id", ", ".join(self.peers) or "-")
             )

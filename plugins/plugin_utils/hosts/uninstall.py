@@ -124,8 +124,8 @@ class Cluster:
         elif self._is_stranger(member):
             text = (
                 "The node on %s belongs to another cluster: its peers are %s. Correct the"
-                " inventory. If all hosts have got new addresses, set aether_address to the former"
-                " ones."
+                " inventory. If all hosts have got new addresses, set aether_address to the"
+                " previous ones."
             )
             yield with_code(text % (host, ", ".join(node["peers"])), "other_node")
         elif saves not in (None, self.name):

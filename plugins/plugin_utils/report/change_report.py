@@ -199,7 +199,7 @@ def page(report: Mapping[str, Any]) -> str:
         lines += ["", "%(host)s: %(task)s" % problem, *problem["lines"]]
     if report["outcome"] in ("stopped", "interrupted"):
         option = ", with -e aether_since=%s" % report["since"] if report["since"] else ""
-        lines += ["", "To go on, fix the cause and run the same command again%s." % option]
+        lines += ["", "To resume, fix the cause and run the same command again%s." % option]
     lines += [report["left"], ""]
     total, table = report["seconds"] or 1, [["AFTER", "TOOK", "", "HOST", "WHAT"]]
     for at, seconds, host, what in sorted(_rows(report), key=itemgetter(0)):

@@ -107,7 +107,7 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     own = [member_of(HostVariables(hostvars, step["host"]))["endpoint"] for step in steps]
     missing = [node for node in steps[0]["peers"] if node not in members]
     lost = [host for host in plan["everyone"] if host not in usable]
-    text = "The former release (%s) and configuration are back on %s."
+    text = "The previous Aether build (%s) and configuration are back on %s."
     text %= (", ".join(sorted({former.release for former in formers})), ", ".join(members))
     if lost:
         text += " %s failed or is unreachable, and may have the new ones." % ", ".join(lost)

@@ -25,7 +25,7 @@ NO_PLAN: Data = {
 LEFT = "aether__left"
 TEXT = (
     "It is outside of aether_window (%s). Left to do: %s. Run the same command when the window is"
-    " open, or go on now with -e aether_window=''."
+    " open, or resume now with -e aether_window=''."
 )
 
 

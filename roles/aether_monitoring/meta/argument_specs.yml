@@ -50,7 +50,7 @@ argument_specs:
       aether_monitoring_interval:
         type: int
         default: 15
-        description: Seconds between two scrapes. Each one looks at all members. Rules are evaluated three times as often.
+        description: Seconds between two scrapes. Each one polls all members. Rules are evaluated three times as often.
       aether_monitoring_timeout:
         type: float
         default: 4

@@ -69,7 +69,7 @@ argument_specs:
         default: ""
         description: >-
           An Aether version still on the hosts: the first 12 digits of its checksum, which are the name of its folder in C(releases/). It is used instead of
-          the JAR in the inventory, so you can go back to it.
+          the JAR in the inventory, so you can roll back to it.
       aether_since:
         type: str
         default: ""

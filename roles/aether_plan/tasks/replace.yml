@@ -77,7 +77,7 @@
     that: aether__old.secret_digest in ['', aether__secret | hash('sha256')]
     fail_msg: >-
       No changes were made. {{ aether_replace }} runs with another aether_cluster_secret than the inventory has, so its
-      successor could not connect. Put the previous secret back. Only full_restart changes it. [other_secret]
+      successor could not connect. Restore the previous secret. Only full_restart changes it. [other_secret]
     quiet: true
   vars:
     aether__secret: "{{ aether_cluster_secret | default('') | string | trim(aether__file_ends) }}"

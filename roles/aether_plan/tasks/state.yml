@@ -7,7 +7,7 @@
   ansible.builtin.fail:
     msg: >-
       No changes were made: this change stops all nodes, and it is outside of aether_window ({{ aether_window }}). Run the
-      same command when the window is open, or go on now with -e aether_window=''. [window]
+      same command when the window is open, or resume now with -e aether_window=''. [window]
   run_once: true
   when:
     - aether__plan.plan.save | default(false) and not ansible_check_mode

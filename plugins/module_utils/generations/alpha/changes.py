@@ -140,9 +140,9 @@ def _reason(cluster: Situation, step: Step, leader: str, steps: Sequence[Step]) 
     if listed != set(step.peers):
         return "%s restarts with %s." % (node, peers)
     reasons = {
-        "replace": ": its peer list has a former address of another member",
-        "adopt": " with the collection's unit, and the same release and configuration",
-        "upgrade": " with the release and the configuration of the inventory",
+        "replace": ": its peer list has an old address of another member",
+        "adopt": " with the collection's unit, and the same Aether version and configuration",
+        "upgrade": " with the Aether version and the configuration of the inventory",
     }
     last = " last, because it leads" if node == leader else ""
     return "%s restarts%s." % (node, reasons.get(cluster.want.change, last))

@@ -70,7 +70,7 @@ def downgraded(session: Session) -> dict[str, str]:
     running = session.last.layout.targets
     former = former_versions(read_documents(session), running) if running else {}
     scaled = {e.artifact for e in session.events() if e.kind in AUTOSCALED} if former else ()
-    text = "The autoscaler has started the former version %s in place of %s."
+    text = "The autoscaler has started the previous version %s in place of %s."
     return {wanted: text % (other, wanted) for other, wanted in former.items() if other in scaled}
 
 

@@ -65,9 +65,9 @@ ACTIONS = {"started": "join", "restarted": "restart", "stopped": "stop"}
 NO_LEADER = "%s No member has a leader. The end of this run restarts members until one leads."
 NOT_DRAINED = "%s stops without a complete drain, so some requests may fail. %s"
 ADVICE = (
-    "%s has its former configuration and release again (%s), and is in sync. To continue, correct"
-    " the inventory and run the same play again, without aether_since. To go back, run upgrade.yml"
-    " -e aether_release=%s for the former release, or rolling_restart.yml with the former"
+    "%s has its previous configuration and JAR again (%s), and is in sync. To continue, correct"
+    " the inventory and run the same play again, without aether_since. To roll back, run"
+    " upgrade.yml -e aether_release=%s for the previous JAR, or rolling_restart.yml with the old"
     " configuration. If all members must change at once, such as their ports, use full_restart.yml."
 )
 
@@ -414,7 +414,7 @@ class NodeChange:
             self.wait_until_in_sync(former)
             outcome = ADVICE % (node, files, self.step.former or "ID")
         except AetherError as second:
-            outcome = "With its former configuration and release (%s) it fails, too: %s"
+            outcome = "With its previous configuration and JAR (%s) it fails, too: %s"
             outcome = outcome % (files, second.message)
         text = "%s %s" % (error.message, outcome)
         return AetherError("not_changed", text, changed_files=done["changed_files"], **data)

@@ -141,7 +141,7 @@ class OwnNode:
         # A new cluster has no leader without its first member (docs/product.md 2).
         has_first = min(look.ids) in (me, *others)
         if self.host.config.restore and are_saved and has_first:
-            self.restart("The majority was lost, and enough hosts are back. It forms anew.")
+            self.restart("The majority was lost, and enough hosts are back. It bootstraps.")
         elif left_over and others and look.members[me].ready:
             # Perhaps the first member never returns. Then the others can only join this node, and
             # not before it notices the loss.

@@ -42,13 +42,13 @@ SIGNS = {
     # Nodes that can never become members (docs/product.md 7, 8).
     "NO_APPLICATION_PROTOCOL": Finding(
         "not_formed",
-        "{0} can never join the cluster: TLS between the nodes does not work in this release. Set"
-        " aether_tls: false, or use another release.",
+        "{0} can never join the cluster: TLS between the nodes does not work in this version. Set"
+        " aether_tls: false, or use another Aether version.",
     ),
     "Failed to deserialize Hello response": Finding(
         "not_formed",
-        "{0} can never join the cluster: another member runs another release. Give all members the"
-        " same release.",
+        "{0} can never join the cluster: another member runs another version. Give all members the"
+        " same Aether version.",
     ),
     "Cluster formation failed: ": Finding(
         "not_formed",

@@ -14,7 +14,7 @@ from ...operations.status.attention import START, ToFix, about
 from .node import Node
 from .seats import Seats
 
-ANEW = "site forms the cluster anew, and puts the saved state back."
+ANEW = "site bootstraps the cluster, and restores the saved state."
 HALTED = "The cluster has halted: no node runs. It lost its majority, or its power. " + ANEW
 FORMING = "The cluster waits to form, and needs every member for that. Waiting: %s."
 HALTS = "The cluster has no majority, so %s will halt. Then " + ANEW

@@ -176,7 +176,7 @@ class Node:
                 )
         if given.get("backup.enabled") and members.before not in (0, count):
             yield (
-                "aether_config has [backup], which brings back the former number of members (%d),"
+                "aether_config has [backup], which brings back the previous number of members (%d),"
                 " and the cluster is to have %d. Remove the section for this change."
                 % (members.before, count)
             )
@@ -184,7 +184,7 @@ class Node:
     def secret_findings(self, config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
         if not config["cluster_secret"]:
             yield (
-                "aether_cluster_secret is not set, and no node of this release starts without it."
+                "aether_cluster_secret is not set, and no node of this version starts without it."
                 " Set it, from a vault, to %d characters or more." % SHORTEST_SECRET
             )
         yield from secret_findings(config, own_ca, files)

@@ -236,7 +236,7 @@ class NodeChange:
         try:
             self.on_host("restarted")
         except AetherError as error:
-            text = "%s. %s stays reserved for ten minutes. The same play goes on with it."
+            text = "%s. %s stays reserved for ten minutes. The same play resumes with it."
             error.message = text % (error.message.rstrip("."), self.step.node_id)
             raise
 

@@ -207,7 +207,7 @@ class Planner:
         ids = ", ".join(step.node_id for step in steps)
         return (
             *first,
-            "Then %s start as a new cluster, and the state is put back." % ids,
+            "Then %s start as a new cluster, and the state is restored." % ids,
             "If this run ends early, run the same command again, on any controller.",
         )
 

@@ -10,8 +10,8 @@ from ...basics.findings import Finding
 from ...basics.times import utc
 from ...cluster.model import Replacement
 
-ANEW = "full_restart.yml starts all members anew, with a downtime."
-NO_REQUEST = "its release has no request for that"
+ANEW = "full_restart.yml restarts all members, with a downtime."
+NO_REQUEST = "its Aether version has no request for that"
 
 REFUSALS = {
     "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",

@@ -262,7 +262,7 @@ ROWS = (
     _question("config_shows_file", "Does /config show aether.toml?", shows_config_file, "form"),
     Row("derived_key", "The key that follows from the secret works.", accept_derived_key, FORMED),
     Row("instances", "A slice needs 3 instances.", refuse_few_instances, FORMED),
-    _question("has_replace", "Can the release replace a member?", has_replace, "form"),
+    _question("has_replace", "Can the version replace a member?", has_replace, "form"),
     _question(
         "leader_in_lifecycle",
         "Is the leader in its own lifecycle list?",
@@ -292,7 +292,7 @@ ROWS = (
     RESTORE,
     Row("revive", "A fresh id takes the seat of a member that was killed.", revive, SECOND),
     Row("halt", "A member without a majority ends with 2.", halt, SECOND),
-    Row("after_halt", "After that, the nodes form anew.", ScratchCluster.form, FORMED),
+    Row("after_halt", "After that, the nodes bootstrap.", ScratchCluster.form, FORMED),
     Row("drain", "A member that is drained ends with 2.", drain_follower, THIRD),
     Row("spent_id", "A node with an id that was used ends with 78.", refuse_returning_id, THIRD),
     _question(

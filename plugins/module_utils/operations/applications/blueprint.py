@@ -413,7 +413,7 @@ class Change:
         except AetherError as error:
             if "Artifact not found" in error.message:
                 error.message += (
-                    " Release the slice with the play deploy, or copy its JAR with aether_artifact."
+                    " Deploy the slice with the play deploy, or copy its JAR with aether_artifact."
                     " If it was uploaded with the product's command line or mvn deploy, set"
                     " aether_repositories: [builtin, local], and run rolling_restart."
                 )
@@ -428,7 +428,7 @@ class Change:
         session, dialect = self.session, self.session.dialect
         former = ask(session, dialect.former_ids, self.id) if dialect.TAKES_OVER else []
         for identity in former:  # first, because it would show again without its successor
-            write_through(session, dialect.delete(identity), "a former version", lambda: False)
+            write_through(session, dialect.delete(identity), "a previous version", lambda: False)
         self.write(dialect.delete(self.id), why)
         self.documents = [d for d in self.documents if d.id != self.id]
 
@@ -441,7 +441,7 @@ class Change:
                 self.session.say("apply the blueprint again: %s" % reason)
             except Missing:
                 # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
-                self.session.say("%s has instances that do not run. Starting it anew" % self.id)
+                self.session.say("%s has instances that do not run. Starting it again" % self.id)
                 self.delete("removes instances that do not run")
                 watch.may_start_anew = False
             except AetherError as error:

@@ -96,9 +96,9 @@ def released(release: Release, check: Check) -> str:
             failed = release.undone(error, former.steps)
         if failed.data.get("rolled_back") and former.blueprint:
             failed.data["rolled_back"], text = check.wait_until_it_answers()
-            failed.message += " The former version %s." % text
+            failed.message += " The previous version %s." % text
         elif is_made and "rolled_back" not in failed.data:
-            text = " The new version stays: no former one works, or auto_revert is false."
+            text = " The new version stays: no previous one works, or auto_revert is false."
             failed.message += text
         if failed.data.get("rolled_back") is not False:  # else the copy serves
             stand_in.stop(session, former)
@@ -166,9 +166,9 @@ def wait_until_unloaded(release: Release) -> None:
     def poll() -> Polled:
         views = release.session.observe().answering
         if not views:
-            return False, "No member tells whether the former version is still loaded."
+            return False, "No member tells whether the previous version is still loaded."
         late = [view.id for view in views if gone.intersection(view.loaded or ())]
-        return not late, "The former version is still loaded on %s." % ", ".join(late)
+        return not late, "The previous version is still loaded on %s." % ", ".join(late)
 
     waited = release.session.wait(poll, release.params["timeout"], longest_pause=SOON)
     if not waited.met:
@@ -214,7 +214,7 @@ def report(release: Release, requests: Data | None) -> list[str]:
         text = "Warning: %s runs %d of %d instances."
         lines.append(text % (short(artifact), wanted - count, wanted))
     if release.missing:
-        lines.append("Each slice has its minimum. The keepers go on; status shows what is left.")
+        lines.append("Each slice has its minimum. The keepers continue; status shows what is left.")
     return [*lines, *once_each(release.remarks)]
 
 

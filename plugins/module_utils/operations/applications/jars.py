@@ -131,7 +131,7 @@ class Jars:
         if not self.places or not seen.issuperset(self.places):
             return []
         text = (
-            "The JAR of %s is neither on the hosts nor in the cluster's repository. Release it with"
+            "The JAR of %s is neither on the hosts nor in the cluster's repository. Deploy it with"
             " deploy, or copy it with aether_artifact."
         )
         return [Finding("no_artifact", text % ", ".join(sorted(nowhere)))]

@@ -53,7 +53,7 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
     failing = {section: Lasting() for section in sections}
     advice = (
         "The databases are not migrated: %s. The new version does not run. Correct the migration"
-        " and release it again, or repair it with the play migrations."
+        " and deploy it again, or repair it with the play migrations."
     )
 
     def poll() -> Polled:

@@ -165,4 +165,4 @@ class Record:
     def write(self, data: Data) -> None:
         """Empty if the application is removed, so that no later release brings it back."""
         self.data, value = data, json.dumps(data) if data else ""
-        _write_note(self.session, self.key, value, "note the release")
+        _write_note(self.session, self.key, value, "note the deployment")

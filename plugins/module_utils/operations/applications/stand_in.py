@@ -31,10 +31,10 @@ def start(release: Release, former: Former) -> None:
         return
     try:
         text = _copied(release, former.blueprint)
-        session.say("start a copy of the former version, which serves during the change")
+        session.say("start a copy of the previous version, which serves during the change")
         once_more(session, content=text, timeout=ACTIVE_WITHIN)
     except (AetherError, UnfitJar) as error:
-        text = "No copy of the former version serves during the change, so requests may fail: %s"
+        text = "No copy of the previous version serves during the change, so requests may fail: %s"
         session.say(text % error)
         stop(session, former)
 

@@ -125,7 +125,7 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     if not (state.active and state.command and state.peers):
         return
     for other, place in former_addresses(host, hosts).items():
-        text = "the peer list has %s at a former address, %s." % (other, place)
+        text = "the peer list has %s at an old address, %s." % (other, place)
         # No member can restart alone while most of them are hard to reach.
         is_most = moved >= majority(len(hosts))
         yield Finding("former_addresses" if is_most else "former_address", text, node=node)
@@ -202,10 +202,10 @@ def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
     release, named = release_of(host), host.wanted_release
     others = {release_of(other) for other in hosts if other.state.active} - {"", release}
     if release and named not in ("", release):
-        text = "the release is %s, and the inventory names %s. The play upgrade brings it."
+        text = "the build is %s, and the inventory names %s. The play upgrade brings it."
         yield Finding("other_release", text % (release, named), node=host.id)
     elif release and others and not named:
-        text = "the release is %s, and others run %s. Set aether_jar to the right one, for upgrade."
+        text = "the build is %s, and others run %s. Set aether_jar to the right one, for upgrade."
         yield Finding("other_release", text % (release, ", ".join(sorted(others))), node=host.id)
 
 
@@ -239,7 +239,7 @@ def not_applied(host: Host) -> Iterator[str]:
     if sorted(listed(host)) != sorted(state.peers):
         yield "the process has another peer list than its unit."
     if state.release != release_of(host):
-        yield "the next start changes the release to %s." % state.release
+        yield "the next start changes the build to %s." % state.release
     digests = wanted.digests
     other = [path for path, digest in digests.items() if state.digests.get(path) != digest]
     if other:

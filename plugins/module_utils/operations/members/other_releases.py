@@ -15,7 +15,7 @@ from ...cluster.host import Host
 from ...cluster.plan import Step
 
 LATER = (
-    "Aether %s is later than the releases that this collection knows, and is operated like"
+    "Aether %s is later than the versions that this collection knows, and is operated like"
     " 1.0.0-rc4. The play rehearse shows whether it does what the plays rely on."
 )
 

@@ -58,7 +58,7 @@ def steps_for(
 
 def changed_jars(steps: Sequence[Step]) -> list[str]:
     changes = {(s.former, s.release) for s in steps if s.former and s.release not in ("", s.former)}
-    return ["The release changes from %s to %s." % change for change in sorted(changes)]
+    return ["The Aether build changes from %s to %s." % change for change in sorted(changes)]
 
 
 def release_to_start(node: Host, hosts: Sequence[Host], verb: str, forms: bool) -> str:

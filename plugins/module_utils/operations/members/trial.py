@@ -104,8 +104,8 @@ def after_trial(params: Options, session: Session) -> Options:
         try_out(session, step["untried"], step["trial"], *application_of(params))
     except AetherError as error:
         text = (
-            " %s has the new release from an earlier run, and keeps it. No other member was"
-            " changed. To go back, run upgrade.yml -e aether_release=%s."
+            " %s has the new Aether version from an earlier run, and keeps it. No other member was"
+            " changed. To roll back, run upgrade.yml -e aether_release=%s."
         )
         error.message += text % (step["untried"], step.get("former") or "ID")
         raise

@@ -107,7 +107,7 @@ def form_anew(cluster: ScratchCluster) -> str:
 
 def restore(cluster: ScratchCluster) -> str:
     restored = cluster.task(state, path=_saved(cluster), overwrite=True)["restored"]
-    expect(restored, "There was nothing to put back.")
+    expect(restored, "There was nothing to restore.")
     _wait_for_state(cluster, cluster.state)
     return "Each member shows the state again, after %d writes." % len(restored)
 
@@ -145,4 +145,4 @@ FIRST_ROWS = (
 )
 SAVE = Row("save", "The state can be saved.", save, ("settings",))
 ANEW = Row("form_anew", "After all have stopped, they form an empty cluster.", form_anew, FORMED)
-RESTORE = Row("restore", "The saved state can be put back.", restore, ("save", "form_anew"))
+RESTORE = Row("restore", "The saved state can be restored.", restore, ("save", "form_anew"))

@@ -24,7 +24,7 @@ def not_restorable(state: State, api: Api) -> list[Finding]:
 
 
 def too_few_instances(state: State, api: Api) -> list[Finding]:
-    text = "%s Release the blueprint %s with more, and save the state again."
+    text = "%s Deploy the blueprint %s with more, and save the state again."
     found = []
     for blueprint in state.blueprints:
         for part in blueprint.slices:
