@@ -216,6 +216,10 @@ releases:
         give it a subdirectory.
       - needrestart no longer restarts nodes. Run ``rolling_restart`` after library
         updates.
+      - Messages are reworded, and ``status`` prints ``Aether version:`` instead of
+        ``Release:``. Match on codes and result keys.
+      - An ``-e`` value that Ansible would split at a word such as ``-Dname=value``
+        is refused. Quote it.
       bugfixes:
       - A backup that lacks JARs gets a warning and the result ``missing_jars``. Keepers
         and ``uninstall`` add the JARs to states of 0.4.0. Backups and bundles survive
@@ -252,16 +256,14 @@ releases:
       - deploy - finds JARs in a multi-module Maven project, and announces an outage.
         ``aether_deploy_allow`` turns a predicted failure into a warning.
       - preflight - warns of a systemd older than 247. Amazon Linux gets Corretto.
+      - Messages state each cause once, with the affected members or slices. A membership
+        change ends with what changed and what is left to do.
+      - '``status`` reports a full data disk. ``aether_plan_info`` returns ``plan.remaining``.'
       release_summary: Graceful rolling changes behind a load balancer, OS patching
         with ``rolling_reboot``, and safer backups. Support of Aether 1.0.0-rc4 is
         a preview that has run only on simulated nodes.
     fragments:
     - 0.6.0.yml
-    modules:
-    - description: Private \- read and write JARs, notes and saved states on a member's
-        host
-      name: _aether_disk
-      namespace: ''
     objects:
       role:
       - description: Patch and reboot a host whose node is stopped

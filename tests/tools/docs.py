@@ -28,6 +28,7 @@ SETTINGS = {
     "myst_heading_anchors": 3, "nitpicky": True, "nitpick_ignore": [("envvar", n) for n in ("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "ANSIBLE_SHOW_CUSTOM_STATS")], "smartquotes": False, "highlight_language": "none", "myst_enable_extensions": ["colon_fence"], "html_css_files": ["site.css"], "html_static_path": ["_static"],
 }
 CSS = """@media (max-width: 30em) { h1 { font-size: 1.9rem; } }
+.sidebar-brand-text { font-size: 1.2rem; }
 table.docutils td { vertical-align: top; }
 table.docutils td pre { white-space: pre-wrap; }
 table.docutils td:first-child code { overflow-wrap: anywhere; }

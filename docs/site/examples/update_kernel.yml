@@ -15,10 +15,15 @@
   roles:
     - role: pragmatica.aether.aether_lock
   tasks:
-    - name: Refuse Aether 1.0.0-rc4, where a drain cannot be undone
+    - name: Read the cluster's status
       pragmatica.aether.aether_info:
       register: cluster
-      failed_when: cluster is failed or cluster.api == 'rc4'
+
+    - name: Refuse Aether 1.0.0-rc4
+      ansible.builtin.assert:
+        that: cluster.api != 'rc4'
+        fail_msg: A drain cannot be undone on 1.0.0-rc4. Use full_restart -e aether_reboot=always.
+        quiet: true
 
     - name: Update the packages
       ansible.builtin.apt:
