@@ -16,6 +16,7 @@ from functools import partial
 
 import pytest
 from lab import ROOT, Lab
+from lab_rc4 import Rc4Lab
 
 RELEASE = "d242e35"
 THREE = ["n1", "n2", "n3"]
@@ -27,9 +28,9 @@ def proxies(name):
     return {variable: "http://%s:3128" % name for variable in ("HTTP_PROXY", "HTTPS_PROXY")}
 
 
-def former_release(collections):
+def former_release(collections, release=RELEASE):
     """Put it into this folder. Returns the environment in which plays use it."""
-    packed = subprocess.run(["git", "archive", RELEASE], cwd=ROOT, check=True, capture_output=True)
+    packed = subprocess.run(["git", "archive", release], cwd=ROOT, check=True, capture_output=True)
     with tarfile.open(fileobj=io.BytesIO(packed.stdout)) as archive:
         archive.extractall(collections / "ansible_collections/pragmatica/aether", filter="data")
     return {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
@@ -86,3 +87,26 @@ def test_new_values_replace_those_of_the_former_release(lab):
         )
         assert OPTION in process(lab, host, "cmdline")
     assert all(lab.has_state(host) for host in THREE)
+
+
+def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
+    four = [*THREE, "n4"]
+    with Rc4Lab("t-previous", four, tmp_path, 0.2) as lab:
+        lab.jar, lab.variables["aether_cluster_secret"] = lab.april, ""
+        for host in four:
+            lab.switch(host, artifacts="none")  # so slices need the JARs on the disks
+        lab.more = former_release(tmp_path / "collections", "f20a7b23")
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+
+        lab.more, before = {}, [lab.started(host) for host in THREE]
+        shown = lab.play("status", THREE).text
+        assert "3 of 3 healthy" in shown and "Needs attention" not in shown, shown
+        lab.play("site", THREE)
+        assert [lab.started(host) for host in THREE] == before
+        with lab.witness() as witness:
+            lab.play("add_node", four, aether_allow_even=True)
+        lab.judge(witness)
+        assert lab.lists() == dict.fromkeys(four, four) and lab.serves(four)
+        lab.wait(partial(saves, lab, "n4"), "the new keeper to save the state")

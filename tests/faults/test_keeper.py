@@ -85,4 +85,4 @@ def test_the_states_can_be_on_another_disk(lab):
             assert '"run": "' in lab.pool.exec(host, "sh", "-c", "sleep 2; curl -s http://127.0.0.1:9186/").stdout
     finally:
         for host in THREE:
-            lab.pool.exec(host, "sh", "-c", REMOVE + " /data", check=False)
+            lab.pool.exec(host, "sh", "-c", REMOVE + " /data /etc/aether-keeper", check=False)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import pytest
 from habits import GROUP, USER, habits, keeps
 from lab import Lab
+from test_former_release import saves
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 
@@ -38,8 +39,18 @@ def test_site(lab):
 @pytest.mark.fault("known beforehand", "the inventory names no JAR, and new hosts have none")
 def test_new_hosts_without_a_release(lab):
     if not lab.runs("n1"):  # another process has run test_site
-        lab.play("site", THREE)
+        lab.form(THREE)
     before = {host: lab.started(host) for host in THREE}
     result = lab.play("add_node", FIVE, ok=False, aether_jar="")
     assert "No Aether version is installed here" in result.text
     assert {host: lab.started(host) for host in THREE} == before
+
+
+def test_add_node(lab):
+    if not lab.runs("n1"):
+        lab.form(THREE)
+    with lab.witness() as witness:
+        assert "5 of 5 healthy" in lab.play("add_node", FIVE).text
+    lab.judge(witness)
+    assert lab.lists() == dict.fromkeys(FIVE, FIVE) and lab.active("n5") == 5
+    lab.wait(lambda: all(saves(lab, host) for host in FIVE), "every keeper to save the state")

@@ -24,7 +24,8 @@ from pathlib import Path
 from typing import Iterator
 
 CACHE = Path(os.environ.get("AETHER_SANDBOX_CACHE") or Path.home() / ".cache" / "aether-sandbox")
-SUITE = "trixie"  # the first Debian with a JDK 25
+SUITE = os.environ.get("AETHER_SANDBOX_SUITE") or "trixie"  # the first Debian with a JDK 25
+JDK = os.environ.get("AETHER_SANDBOX_JDK", "")  # a folder to copy, for a suite without the package
 KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 # What must be there, and the Debian package that brings it.
@@ -41,9 +42,9 @@ PACKAGES = {
 }
 INCLUDE = (
     "systemd,systemd-sysv,dbus,openssh-server,python3,python3-apt,iproute2,iputils-ping,nftables,procps,sudo,curl,"
-    "ca-certificates,kmod,openjdk-25-jdk-headless,python3-cryptography,"  # the last for simulated nodes with TLS
+    "ca-certificates,kmod,%spython3-cryptography,"  # the last for simulated nodes with TLS
     "python3-httpx"  # for the keepers
-)
+) % ("" if JDK else "openjdk-25-jdk-headless,")
 # Units that make no sense without hardware, or cost time at boot.
 MASKED = """
 console-getty.service getty.target getty@tty1.service
@@ -135,7 +136,7 @@ def ensure_packages() -> None:
 
 def rootfs() -> Path:
     """Its name changes with what goes into it, so that nobody runs on one that lacks something."""
-    return CACHE / ("rootfs-%s-%s" % (SUITE, hashlib.sha256(repr((INCLUDE, MASKED, SETTINGS)).encode()).hexdigest()[:8]))
+    return CACHE / ("rootfs-%s-%s" % (SUITE, hashlib.sha256(repr((INCLUDE + JDK, MASKED, SETTINGS)).encode()).hexdigest()[:8]))
 
 
 def ssh_key() -> Path:
@@ -152,6 +153,8 @@ def build(force: bool = False) -> Path:
 
     Raises SandboxError when hosts run on the root that would be replaced, or when it cannot be built.
     """
+    if JDK and not Path(JDK, "bin/javac").exists():
+        raise SandboxError("%s has no bin/javac; set AETHER_SANDBOX_JDK to a JDK 25." % JDK)
     ensure_machine()
     with locked(CACHE / "lock"):
         root = rootfs()
@@ -165,6 +168,8 @@ def build(force: bool = False) -> Path:
         part = CACHE / "rootfs.part"
         shutil.rmtree(part, ignore_errors=True)
         _mmdebstrap(part, key)
+        if JDK:
+            shutil.copytree(JDK, part / "opt/jdk", symlinks=True)
         (part / ".complete").touch()
         shutil.rmtree(root, ignore_errors=True)
         part.rename(root)
@@ -259,7 +264,7 @@ def link(path: Path, target: str) -> None:
 def javac(source: Path, output: Path) -> None:
     """Compile every ``*.java`` of one folder into another with the hosts' own JDK, so that this machine needs none."""
     root = build()
-    script = 'mount --bind "$1" "$2/mnt" && mount -t proc proc "$2/proc" && exec chroot "$2" sh -c "javac --release 25 -d /mnt/classes /mnt/source/*.java"'
+    script = 'mount --bind "$1" "$2/mnt" && mount -t proc proc "$2/proc" && exec chroot "$2" sh -c "PATH=/opt/jdk/bin:/usr/bin javac --release 25 -d /mnt/classes /mnt/source/*.java"'
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         shutil.copytree(source, folder / "source")

@@ -22,7 +22,11 @@ GATES = ROOT / ".dev" / "gates"
 # Each core with the oldest Python it supports and the newest it supports of those that are to be had. 2.20 and
 # 2.21 support 3.14, and 2.22 supports 3.14 and 3.15, which are not: whoever has them puts them here.
 CORES = {
-    "2.18": ("2.18.0", "3.11", "3.13"), "2.20": ("2.20.0", "3.12", "3.13"), "2.21": ("2.21.0", "3.12", "3.13"), "2.22": ("2.22.0", "3.13", "3.13"),
+    "2.18": ("2.18.0", "3.11", "3.13"),
+    "2.19": ("2.19.0", "3.11", "3.13"),
+    "2.20": ("2.20.0", "3.12", "3.13"),
+    "2.21": ("2.21.0", "3.12", "3.13"),
+    "2.22": ("2.22.0", "3.13", "3.13"),
 }
 # Of one library ansible-test wants a commit from elsewhere; the release of that name does as well.
 FROM_ELSEWHERE = re.compile(r"^([\w-]+) @ https:\S+", re.M)

@@ -72,7 +72,7 @@ PARTS = (
         ("pytest", "tests/scenarios", "tests/faults", *TWO_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
     ),
     Part(
-        "ecosystem", "what a collection passes on its way to others: four cores, ansible-test, the importer, the site of its documentation, and every example",
+        "ecosystem", "what a collection passes on its way to others: each core, ansible-test, the importer, the site of its documentation, and every example",
         ("pytest", "tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME), always=False,
     ),
 )
