@@ -21,8 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
-    hosts,
     node,
+    plan_checks,
     quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
@@ -138,4 +138,4 @@ def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, tro
     monkeypatch.setattr(v1, "schemas", silent)
     with Session(parameters(node, endpoints=three.endpoint_list())) as session:
         session.observe()
-        assert [finding.code for finding in hosts.migrating(session)] == codes
+        assert [finding.code for finding in plan_checks.migrating(session)] == codes
