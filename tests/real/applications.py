@@ -172,7 +172,7 @@ def apart_after_a_power_cut(cluster: Cluster) -> None:
 
 
 def corrected_first_release(cluster: Cluster) -> None:
-    """a first release cannot start, the next one runs; ten minutes later it is the only one"""
+    """a first deployment cannot start, the next one runs; ten minutes later it is the only one"""
     cluster.prepare(3, with_state=False)
     cluster.play_first("keeper", cluster.members, *KEEPERS)
     bad = next_version(cluster.slice, cluster.lab.folder / "bad.jar", CANNOT_START)

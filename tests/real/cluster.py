@@ -241,7 +241,7 @@ class Cluster:
         self.judged(what, "; ".join(faults) or "well", time.monotonic() - began)
 
     def judged(self, what: str, ended: str, seconds: float) -> None:
-        """Report a time that is not that of a play. Raises ScenarioFailed unless it ended well."""
+        """Report a time that is not that of a play. Raises ScenarioFailed unless it succeeded."""
         record = dict(dict.fromkeys(MEASURED), what=what, ended=ended, seconds=round(seconds, 1))
         self.settings.report(record)
         if ended != "well":

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The main job from a controller that reaches only the ssh of a jump host."""
+"""The main job from a controller that reaches only the ssh of a bastion."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from gate import SAID, behind_a_gate
 from release import next_version, release_well
 from upgrade import build
 
-WHERE = " behind a jump host"
+WHERE = " behind a bastion"
 
 
 def behind_a_jump_host(cluster: Cluster) -> None:
-    """form, release, grow and upgrade from a controller that reaches only the ssh of a jump host"""
+    """form, release, grow and upgrade from a controller that reaches only the ssh of a bastion"""
     lab, first, former = cluster.lab, cluster.lab.jar, cluster.slice
     cluster.wipe()
     earlier = len(lab.results)

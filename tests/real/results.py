@@ -19,14 +19,14 @@ HEAD = """# The plays on the real product
 
 Written by `bin/test real`, which runs the collection's plays on sandbox hosts with a real
 `aether-node.jar`. All hosts share two cores, so the seconds are an upper limit. A series replaces
-the one before it, for the same release, play and conditions.
+the one before it, for the same Aether version, play and conditions.
 
 **1.0.0-rc4 has no line: its plays are built from its sources, not yet run on a real node.**
 The play `rehearse` tries its JAR in minutes.
 
-* *release*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
+* *Aether version*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
 * *at a company*: with keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.
-* *ended well*: the play succeeded. Every member has the right peer list, the blueprint, the
+* *succeeded*: the play ended without an error. Every member has the right peer list, the blueprint, the
   threshold and the artifact that were there before, and runs the slices that it shows.
 * *seconds*: of the play. Without a play, those until the cluster is whole again.
 * *failed requests*: of all runs together. A client sent 10 requests a second through
@@ -34,14 +34,14 @@ The play `rehearse` tries its JAR in minutes.
   `pricing-engine`, whose slices call each other, they are POSTs.
 * Rows whose play ends in *pricing-engine* are the scenarios `graceful-...`. They have keepers, and
   `aether_graceful: true` unless their conditions say otherwise. Then a run with more than 2 failed
-  requests for each member that stops has not ended well.
+  requests for each member that stops has not succeeded.
 * *with retries*: these rows had a client that sent 20 requests a second and tried every member.
   **It hides most failures.** In brackets: requests that one member failed and another one answered.
 * *outage*: the failed requests of an average run, as seconds. A dash: no client asked.
 
 `.dev/real/results.jsonl` has each run, also with its starts out of sync and its longest gap in writes.
 
-| release | play | conditions | ended well | seconds: median, slowest | outage | failed requests | date |
+| Aether version | play | conditions | succeeded | seconds: median, slowest | outage | failed requests | date |
 |---|---|---|---|---|---|---|---|
 """
 

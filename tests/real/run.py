@@ -174,7 +174,7 @@ def main(arguments: List[str]) -> int:
                         cluster.members = {}
                     print("    FAILED: %s" % failure, flush=True)
     count = options.runs * len(chosen)
-    print("\n%d of %d scenarios ended well; see %s" % (count - failed, count, options.table))
+    print("\n%d of %d scenarios succeeded; see %s" % (count - failed, count, options.table))
     return 1 if failed else 0
 
 

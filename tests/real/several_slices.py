@@ -38,7 +38,7 @@ def first_release(cluster: Cluster) -> None:
     start_empty(cluster)
     with busy_processors():
         for what in ("on nodes that have just started", "after `undeploy`"):
-            deploy(cluster, application, "first release, " + what, FIRST_WITHIN)
+            deploy(cluster, application, "first deployment, " + what, FIRST_WITHIN)
             undeploy(cluster, application)
 
 
@@ -46,7 +46,7 @@ def new_versions(cluster: Cluster) -> None:
     """a new version of an application while a client asks; then one of its slices cannot start"""
     first = chosen(cluster)
     cluster.prepare(3, with_state=False)
-    deploy(cluster, first, "first release")
+    deploy(cluster, first, "first deployment")
     second = first.version(2, cluster.lab.folder)
     deploy(cluster, second, "a new version")
     bad = first.version(3, cluster.lab.folder, broken=list(first.slices)[-1])
