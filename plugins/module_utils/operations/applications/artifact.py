@@ -30,21 +30,21 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``refused``, ``write_failed``, ``not_stored``,
     ``jar_disk``, ``no_member_answers``, ``cannot``.
     """
-    name, data = as_node_writes(params["artifact"]), _read_jar(params)
+    name, (sha1, size) = as_node_writes(params["artifact"]), _inspect_jar(params)
     lack = "has no repository. Put the JAR where the nodes look for it."
     session.require(session.dialect.CAN_STORE, lack)
     look = session.look()
-    jars, sha1 = Jars(session, look, params["timeout"]), sha1_of(data)
+    jars = Jars(session, look, params["timeout"])
     known = set(jars.checksums([name])[name].values())
     others = sorted(known - {"", sha1})
     before = (others or sorted(known))[0] or None
-    refusals = jars.refusals(name, len(data))
+    refusals = jars.refusals(name, size)
     # A later task that reaches the hosts copies it from the cluster's repository.
     late = " ".join(finding.sentence for finding in refusals if finding.code == "jar_disk")
 
     def result(text: str, after: str | None) -> Data:
         is_deployed = name in look.witness.targets
-        about = {"artifact": name, "sha1": after, "size": len(data), "deployed": is_deployed}
+        about = {"artifact": name, "sha1": after, "size": size, "deployed": is_deployed}
         diff = {"before": {name: before}, "after": {name: after}}
         return common_result(session, look, msg=text, artifact=about, diff=diff, not_on_disks=late)
 
@@ -66,20 +66,20 @@ def run(params: Options, session: Session) -> Data:
             raise refused(found, sha1=before)
         jars.store(name, Path(params["src"]))
     verb = "would be put into the repository" if session.check_mode else "is in the repository now"
-    return result("%s %s (%d bytes)." % (name, verb, len(data)), sha1)
+    return result("%s %s (%d bytes)." % (name, verb, size), sha1)
 
 
-def _read_jar(params: Options) -> bytes:
-    """Raises AetherError with everything that is wrong with the options."""
-    path, data = params["src"], b""
+def _inspect_jar(params: Options) -> tuple[str, int]:
+    """(SHA-1, size). Raises AetherError with everything that is wrong with the options."""
+    path, sha1, size = params["src"], "", 0
     findings = coordinate_findings(params["artifact"], "artifact")
     try:
-        data = Path(path).read_bytes()
+        sha1, size = sha1_of(Path(path)), Path(path).stat().st_size
         if not zipfile.is_zipfile(path):
-            findings.append("The file '%s' is not a complete JAR (%d bytes)." % (path, len(data)))
+            findings.append("The file '%s' is not a complete JAR (%d bytes)." % (path, size))
     except OSError as error:
         text = "The JAR '%s' cannot be read where the task runs (%s)."
         findings.append(text % (path, error.strerror))
     if findings:
         raise bad_input(findings)
-    return data
+    return sha1, size

@@ -163,19 +163,19 @@ class Release(Change):
         running = self.seen.targets
         for artifact, known in self.jars.checksums(wanted).items():
             path = self.files.get(artifact)
-            data = path.read_bytes() if path else self.jars.read(artifact)
-            if data:
-                self.manifests.append(read_slice(data))
+            jar = path or self.jars.read(artifact)
+            if jar:
+                self.manifests.append(read_slice(jar))
             elif artifact not in running:
                 self._refuse_missing(artifact, "Build it, or name its folder in aether_jars.")
-            if not path or not data or set(known.values()) == {sha1_of(data)}:
+            if not path or set(known.values()) == {sha1_of(path)}:
                 continue
             there = self.jars.read(artifact) if artifact in running else b""
             if not there:  # it may run, and be lost
                 self.copies[artifact] = path
-                self.refusals += self.jars.refusals(artifact, len(data))
-                self.refusals += self.jars.not_taken(artifact, sha1_of(data), known)
-            elif not is_same_code(data, there):
+                self.refusals += self.jars.refusals(artifact, path.stat().st_size)
+                self.refusals += self.jars.not_taken(artifact, sha1_of(path), known)
+            elif not is_same_code(path, there):
                 text = (
                     "%s runs with other code than its JAR in %s has, and a running slice never"
                     " loads it again. Build it with a new version, and name that in the blueprint."
