@@ -161,7 +161,7 @@ def has_returned(action: Any, host: str, variables: Rendered) -> bool:
     try:
         path = str(variables.get("aether_lock_path", "/run/aether.lock"))
         options = {"state": "freed", "path": path, "run": name_of(os.getpid())}
-        result = other_host(action, host, variables).run("pragmatica.aether.aether_lock", options)
+        result = other_host(action, variables).run("pragmatica.aether.aether_lock", options)
         return not result.get("failed")
     except (AnsibleError, OSError):
         return False

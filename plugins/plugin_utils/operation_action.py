@@ -33,8 +33,8 @@ from ..module_utils.api.redaction import HIDDEN, replaced
 from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.run_operation import failure, needs_cluster, run_operation
-from .ansible_compat.connections import delegate, environment_of, runs_on_host, use_pipelining
-from .ansible_compat.remote_host import RemoteHost
+from .ansible_compat.connections import environment_of, runs_on_host, variables_to_connect
+from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
 from .core_version import too_old
@@ -81,12 +81,11 @@ class OperationAction(ActionBase):
         if state == "restored":
             arguments["path"] = self._state_here(arguments.get("path"))
         here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
-        there = partial(self._run_via, via, name, arguments, inventory, task_vars)
-        if is_sent:
-            is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
-            is_via = via and not is_member
-            outcome = there() if is_via else self._run_on_host(name, arguments, task_vars)
-        elif via and self._belongs_there(via, name, arguments, inventory):
+        there = partial(self._run_via, via, name, arguments, inventory)
+        is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
+        if is_sent and (is_member or not via):
+            outcome = self._run_on_host(RemoteHost(self, task_vars), name, arguments)
+        elif via and (is_sent or self._belongs_there(via, name, arguments, inventory)):
             outcome = there()
         elif via and lacks_files(name, arguments, self._is_here):
             outcome = there()
@@ -159,18 +158,12 @@ class OperationAction(ActionBase):
         endpoints = [member["endpoint"] for member in found if member["id"] in asked]
         return {"endpoints": endpoints, "members": ids}
 
-    def _run_on_host(self, name: str, arguments: Data, task_vars: Any) -> Data:
+    def _run_on_host(self, host: RemoteHost, name: str, arguments: Data) -> Data:
         """Run the module there. The JARs that it names get to the disks of all hosts."""
-        use_pipelining(self)
-
-        def run() -> Data:
-            wrap = bool(self._task.async_val)
-            done = self._execute_module(module_args=arguments, task_vars=task_vars, wrap_async=wrap)
-            return dict(done)
-
+        run = partial(host.run_task, self, "pragmatica.aether.aether_" + name, arguments)
         if self._disks is None or not moves_jars(name, arguments):
             return run()
-        jars = CarriedJars(self._disks, RemoteHost(self, task_vars), self._task.check_mode)
+        jars = CarriedJars(self._disks, host, self._task.check_mode)
         try:
             if name == "state" and arguments.get("state", "restored") == "restored":
                 jars.of_state(str(arguments.get("path")))
@@ -253,11 +246,11 @@ class OperationAction(ActionBase):
             return True
         return name == "drain" and has_notes_there(self, inventory, via, arguments)
 
-    def _run_via(
-        self, via: str, name: str, arguments: Data, inventory: Inventory, task_vars: Any
-    ) -> Data:
-        delegated = delegate(self, via, inventory.variables_of(via))
-        return self._run_on_host(name, arguments, {**task_vars, **delegated})
+    def _run_via(self, via: str, name: str, arguments: Data, inventory: Inventory) -> Data:
+        host = other_host(self, variables_to_connect(self, inventory, via), as_root=False)
+        outcome = self._run_on_host(host, name, arguments)
+        outcome.pop("ansible_facts", None)  # its Python is not that of the task's host
+        return outcome
 
     def _state_here(self, path: Any) -> Any:
         """The path, or that of the copy that a job has left on the hosts under this name."""

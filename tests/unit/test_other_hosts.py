@@ -6,8 +6,6 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 import ansible.template
 import pytest
 from ansible.inventory.manager import InventoryManager
@@ -17,7 +15,8 @@ from ansible.playbook.task import Task
 from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import (
-    delegate,
+    connect,
+    variables_to_connect,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
@@ -42,9 +41,8 @@ def via(options, remote_user=None):
     action = OperationAction(task, None, PlayContext(), loader, None)
     groups = manager.get_groups_dict()
     task_vars = {"hostvars": hostvars, "groups": groups, "inventory_hostname": "localhost"}
-    given = delegate(action, "n1", Inventory(task_vars, lambda value: value).variables_of("n1"))
-    assert action._connection.transport == "ssh"
-    return SimpleNamespace(get=action._connection.get_option, delegated=given, task=action._task)
+    inventory = Inventory(task_vars, lambda value: value)
+    return connect(action, variables_to_connect(action, inventory, "n1"))
 
 
 @pytest.mark.parametrize(
@@ -57,6 +55,6 @@ def via(options, remote_user=None):
 )
 def test_aether_via_signs_in_as_the_same_user_as_every_task(options, remote_user, user):
     found = via({**options, "ansible_host": "10.0.0.11"}, remote_user)
-    assert found.get("remote_user") == user
-    assert found.get("host") == "10.0.0.11"
-    assert found.task.delegate_to == "n1" and "n1" in found.delegated["ansible_delegated_vars"]
+    assert found.get_option("remote_user") == user
+    assert found.get_option("host") == "10.0.0.11"
+    assert found.transport == "ssh"

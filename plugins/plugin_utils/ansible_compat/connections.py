@@ -57,8 +57,8 @@ def kind_of(variables: Mapping[str, Any]) -> str:
     return "ssh" if kind == "smart" else str(kind)
 
 
-def connect(action: Any, host: str, variables: Mapping[str, Any]) -> Any:
-    """A connection to ``host``, as the user of the task. ``variables``: those of that host."""
+def connect(action: Any, variables: Mapping[str, Any]) -> Any:
+    """A connection to the host with these variables, as the user of the task."""
     connection = connection_loader.get(
         kind_of(variables),
         action._play_context.copy(),
@@ -109,17 +109,6 @@ def ssh_command(connection: Any, script: str = "") -> list[bytes]:
     program, command = connection.get_option("ssh_executable"), "/bin/sh -c " + shlex.quote(script)
     words = ("-T", connection.host, command) if script else ("-G", connection.host)
     return list(connection._build_command(program, "ssh", *words))
-
-
-def delegate(action: Any, host: str, variables: Mapping[str, Any]) -> dict[str, Any]:
-    """Let ``action`` run its module on ``host``, as ``delegate_to`` does.
-
-    Returns what the variables of the task need for that.
-    """
-    action._connection = connect(action, host, variables)
-    action._task = action._task.copy()
-    action._task.delegate_to = host
-    return {"ansible_delegated_vars": {host: variables}}
 
 
 def runs_on_host(action: Any) -> bool:

@@ -24,7 +24,7 @@ from ansible.plugins import loader as plugin_loaders
 from ansible.plugins.action import ActionBase
 
 from ...module_utils.basics.errors import Data
-from .connections import connect, use_become
+from .connections import connect, environment_of, use_become, use_pipelining
 from .variables import Rendered
 
 _building = threading.Lock()
@@ -36,12 +36,23 @@ class RemoteHost:
     def __init__(self, action: Any, task_vars: Mapping[str, Any]):
         self._action, self._task_vars = action, task_vars
 
-    def run(self, module: str, arguments: Mapping[str, Any]) -> Data:
+    def run(self, module: str, arguments: Mapping[str, Any], is_async: bool = False) -> Data:
         """The result of a module."""
         with self._cleaning_up():  # without pipelining, the module is a file there
-            return dict(
-                self._action._execute_module(module, dict(arguments), task_vars=self._task_vars)
+            result = self._action._execute_module(
+                module, dict(arguments), task_vars=self._task_vars, wrap_async=is_async
             )
+        return dict(result)
+
+    def run_task(self, action: Any, module: str, arguments: Mapping[str, Any]) -> Data:
+        """As ``run``, with the keywords of the task of ``action``. Arguments may have secrets."""
+        use_pipelining(self._action)
+        task = self._action._task
+        if action is not self._action:
+            task.environment = [environment_of(action)]
+            for keyword in ("check_mode", "diff", "no_log", "async_val"):
+                setattr(task, keyword, getattr(action._task, keyword))
+        return self.run(module, arguments, bool(task.async_val))
 
     @contextmanager
     def without_log(self) -> Iterator[None]:
@@ -83,12 +94,12 @@ class RemoteHost:
                 shell.tmpdir = None
 
 
-def other_host(action: Any, host: str, variables: Rendered, as_root: bool = True) -> RemoteHost:
+def other_host(action: Any, variables: Rendered, as_root: bool = True) -> RemoteHost:
     """Any host of the inventory. Each may then be used by a thread of its own.
 
-    Its modules get neither the check mode, nor ``async``, nor the environment of the task.
+    With ``run``, modules get neither the check mode, nor ``async``, nor the environment of the task.
     """
-    connection = connect(action, host, variables)
+    connection = connect(action, variables)
     if as_root and boolean(variables.get("ansible_become", True), strict=False):
         use_become(action, connection, variables)
     task = Task()

@@ -142,7 +142,7 @@ class HostDisks:
         if why and kind_of(variables) in LOCAL:
             self._silent[node] = why
         else:
-            self._connected[node] = other_host(self._action, self._hosts[node], variables)
+            self._connected[node] = other_host(self._action, variables)
 
 
 def ask(host: RemoteHost, disk: Disk, request: str, **arguments: Any) -> Any:

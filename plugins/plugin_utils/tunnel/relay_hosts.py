@@ -110,7 +110,7 @@ class RelayHosts:
         python = str(given or C.config.get_config_value("INTERPRETER_PYTHON"))
         pythons = C.config.get_config_value("INTERPRETER_PYTHON_FALLBACK")
         script = script_for(pythons if python.startswith("auto") else [python])
-        return connect(self._action, host, variables), script
+        return connect(self._action, variables), script
 
 
 def _raise(error: Exception) -> list[str]:

@@ -56,7 +56,7 @@ def has_notes_there(action: Any, inventory: Inventory, host: str, arguments: Dat
     if kind_of(variables) not in SSH:
         return False
     try:
-        there = other_host(action, host, variables, as_root=False)
+        there = other_host(action, variables, as_root=False)
         return bool(ask(there, NO_NODE, "has_intents", folder=arguments.get("intent_path")))
     except (AnsibleError, OSError):  # the task says that itself
         return False
