@@ -88,8 +88,7 @@ def _send(host: RemoteHost, jar: Path, rehearsal: Rehearsal) -> Data:
     with host.temporary_folder() as folder:
         source = os.path.join(folder, "node.jar")
         host.put(jar, source)
-        command = {"argv": rehearsal.holding(), "expand_argument_vars": False}
-        held = host.run("ansible.builtin.command", command)
+        held = host.run("ansible.builtin.command", {"argv": rehearsal.holding()})
         if held.get("failed"):
             return held
         target = rehearsal.folder + "/current/aether-node.jar"

@@ -89,6 +89,7 @@ path:
   type: str
 """
 
+import fcntl
 import grp
 import json
 import os
@@ -133,7 +134,9 @@ def on_this_host(module: Any, node: Data) -> Data:
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC)
     folder = Path(module.params["folder"])
-    (folder / "user").write_text(str(os.getpid()))  # the folder ends with this process
+    # The unit of the folder waits for this lock, so the folder ends with this process.
+    fcntl.flock(os.open(folder / "user", os.O_CREAT, 0o600), fcntl.LOCK_EX)
+    module.run_command(["systemctl", "stop", "--no-block", folder.name])
     end_with_reader()
     os.umask(0o022)  # the node's user has to enter the folders
     name = module.params["service"] = folder.name + "-nodes"

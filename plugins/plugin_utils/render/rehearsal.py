@@ -17,14 +17,6 @@ USER = "nobody"  # a new host has no user for Aether
 QUICK = "-XX:TieredStopAtLevel=1"  # the nodes live too briefly to gain by more compiling
 # The nodes have a network of their own, in which every port is free.
 FIRST_PORTS = {"cluster": FIRST_PORT, "management": 22000, "app_http": 23000}
-# The unit holds the folder until the module ends that writes the file "user". Without such a
-# module, as after a kill, it ends after 2 minutes.
-HOLD = """\
-for unused in $(seq 600); do
-    if [ -s user ]; then exec tail --pid="$(cat user)" --sleep-interval=0.2 -f /dev/null; fi
-    sleep 0.2
-done
-"""
 
 
 class Rehearsal:
@@ -37,12 +29,15 @@ class Rehearsal:
         self.api_key, self.secret = token_hex(16), token_hex(24)
 
     def holding(self) -> list[str]:
-        """The command that starts the unit, which makes the folder."""
+        """The command that starts the unit, which makes the folder.
+
+        It stops after 2 minutes, but not while the module has locked the file "user".
+        """
         return [
             *("systemd-run", "--quiet", "--collect", "--service-type=exec", "--unit=" + self.name),
             "--property=RuntimeDirectory=%s %s/current" % (self.name, self.name),
-            "--property=WorkingDirectory=" + self.folder,
-            *("/bin/sh", "-c", HOLD.replace("$", "$$")),
+            "--property=ExecStop=flock %s/user true" % self.folder,
+            *("--property=TimeoutStopSec=1h", "--property=UMask=0077", "sleep", "120"),
         ]
 
     def options(self) -> Data:
