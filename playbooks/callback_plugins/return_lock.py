@@ -16,8 +16,8 @@ import signal
 import sys
 import threading
 import time
-import traceback
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -57,18 +57,27 @@ class CallbackModule(TaskResults):
     CALLBACK_NAME = "return_lock"
     _context: Any = None
     _task: Any = None  # the last one about the lock
+    _end_run: Any = None  # Ansible's handler of Ctrl-C
+    _is_forking = False
 
     def __init__(self) -> None:
         super().__init__()
         self._process = os.getpid()
         atexit.register(self._return, pause=1.0)
+        os.register_at_fork(
+            before=partial(setattr, self, "_is_forking", True),
+            after_in_parent=partial(setattr, self, "_is_forking", False),
+            after_in_child=self._watch_worker,
+        )
+
+    def _catch_signals(self) -> None:
+        """Only a run with a lock needs that."""
         interrupt = signal.getsignal(signal.SIGINT)
         self._end_run = interrupt if callable(interrupt) else signal.default_int_handler
         for number in SIGNALS:
             if signal.getsignal(number) != signal.SIG_IGN:  # as with nohup
                 signal.signal(number, self._interrupt)
         sys.unraisablehook = self._dropped
-        os.register_at_fork(after_in_child=self._watch_worker)
 
     def _watch_worker(self) -> None:
         """After SIGKILL, the tasks of other collections would go on, too."""
@@ -79,8 +88,7 @@ class CallbackModule(TaskResults):
         """Each signal ends the run as Ctrl-C does. By default, the process would end at once."""
         if os.getpid() != self._process:  # a worker, which has inherited this
             os._exit(1)
-        # While the process forks, Ansible could hang.
-        if all(caller.f_code.co_name != "_launch" for caller, _line in traceback.walk_stack(frame)):
+        if not self._is_forking:  # else Ansible could hang
             with suppress(ValueError):  # Ansible has closed a worker, and not replaced it yet
                 self._end_run(signal.SIGINT, frame)
         self._interrupt_later()
@@ -101,6 +109,8 @@ class CallbackModule(TaskResults):
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         if task.action.endswith("aether_lock"):
             self._task = task
+            if self._end_run is None:
+                self._catch_signals()
 
     def v2_runner_on_skipped(self, result: Any) -> None:
         """Check mode takes no lock, and neither does a run with ``aether_lock: false``."""
@@ -145,7 +155,7 @@ class CallbackModule(TaskResults):
         deadline = time.monotonic() + PATIENCE
 
         def ask(host: str) -> bool:
-            return has_returned(action, host, variables[host])
+            return has_returned(action, variables[host])
 
         try:  # a host that has died may hang for minutes
             returned = ask_at_once(ask, hosts, PATIENCE)
@@ -156,7 +166,7 @@ class CallbackModule(TaskResults):
             self._warn(LEFT % ", ".join(left))
 
 
-def has_returned(action: Any, host: str, variables: Rendered) -> bool:
+def has_returned(action: Any, variables: Rendered) -> bool:
     """Whether the host does not have the lock of this run any more."""
     try:
         path = str(variables.get("aether_lock_path", "/run/aether.lock"))

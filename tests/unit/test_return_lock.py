@@ -71,11 +71,35 @@ def lock(path, run):
 def signals(monkeypatch):
     """Puts back what the callback replaces."""
     monkeypatch.setattr(sys, "unraisablehook", sys.unraisablehook)
+    monkeypatch.setattr("atexit.register", lambda *_given, **_named: None)
     monkeypatch.setattr(os, "register_at_fork", lambda **_hooks: None)
     former = {number: signal.getsignal(number) for number in SIGNALS}
     yield
     for number, known in former.items():
         signal.signal(number, known)
+
+
+def take_lock(callback):
+    callback.v2_playbook_on_task_start(SimpleNamespace(action="aether_lock"), False)
+
+
+@pytest.mark.usefixtures("signals")
+def test_a_run_without_a_lock_keeps_its_signal_handlers(callback):
+    before = [*map(signal.getsignal, SIGNALS), sys.unraisablehook]
+    callback.CallbackModule().v2_playbook_on_task_start(SimpleNamespace(action="ping"), False)
+    assert [*map(signal.getsignal, SIGNALS), sys.unraisablehook] == before
+
+
+@pytest.mark.usefixtures("signals")
+def test_a_signal_during_a_fork_ends_the_run_after_it(callback, monkeypatch):
+    hooks = {}
+    monkeypatch.setattr(os, "register_at_fork", hooks.update)
+    take_lock(callback.CallbackModule())
+    hooks["before"]()
+    signal.raise_signal(signal.SIGTERM)
+    with pytest.raises(KeyboardInterrupt):
+        hooks["after_in_parent"]()
+        time.sleep(5)
 
 
 @pytest.mark.usefixtures("signals")
@@ -90,7 +114,7 @@ def test_a_worker_that_ansible_replaces_delays_the_end_of_a_run(callback, stop):
         raise ValueError("process object is closed") if len(calls) == 1 else KeyboardInterrupt
 
     signal.signal(signal.SIGINT, handler)
-    callback.CallbackModule()
+    take_lock(callback.CallbackModule())
     with pytest.raises(KeyboardInterrupt):
         os.kill(os.getpid(), stop)
         time.sleep(5)
@@ -103,7 +127,7 @@ def test_a_signal_that_arrives_in_a_finalizer_ends_the_run(callback):
         def __del__(self):
             signal.raise_signal(signal.SIGTERM)
 
-    callback.CallbackModule()
+    take_lock(callback.CallbackModule())
     with pytest.raises(KeyboardInterrupt):
         Connection()
         time.sleep(5)
@@ -156,8 +180,8 @@ def run(callback, monkeypatch):
     made._process, made._context, made._task = os.getpid(), None, Task()
     made.asked, made.shown = [], []
     made._display = SimpleNamespace(warning=made.shown.append)
-    monkeypatch.setattr(callback, "has_returned", lambda _action, host, _: made.asked.append(host))
-    monkeypatch.setattr(callback, "rendered_in_task", lambda *_given: {})
+    monkeypatch.setattr(callback, "has_returned", lambda _action, host: made.asked.append(host))
+    monkeypatch.setattr(callback, "rendered_in_task", lambda _hostvars, host, _task: host)
     made.variables = lambda: (known, str)
     return made
 
@@ -175,7 +199,7 @@ def test_the_lock_is_returned_without_threads(callback, run, monkeypatch):
 
 def test_a_host_that_hangs_holds_up_no_other(callback, run, monkeypatch):
     hangs = threading.Event()
-    monkeypatch.setattr(callback, "has_returned", lambda _a, host, _v: host == "n2" or hangs.wait())
+    monkeypatch.setattr(callback, "has_returned", lambda _a, host: host == "n2" or hangs.wait())
     monkeypatch.setattr(callback, "PATIENCE", 0.5)
     run._return()
     hangs.set()
