@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import reduce
+from functools import partial, reduce
 from typing import Any
 
 from ...api.client import Answer, Write
@@ -55,7 +55,7 @@ from ..via_leader import (
     nobody_answers,
     write_through,
 )
-from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed
+from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed, with_retries
 from .jars import Jars, unlisted_members
 from .messages import continued, listed, outcome, refused, still_unloading
 from .races import keep_from_removal
@@ -163,14 +163,17 @@ def restore(session: Session, steps: Iterable[Mapping[str, Any]], **options: Any
 
     The product may be late to remove the other version of a blueprint, and takes this one along.
     """
+
+    def attempt(step: Mapping[str, Any], tries: int) -> None:
+        try:
+            once_more(session, timeout=RESTORED_WITHIN, is_undo=True, **options, **step)
+        except AetherError as error:
+            if tries < RESTORE_TRIES and error.kind in ("overruled", "rejected"):
+                raise TryAgain("the cluster has not kept it") from error
+            raise
+
     for step in steps:
-        for left in reversed(range(RESTORE_TRIES)):
-            try:
-                once_more(session, timeout=RESTORED_WITHIN, is_undo=True, **options, **step)
-                break
-            except AetherError as error:
-                if not left or error.kind not in ("overruled", "rejected"):
-                    raise
+        with_retries(session, partial(attempt, step))
 
 
 @dataclass
@@ -253,7 +256,7 @@ class Change:
             watch = Watch(self.session, plan, identity, self.accepts_minimum, can_go_back)
             try:
                 self.send()
-                self.wait_until_active(watch)
+                with_retries(self.session, partial(self.attempt, watch))
                 self.enough_for = watch.enough_for
             except AetherError as error:
                 if not plan.changes or error.kind in LEFT_SO:
@@ -432,29 +435,26 @@ class Change:
         self.write(dialect.delete(self.id), why)
         self.documents = [d for d in self.documents if d.id != self.id]
 
-    def wait_until_active(self, watch: Watch) -> None:
-        """Apply the blueprint again as often as ``watch`` asks for that."""
-        while True:
-            try:
-                return self.wait_for(self.plan, watch)
-            except TryAgain as reason:
-                self.session.say("apply the blueprint again: %s" % reason)
-            except Missing:
-                # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
-                self.session.say("%s has instances that do not run. Starting it again" % self.id)
-                self.delete("removes instances that do not run")
-                watch.may_start_anew = False
-            except AetherError as error:
-                # The product may be late to remove the former try, and takes this one along.
-                is_removed = error.kind == "overruled" and not error.data["shown"]
-                is_taken_along = is_removed or error.kind == "rejected"
-                if not (is_taken_along and watch.tries > 1 and watch.may_try_again):
-                    raise
-            wait_until_removed(self.session, minimums(self.plan))
+    def attempt(self, watch: Watch, tries: int) -> None:
+        """Wait until the slices are active. The first try is sent already."""
+        if tries > 1 and self.blueprint:
             self.documents = read_documents(self.session)
             watch.begin_try()
-            if self.blueprint:
-                self.apply(self.blueprint)
+            self.apply(self.blueprint)
+        try:
+            self.wait_for(self.plan, watch)
+        except Missing:
+            # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
+            self.delete("removes instances that do not run")
+            watch.may_start_anew = False
+            text = "%s has instances that do not run" % self.id
+            raise TryAgain(text, minimums(self.plan)) from None
+        except AetherError as error:
+            # The product may be late to remove the former try, and takes this one along.
+            is_removed = error.kind == "overruled" and not error.data["shown"]
+            if (is_removed or error.kind == "rejected") and tries > 1 and watch.may_try_again:
+                raise TryAgain("the cluster has not kept it", minimums(self.plan)) from error
+            raise
 
     def wait_for(self, plan: SlicePlan, watch: Watch | None = None) -> None:
         """Wait until the members show ``plan``. Raises AetherError (``not_settled``) at the end.

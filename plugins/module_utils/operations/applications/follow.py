@@ -10,8 +10,9 @@ product loses a race with itself (docs/product.md 6).
 
 from __future__ import annotations
 
+import itertools
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
@@ -43,7 +44,21 @@ class Missing(Exception):
 
 
 class TryAgain(Exception):
-    """The same blueprint, applied again, may help. The text says why."""
+    """The same blueprint, applied again, may help. ``artifacts``: its slices."""
+
+    def __init__(self, why: str, artifacts: Iterable[str] = ()):
+        super().__init__(why)
+        self.artifacts = artifacts
+
+
+def with_retries(session: Session, attempt: Callable[[int], None]) -> None:
+    """Call ``attempt`` with the number of the try, until it raises no TryAgain."""
+    for tries in itertools.count(1):
+        try:
+            return attempt(tries)
+        except TryAgain as reason:
+            session.say("apply the blueprint again: %s" % reason)
+            wait_until_removed(session, reason.artifacts)
 
 
 @dataclass
@@ -165,7 +180,8 @@ class Watch:
         )
         failed = faults or lasting_failures(events)
         if lost and self.may_try_again:
-            raise TryAgain("%s lost a race in the cluster" % _names(e.artifact for e in lost))
+            text = "%s lost a race in the cluster" % _names(e.artifact for e in lost)
+            raise TryAgain(text, minimums(self.plan))
         is_final = is_removed and (faults or not self.may_try_again)
         is_over = self._states["failure"].has_lasted(faults, REMOVED_WITHIN) or lost or is_final
         if failed and is_over and (faults or not self.is_enough(look)):
@@ -176,7 +192,8 @@ class Watch:
         """Instances that the cluster will not start by itself."""
         left = left_alone(look, wanted) if self.accepts_minimum else set()
         if self._states["given up"].has_lasted(left, GIVEN_UP_AFTER) and self.may_try_again:
-            raise TryAgain("the cluster starts no more instances of %s" % _names(left))
+            text = "the cluster starts no more instances of %s" % _names(left)
+            raise TryAgain(text, minimums(self.plan))
         missing = [artifact for artifact, _node in self.session.entries.not_running(MISSING_AFTER)]
         least = minimums(self.plan) if self.accepts_minimum else self.plan.wanted
         is_short = any(self.plan.wanted[a] - missing.count(a) < least[a] for a in wanted)

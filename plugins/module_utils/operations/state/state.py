@@ -35,7 +35,7 @@ from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, slices_of
 from ...saving.state import summary
 from ..applications.configured import has_backup
-from ..applications.follow import wait_until_removed
+from ..applications.follow import TryAgain, with_retries
 from ..applications.jars import Jars, unlisted_members
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
@@ -238,16 +238,19 @@ class Restore:
         may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
         counts = [step for step in steps if may_lose and step.kind == "count"]
         left = [step for step in steps if step not in counts]
-        for tries in range(1, MOST_TRIES + 1):
+
+        def attempt(tries: int) -> None:
+            nonlocal left
             events = NewEvents(session) if may_lose and tries < MOST_TRIES else None
             for step in left:
                 self.send(step)
             lost = set() if session.check_mode else self.wait_until_active(events)
-            if not lost:
-                break
-            left = [step for step in blueprints if lost.intersection(step.value.artifacts)]
-            session.say("apply again after a lost race: %s" % ", ".join(s.name for s in left))
-            wait_until_removed(session, {name for step in left for name in step.value.artifacts})
+            if lost:
+                left = [step for step in blueprints if lost.intersection(step.value.artifacts)]
+                text = "%s lost a race in the cluster" % ", ".join(step.name for step in left)
+                raise TryAgain(text, {name for step in left for name in step.value.artifacts})
+
+        with_retries(session, attempt)
         if counts:
             self.put_back(counts)
 
