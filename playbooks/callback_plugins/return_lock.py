@@ -64,14 +64,12 @@ class CallbackModule(TaskResults):
         super().__init__()
         self._process = os.getpid()
         atexit.register(self._return, pause=1.0)
-        os.register_at_fork(
-            before=partial(setattr, self, "_is_forking", True),
-            after_in_parent=partial(setattr, self, "_is_forking", False),
-            after_in_child=self._watch_worker,
-        )
+        os.register_at_fork(after_in_child=self._watch_worker)
 
     def _catch_signals(self) -> None:
         """Only a run with a lock needs that."""
+        note = partial(setattr, self, "_is_forking")  # these hooks enclose the earlier ones
+        os.register_at_fork(before=partial(note, True), after_in_parent=partial(note, False))
         interrupt = signal.getsignal(signal.SIGINT)
         self._end_run = interrupt if callable(interrupt) else signal.default_int_handler
         for number in SIGNALS:
