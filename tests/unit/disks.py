@@ -41,8 +41,11 @@ class LocalDisks(OwnDisks):
         found.errors.update({n: "the host cannot be reached" for n in nodes if n in self.down})
         return found
 
-    def fetch(self, node, request, files, size):
-        return self.ask([node], request, files=files)
+    def fetch(self, node, request, files, size, arrived=str):
+        found = self.ask([node], request, files=files)
+        for name in files if found.values else ():
+            arrived(name)
+        return found
 
 
 def run(task, cluster, disks, /, check_mode=False, folder=None, **given):

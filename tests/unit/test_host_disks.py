@@ -6,12 +6,17 @@
 
 from __future__ import annotations
 
+import shutil
+import tempfile
 import threading
 from types import SimpleNamespace
 
+import pytest
 from ansible.errors import AnsibleConnectionFailure
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import jar_folder
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import (
     NO_NODE,
+    Disk,
     HostDisks,
 )
 from test_command import inventory_of
@@ -40,6 +45,29 @@ def test_a_host_that_is_lost_is_waited_for_once():
         "full": "no space",
     }
     assert sorted(asked) == ["down", "full", "full", "hangs", "well", "well"]
+
+
+@pytest.mark.parametrize(("mode", "visits"), [(0o644, 1), (0o600, 3)], ids=["links", "copies"])
+def test_only_copies_on_the_host_take_more_visits(tmp_path, monkeypatch, mode, visits):
+    monkeypatch.setattr(jar_folder, "BATCH", 25)  # two JARs
+    files = {"a:part%d:1.0" % number: tmp_path / str(number) for number in range(5)}
+    for name in files:
+        jar = tmp_path / jar_folder.path_of(name)
+        jar.parent.mkdir(parents=True)
+        jar.write_text(name)
+        jar.chmod(mode)
+    disk, disks, asked, came = Disk(str(tmp_path), "", ""), HostDisks(None, None), [], []
+
+    def run(module, options):
+        asked.append(module)
+        return {"answer": disk.export_jars(**options["arguments"])}
+
+    host = SimpleNamespace(run=run, can_fetch=True, fetch=shutil.copy)
+    host.temporary_folder = lambda: tempfile.TemporaryDirectory(dir=tmp_path)
+    disks.folders, disks._connected = {"n1": disk}, {"n1": host}
+    assert not disks.fetch("n1", "export_jars", files, 55, came.append).errors
+    assert [file.read_text() for file in files.values()] == came == list(files)
+    assert len(asked) == visits
 
 
 def test_a_task_of_the_user_copies_no_jar_to_one_machine_for_all_hosts():

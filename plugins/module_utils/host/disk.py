@@ -15,7 +15,7 @@ import io
 import json
 import os
 import subprocess
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -137,6 +137,16 @@ class OwnDisks:
     ) -> Answers:
         return self.ask(nodes, request, files=files, **arguments)
 
-    def fetch(self, node: str, request: str, files: Mapping[str, Path], size: int) -> Answers:
+    def fetch(
+        self,
+        node: str,
+        request: str,
+        files: Mapping[str, Path],
+        size: int,
+        arrived: Callable[[str], object] = str,
+    ) -> Answers:
         """Raises OSError, so that a keeper saves no state without its JARs."""
-        return Answers({node: getattr(self.folders[node], request)(files)}, {})
+        getattr(self.folders[node], request)(files)
+        for name in files:
+            arrived(name)
+        return Answers({node: None}, {})

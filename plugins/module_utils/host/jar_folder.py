@@ -26,6 +26,7 @@ from .file_access import as_user, hand_over, write_whole
 
 COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
 SPARE = 3600  # seconds; what was copied within them may be released next
+BATCH = 200 * 2**20  # bytes in the host's temporary folder, for one visit
 LARGEST_TEXT = 2**20
 DAMAGED = (OSError, ValueError, RuntimeError, EOFError, zipfile.BadZipFile, zlib.error)
 
@@ -92,13 +93,20 @@ class JarFolder:
         finally:
             os.umask(umask)
 
-    def export_jars(self, files: Mapping[str, str], may_link: bool = False) -> None:
-        """``files``: artifact -> a new file."""
-        for artifact, file in files.items():
+    def export_jars(self, files: Mapping[str, str], may_link: bool = False) -> list[str]:
+        """``files``: artifact -> a new file. Returns those that have to wait for room."""
+        copied = 0
+        for number, (artifact, file) in enumerate(files.items()):
             with as_user(self._owner):
                 source = (self._present() / path_of(artifact)).open("rb")
             with source:
+                size = os.fstat(source.fileno()).st_size
+                if copied and copied + size > BATCH:
+                    return list(files)[number:]
                 hand_over(source, Path(file), may_link)
+            if may_link and os.stat(file).st_nlink == 1:
+                copied += size
+        return []
 
     def clean_jars(self, needed: Iterable[str], seconds: int = 0) -> None:
         """Remove slices unless they are ``needed``, were within ``seconds``, or are saved.

@@ -141,15 +141,15 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
     stored.write(Path(folder, MANIFEST), manifest)
 
 
-def read(path: str) -> Saved:
-    """Read a saved state and verify its files.
+def read(path: str, is_new: bool = False) -> Saved:
+    """Read a saved state and verify its files. ``is_new``: ``finish`` has just read them.
 
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """
     try:
         about = stored.load(Path(path, MANIFEST), MANIFEST_FORM, FORMAT)
         for name, known in about["files"].items():
-            if _checksum(Path(path, name)) != known["sha256"]:
+            if not is_new and _checksum(Path(path, name)) != known["sha256"]:
                 raise ValueError("%r has changed since the save" % name)
         state = from_data(stored.load(Path(path, STATE), {}, FORMAT))
     except (OSError, ValueError) as error:

@@ -100,9 +100,16 @@ class HostDisks:
         work = partial(_send, request=request, files=files, **arguments)
         return self._visit(nodes, work, PATIENCE + len(files) + size / SLOWEST)
 
-    def fetch(self, node: str, request: str, files: Mapping[str, Path], size: int) -> Answers:
+    def fetch(
+        self,
+        node: str,
+        request: str,
+        files: Mapping[str, Path],
+        size: int,
+        arrived: Callable[[str], object] = str,
+    ) -> Answers:
         """A request that writes ``files`` on the controller, of ``size`` bytes together."""
-        work = partial(_fetch, request=request, files=files)
+        work = partial(_fetch, request=request, files=files, arrived=arrived)
         return self._visit([node], work, PATIENCE + len(files) + size / SLOWEST)
 
     def _visit(
@@ -165,15 +172,22 @@ def _send(
         return ask(host, disk, request, files=there, **arguments)
 
 
-def _fetch(host: RemoteHost, disk: Disk, request: str, files: Mapping[str, Path]) -> None:
-    with host.temporary_folder() as folder:
-        there = _paths_in(folder, files)
-        ask(host, disk, request, files=there, may_link=True)
-        for name, file in files.items():
-            if host.can_fetch:
-                host.fetch(there[name], file)
-            else:
-                _fetch_in_parts(host, there[name], file)
+def _fetch(
+    host: RemoteHost,
+    disk: Disk,
+    request: str,
+    files: Mapping[str, Path],
+    arrived: Callable[[str], object] = str,
+) -> None:
+    left = list(files)
+    while left:
+        with host.temporary_folder() as folder:
+            there = _paths_in(folder, left)
+            left = ask(host, disk, request, files=there, may_link=True) or []
+            transfer = host.fetch if host.can_fetch else partial(_fetch_in_parts, host)
+            for name in sorted(there.keys() - left):
+                transfer(there[name], files[name])
+                arrived(name)
 
 
 def _fetch_in_parts(host: RemoteHost, path: str, target: Path) -> None:

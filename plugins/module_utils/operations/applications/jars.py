@@ -16,6 +16,7 @@ import os
 import shutil
 import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from itertools import product
@@ -30,17 +31,16 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.refusals import found as refusals_for
-from ...cluster.report import short, some
 from ...host.disk import Answers
-from ...host.jar_folder import JarFacts, JarFolder, facts_of, path_of
+from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
+from ...saving.stored import sync
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
 from .configured import repositories
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 512 * 2**20
-BATCH = 200 * 2**20  # bytes for one visit: they pass the host's temporary folder
 CLUSTER = "cluster"  # a place beside the nodes
 
 
@@ -176,20 +176,31 @@ class Jars:
         wanted = {name: self.on_disk(name)[0] for name in files}
         for node in list(self.folders):
             there = {a: on[node] for a, on in copies.items() if node in on and a not in fetched}
-            sizes = {a: facts["size"] for a, facts in there.items() if facts["sha1"] == wanted[a]}
-            for batch, size in self._batches(sizes, "fetch %s from " + node):
-                targets = {name: files[name] for name in batch}
-                if shutil.disk_usage(files[batch[0]].parent).free < size:  # no fault of the host
-                    raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
-                came = self._values(self.session.disks.fetch(node, "export_jars", targets, size))
-                for name, file in targets.items():
-                    if came and sha1_of(file) == wanted[name]:
-                        fetched.add(name)
-                    else:
-                        file.unlink(missing_ok=True)
-                if not came:
-                    break
+            same = {a: files[a] for a, facts in there.items() if facts["sha1"] == wanted[a]}
+            checksums = self._fetch_from(node, same) if same else {}
+            for name, file in same.items():
+                if checksums.get(name) == wanted[name]:
+                    fetched.add(name)
+                else:
+                    file.unlink(missing_ok=True)
         return fetched
+
+    def _fetch_from(self, node: str, files: Mapping[str, Path]) -> dict[str, str]:
+        """Artifact -> SHA-1 of what came. Each file is checked while the next one is on its way."""
+        sizes = {name: self.on_disk(name)[1] for name in files}
+        total, doing = sum(sizes.values()), "fetch JARs from " + node
+        if shutil.disk_usage(files[min(files)].parent).free < total:  # no fault of the host
+            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+        checks: dict[str, Future[str]] = {}
+
+        def arrived(name: str) -> None:
+            checks[name] = thread.submit(_sha1_on_disk, files[name])
+            self._progress(doing, sum(sizes[done] for done in checks), total)
+
+        self._progress(doing, 0, total)
+        with ThreadPoolExecutor(1) as thread:
+            self._values(self.session.disks.fetch(node, "export_jars", files, total, arrived))
+        return {name: check.result() for name, check in checks.items()}
 
     def read(self, artifact: str) -> bytes:
         """From wherever it is. Empty if it is nowhere."""
@@ -262,25 +273,22 @@ class Jars:
         if not (nodes and is_sent):
             return
         sizes = {name: facts[name]["size"] for name in files}
-        for batch, _size in self._batches(sizes, "copy %s to " + ", ".join(nodes)):
-            nodes = [node for node in nodes if node in self.folders]
-            sources = {name: files[name] for name in batch}
-            checksums = {name: facts[name]["sha1"] for name in batch}
-            self._values(self.session.disks.send(nodes, "store_jars", sources, checksums=checksums))
-
-    def _batches(self, sizes: Mapping[str, int], doing: str) -> Iterator[tuple[list[str], int]]:
-        """(artifacts, their bytes) for each visit. Shows the progress of a large transfer."""
-        left, done, total = list(sizes), 0, sum(sizes.values())
+        left, done = list(files), 0
         while left:
             batch, size = list[str](), 0
             while left and (not batch or size + sizes[left[0]] <= BATCH):
                 size += sizes[left[0]]
                 batch.append(left.pop(0))
-            if total >= LARGEST_UPLOAD:
-                text = doing % some([short(name) for name in batch])
-                self.session.say("%s (%d of %d MiB done)" % (text, done >> 20, total >> 20))
-            yield batch, size
+            nodes = [node for node in nodes if node in self.folders]
+            self._progress("copy JARs to " + ", ".join(nodes), done, sum(sizes.values()))
+            sources = {name: files[name] for name in batch}
+            checksums = {name: facts[name]["sha1"] for name in batch}
+            self._values(self.session.disks.send(nodes, "store_jars", sources, checksums=checksums))
             done += size
+
+    def _progress(self, doing: str, done: int, total: int) -> None:
+        if total >= LARGEST_UPLOAD:
+            self.session.say("%s (%d of %d MiB done)" % (doing, done >> 20, total >> 20))
 
     @contextmanager
     def _temporary(self, artifacts: Iterable[str]) -> Iterator[dict[str, Path]]:
@@ -403,6 +411,12 @@ def _plain(artifact: str) -> str:
 
 def sha1_of(jar: Jar) -> str:
     return hashlib.sha1(jar).hexdigest() if isinstance(jar, bytes) else checksum_of(jar, "sha1")
+
+
+def _sha1_on_disk(file: Path) -> str:
+    file.chmod(0o600)
+    sync(file)
+    return sha1_of(file)
 
 
 def _content_of(jar: Jar) -> bytes:

@@ -185,8 +185,6 @@ class Gathered:
             fetched = jars.fetch({artifact: files[artifact] for artifact in same})
         for artifact, path in files.items():
             if artifact in fetched:
-                path.chmod(0o600)
-                sync(path)
                 self.unreadable.pop(artifact, None)
             else:
                 self.download(artifact, path)

@@ -107,7 +107,8 @@ def save(path: str, params: Options, session: Session) -> Data:
         with saved.writing(path) as folder:
             store(folder, now, files, params["overrides"], cluster=params["cluster"])
             refuse_losses(params, now, files)  # some artifacts may be unreadable
-    text, lost = "Saved in %s and read back: %s" % (path, shown), saved.read(path).left_out
+    lost = saved.read(path, is_new=True).left_out
+    text = "Saved in %s and read back: %s" % (path, shown)
     text += " LOST, as allowed: %s." % ", ".join(lost) if lost else ""
     missing = sorted({*now.without_jar, *now.unreadable})
     done = _marked(result(text, changed=True), missing, now.why_without_jar())
