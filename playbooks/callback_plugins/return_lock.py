@@ -67,7 +67,7 @@ class CallbackModule(TaskResults):
         os.register_at_fork(after_in_child=self._watch_worker)
 
     def _catch_signals(self) -> None:
-        """Only a run with a lock needs that."""
+        """Only a run that has a lock to release, or the report of a plan to finish, needs that."""
         note = partial(setattr, self, "_is_forking")  # these hooks enclose the earlier ones
         os.register_at_fork(before=partial(note, True), after_in_parent=partial(note, False))
         interrupt = signal.getsignal(signal.SIGINT)
@@ -107,8 +107,8 @@ class CallbackModule(TaskResults):
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         if task.action.endswith("aether_lock"):
             self._task = task
-            if self._end_run is None:
-                self._catch_signals()
+        if self._end_run is None and task.action.endswith(("aether_lock", "aether_plan_info")):
+            self._catch_signals()
 
     def v2_runner_on_skipped(self, result: Any) -> None:
         """Check mode takes no lock, and neither does a run with ``aether_lock: false``."""

@@ -298,9 +298,16 @@ def test_it_can_ask_from_another_host(cluster, tmp_path):
     answers = play.run(
         {
             "via": {CHECK: {}, "vars": {"aether_via": "localhost"}},
+            "sent": {
+                "pragmatica.aether.aether_threshold": {"metric": "a", "warning": 1, "critical": 2},
+                "vars": {"aether_via": "localhost", "aether_use_proxy": True},
+                "environment": {"no_proxy": "*"},
+                "check_mode": True,
+            },
             "far": {CHECK: {}, "vars": {"aether_via": "host-n2"}, "ignore_unreachable": True},
             "later": {
                 CHECK: {},
+                "vars": {"aether_via": "localhost"},
                 "async": 60,
                 "poll": 1,
                 "delegate_to": "localhost",
@@ -310,6 +317,7 @@ def test_it_can_ask_from_another_host(cluster, tmp_path):
         }
     )
     assert "3 of 3" in answers["via"]["msg"]
+    assert answers["sent"]["msg"] == "Would be changed: a."
     assert "3 of 3" in answers["later"]["msg"] and answers["later"]["ansible_job_id"]
     assert answers["far"]["unreachable"] and not answers["far"].get("failed")
     assert (

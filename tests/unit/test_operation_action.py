@@ -96,7 +96,7 @@ def action(module_name, /, check_mode=False, environ=None, transport="ssh", dele
     connection = SimpleNamespace(transport=transport, become=object(), _shell=SimpleNamespace(tmpdir="/nowhere", env_prefix=lambda **_environment: ""), option_definitions={})
     made = ActionModule(task, connection, None, None, Templar(loader=DataLoader()))
     made.shipped = []
-    made._execute_module = lambda **how: made.shipped.append(how) or {"changed": False}
+    made._execute_module = lambda _module, **how: made.shipped.append(how) or {"changed": False}
     return made
 
 

@@ -40,7 +40,7 @@ class RemoteHost:
         """The result of a module."""
         with self._cleaning_up():  # without pipelining, the module is a file there
             result = self._action._execute_module(
-                module, dict(arguments), task_vars=self._task_vars, wrap_async=is_async
+                module, module_args=dict(arguments), task_vars=self._task_vars, wrap_async=is_async
             )
         return dict(result)
 

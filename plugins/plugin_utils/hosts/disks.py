@@ -97,7 +97,14 @@ class HostDisks:
     ) -> Answers:
         """A request that reads ``files`` of the controller."""
         size = sum(file.stat().st_size for file in files.values())
-        work = partial(_send, request=request, files=files, **arguments)
+
+        def work(host: RemoteHost, disk: Disk) -> Any:
+            with host.temporary_folder() as folder:
+                there = _paths_in(folder, files)
+                for name, file in files.items():
+                    host.put(file, there[name])
+                return ask(host, disk, request, files=there, **arguments)
+
         return self._visit(nodes, work, PATIENCE + len(files) + size / SLOWEST)
 
     def fetch(
@@ -160,16 +167,6 @@ def ask(host: RemoteHost, disk: Disk, request: str, **arguments: Any) -> Any:
     if result.get("failed"):
         raise OSError(" ".join(reason(result)))
     return plain(result["answer"])
-
-
-def _send(
-    host: RemoteHost, disk: Disk, request: str, files: Mapping[str, Path], **arguments: Any
-) -> Any:
-    with host.temporary_folder() as folder:
-        there = _paths_in(folder, files)
-        for name, file in files.items():
-            host.put(file, there[name])
-        return ask(host, disk, request, files=there, **arguments)
 
 
 def _fetch(

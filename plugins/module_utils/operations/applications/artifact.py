@@ -64,7 +64,7 @@ def run(params: Options, session: Session) -> Data:
     with failing_with(lambda: result("", before)):
         if found:
             raise refused(found, sha1=before)
-        jars.store(name, Path(params["src"]))
+        jars.store_all({name: Path(params["src"])})
     verb = "would be put into the repository" if session.check_mode else "is in the repository now"
     return result("%s %s (%d bytes)." % (name, verb, size), sha1)
 

@@ -212,15 +212,12 @@ class Jars:
             self._at_hand[artifact] = self._download(artifact)
         return _content_of(self._at_hand[artifact])
 
-    def store(self, artifact: str, jar: Jar) -> None:
-        """As ``store_all``, for one JAR."""
-        if isinstance(jar, bytes):
-            with self._temporary([artifact]) as files:
-                files[artifact].write_bytes(jar)
-                self._copy(files)
-        else:
-            self._copy({artifact: jar})
-        self._at_hand[artifact] = jar
+    def store(self, artifact: str, content: bytes) -> None:
+        """As ``store_all``, for a JAR that the collection has made."""
+        with self._temporary([artifact]) as files:
+            files[artifact].write_bytes(content)
+            self._copy(files)
+        self._at_hand[artifact] = content
 
     def store_all(self, files: Mapping[str, Path]) -> None:
         """Put JARs wherever they are missing, or have other content. Raises AetherError.
