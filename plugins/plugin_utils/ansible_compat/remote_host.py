@@ -97,7 +97,7 @@ class RemoteHost:
 def other_host(action: Any, variables: Rendered, as_root: bool = True) -> RemoteHost:
     """Any host of the inventory. Each may then be used by a thread of its own.
 
-    With ``run``, modules get neither the check mode, nor ``async``, nor the environment of the task.
+    With ``run``, modules get neither check mode, nor ``async``, nor the environment of the task.
     """
     connection = connect(action, variables)
     if as_root and boolean(variables.get("ansible_become", True), strict=False):

@@ -10,7 +10,6 @@ A slice serves the routes that the manifest in its JAR names. So only uploaded s
 from __future__ import annotations
 
 import asyncio
-import io
 import json
 import re
 import zipfile
@@ -142,7 +141,7 @@ class Application:
     def _jar(self, artifact: str, classifier: str = "") -> zipfile.ZipFile:
         """Raises KeyError when the repository does not have its content."""
         try:
-            return zipfile.ZipFile(io.BytesIO(self.node.repository.content(artifact, classifier)))
+            return zipfile.ZipFile(self.node.repository.content(artifact, classifier))
         except zipfile.BadZipFile as error:
             raise KeyError(artifact) from error
 

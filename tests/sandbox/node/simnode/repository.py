@@ -11,6 +11,7 @@ stands in the replicated state, with ``in``: the starts of members that have it.
 from __future__ import annotations
 
 import base64
+import io
 from pathlib import Path
 from typing import Any
 
@@ -39,12 +40,12 @@ class Repository:
             return entry is not None and (not is_large or self.node.inc in entry["in"])
         return self._is_pretended(name) or self._file(name).is_file()
 
-    def content(self, name: str, classifier: str = "") -> bytes:
+    def content(self, name: str, classifier: str = "") -> Path | io.BytesIO:
         """Raises KeyError. The cluster's own repository knows no classifier."""
         file = self._file(name + classifier)
         if file.is_file():
-            return file.read_bytes()
-        return base64.b64decode((self.get(name) or {})["bytes"])
+            return file
+        return io.BytesIO(base64.b64decode((self.get(name) or {})["bytes"]))
 
     def load(self) -> None:
         """Tell the leader which of the instances that it placed here are loaded."""
