@@ -6,6 +6,9 @@
 
 from __future__ import annotations
 
+import subprocess
+from types import SimpleNamespace
+
 import ansible.template
 import pytest
 from ansible.inventory.manager import InventoryManager
@@ -16,7 +19,11 @@ from ansible.vars.hostvars import HostVars
 from ansible.vars.manager import VariableManager
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import (
     connect,
+    ssh_command,
     variables_to_connect,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.remote_host import (
+    RemoteHost,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
@@ -58,3 +65,19 @@ def test_aether_via_signs_in_as_the_same_user_as_every_task(options, remote_user
     assert found.get_option("remote_user") == user
     assert found.get_option("host") == "10.0.0.11"
     assert found.transport == "ssh"
+
+
+@pytest.mark.parametrize("own", ["", "-o ControlPath=/tmp/own"])
+def test_large_files_get_a_connection_without_compression(own):
+    def settings():
+        """As ssh understands them. It does not connect."""
+        lines = subprocess.check_output(ssh_command(connection), text=True).splitlines()
+        found = dict(line.partition(" ")[::2] for line in lines)
+        return found["compression"], found["controlpath"]
+
+    connection = via({"ansible_host": "127.0.0.1", "ansible_ssh_common_args": "-F none " + own})
+    before = settings()
+    for _transfer in range(2):
+        RemoteHost(SimpleNamespace(_connection=connection), {}).stop_compressing()
+        assert settings() == (before if own else ("no", before[1] + "u"))
+    assert before[0] == "yes"

@@ -75,6 +75,20 @@ class RemoteHost:
         with self._cleaning_up():
             yield self._action._connection._shell.tmpdir or self._action._make_tmp_path()
 
+    def stop_compressing(self) -> None:
+        """Ansible's default ``ssh -C`` gains nothing on JARs, and takes most of their time.
+
+        A shared connection keeps its compression, so this needs a second one. The connection
+        stays as it is if the user has set its ControlPath.
+        """
+        connection = self._action._connection
+        path = getattr(connection, "control_path", None)  # known after the first command
+        if path and not connection.get_option("control_path"):
+            arguments = connection.get_option("ssh_args") or ""
+            if arguments.startswith("-C "):
+                connection.set_option("ssh_args", arguments.removeprefix("-C "))
+                connection.set_option("control_path", path + "u")
+
     def put(self, here: Path, there: str) -> None:
         self._action._connection.put_file(str(here.absolute()), there)
 

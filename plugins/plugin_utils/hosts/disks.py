@@ -33,6 +33,7 @@ from ..report.failure_reasons import reason
 SLOWEST = 2**17  # bytes in a second, for each host
 PATIENCE = 60.0  # seconds for a request without files
 PART = 4 * 2**20  # bytes; Ansible takes more than linear time for the output of a module
+LARGE = 10 * 2**20  # bytes that are worth another connection
 WITH_SECRETS = ("configuration", "read_part")
 NO_NODE = Disk(path="", user="", saved="")  # for requests that name their files
 OWN_FOLDER = "-Dmaven.repo.local="
@@ -105,7 +106,7 @@ class HostDisks:
                     host.put(file, there[name])
                 return ask(host, disk, request, files=there, **arguments)
 
-        return self._visit(nodes, work, PATIENCE + len(files) + size / SLOWEST)
+        return self._visit(nodes, work, PATIENCE + len(files), size)
 
     def fetch(
         self,
@@ -117,10 +118,14 @@ class HostDisks:
     ) -> Answers:
         """A request that writes ``files`` on the controller, of ``size`` bytes together."""
         work = partial(_fetch, request=request, files=files, arrived=arrived)
-        return self._visit([node], work, PATIENCE + len(files) + size / SLOWEST)
+        return self._visit([node], work, PATIENCE + len(files), size)
 
     def _visit(
-        self, nodes: Iterable[str], work: Callable[[RemoteHost, Disk], Any], seconds: float
+        self,
+        nodes: Iterable[str],
+        work: Callable[[RemoteHost, Disk], Any],
+        seconds: float,
+        size: int = 0,
     ) -> Answers:
         disks = {node: self.folders[node] for node in nodes}
         for node in disks.keys() - self._connected.keys() - self._silent.keys():
@@ -129,12 +134,14 @@ class HostDisks:
 
         def attempt(node: str) -> tuple[Any, Exception | None]:
             try:
+                if size >= LARGE:
+                    self._connected[node].stop_compressing()
                 return of_task.copy().run(work, self._connected[node], disks[node]), None
             except Exception as error:  # for the thread that waits
                 return None, error
 
         asked, found = [node for node in disks if node not in self._silent], Answers({}, {})
-        for node, outcome in zip(asked, ask_at_once(attempt, asked, seconds)):
+        for node, outcome in zip(asked, ask_at_once(attempt, asked, seconds + size / SLOWEST)):
             value, error = outcome or (None, None)
             why = " ".join(str(error).split())
             if outcome is None:

@@ -26,6 +26,7 @@ from typing import Any
 from ...api.client import EndpointTrouble
 from ...basics.checksums import checksum_of
 from ...basics.errors import AetherError
+from ...basics.files import sync
 from ...basics.findings import Finding
 from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
@@ -34,7 +35,6 @@ from ...cluster.refusals import found as refusals_for
 from ...host.disk import Answers
 from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
-from ...saving.stored import sync
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
 from .configured import repositories

@@ -22,7 +22,6 @@ from ...api.client import Client, Endpoint, EndpointTrouble
 from ...api.management.settings import DEFAULT_THRESHOLDS
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data
-from ...basics.files import sync
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.times import utc
