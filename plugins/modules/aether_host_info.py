@@ -143,6 +143,12 @@ releases:
   returned: always
   type: list
   elements: str
+slice_jars:
+  description: By path, C(sha1), C(size) and C(dependencies) of the JARs in the node's repository,
+    up to 100 files and 50 MiB.
+  returned: always
+  type: dict
+  version_added: 0.6.0
 removable:
   description: Names of Aether builds beyond O(keep_releases).
   returned: always
@@ -307,6 +313,7 @@ from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
 from ..module_utils.host import machine, notes
 from ..module_utils.host.belonging import node_id_of, peers_of
+from ..module_utils.host.jar_folder import JarFolder
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.node_jar import installed, of_jar
 from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
@@ -386,6 +393,7 @@ def main() -> None:
         configured_ports=configured_ports(service),
         releases=names,
         jar_releases=installed(given["install_dir"]),
+        slice_jars=JarFolder(data_dir + "/repository", user, given["state_dir"]).survey(),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=is_active,
         enabled=unit["UnitFileState"] == "enabled",

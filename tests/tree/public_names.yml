@@ -572,7 +572,8 @@ results:
      enabled, fenced, foreign, full_restart, group_exists, has_drains, has_secrets, has_states,
      jar_releases, java, java_version, last_id, left_behind, machine, makes_group, marker, node_id,
      obstacles, paths, peers, python, release, releases, reload_needed, removable, repositories,
-     restart_since, restarted_for, running_jar, secret_digest, shared_folders, user_exists]
+     restart_since, restarted_for, running_jar, secret_digest, shared_folders, slice_jars,
+     user_exists]
   aether_info:
     [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
      imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,

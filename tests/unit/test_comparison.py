@@ -314,6 +314,15 @@ def test_a_step_finds_the_jars_of_its_member_without_other_hosts(shop):
     assert found == [True, False, False]
 
 
+def test_a_plan_needs_no_second_visit_for_jars_that_the_first_has_found(shop):
+    for name, disk in shop.disks.folders.items():
+        shop.seen(name)["slice_jars"] = disk.survey()
+    shop.disks.down = {"n2"}
+    assert shop.refusals("restart") == []
+    shop.seen("n2")["slice_jars"] = {}
+    assert shop.refusals("restart") == ["jar_disk"]
+
+
 def test_a_jar_with_other_content_is_named(shop):
     shop.file("n1").write_bytes(b"half a JAR")
     ((sentence, _play),) = shop.attention()

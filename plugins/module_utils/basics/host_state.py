@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import Any
 
 from .errors import Data
 
@@ -34,6 +35,7 @@ class HostState:
     releases: Sequence[str] = ()
     removable: Sequence[str] = ()
     jar_releases: Mapping[str, Data] = field(default_factory=dict)
+    slice_jars: Mapping[str, Any] = field(default_factory=dict)
     # The unit and the configuration
     active: bool = False
     enabled: bool = False

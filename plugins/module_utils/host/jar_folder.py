@@ -18,6 +18,7 @@ import zlib
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import islice
 from pathlib import Path
 from typing import TypedDict
 
@@ -28,6 +29,7 @@ COPIED = ".copied"  # beside a JAR that the collection has copied; its time is t
 SPARE = 3600  # seconds; what was copied within them may be released next
 BATCH = 200 * 2**20  # bytes in the host's temporary folder, for one visit
 LARGEST_TEXT = 2**20
+SURVEY_JARS, SURVEY_BYTES = 100, 50 * 2**20
 DAMAGED = (OSError, ValueError, RuntimeError, EOFError, zipfile.BadZipFile, zlib.error)
 
 
@@ -77,6 +79,17 @@ class JarFolder:
                 for artifact in artifacts:
                     with suppress(OSError):
                         found[artifact] = facts_of(self._present() / path_of(artifact))
+        return found
+
+    def survey(self) -> dict[str, JarFacts]:
+        """By path, the JARs that the node can read, as far as that is quick. Raises nothing."""
+        found, size = {}, 0
+        with suppress(OSError), as_user(self._owner):
+            for jar in islice(filter(Path.is_file, Path(self.path).rglob("*.jar")), SURVEY_JARS):
+                size += jar.stat().st_size
+                if size > SURVEY_BYTES:
+                    break
+                found[str(jar)] = facts_of(jar)
         return found
 
     def store_jars(self, files: Mapping[str, str], checksums: Mapping[str, str]) -> None:

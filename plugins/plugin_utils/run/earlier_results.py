@@ -23,6 +23,8 @@ from .steps_left import NO_PLAN, is_open, plan_of, steps_left
 # Where nodes look for slices: in a new cluster, and in one that an earlier release formed.
 NEW_ORDER = ["local", "builtin"]
 FORMER_ORDER = ["builtin", "local"]
+# Seconds for which the plan's check counts. As much may pass between a step's check and its stop.
+JARS_CHECKED_FOR = 60.0
 WATCH = "Now run pragmatica.aether.monitoring, so that Prometheus watches the right members."
 
 
@@ -55,6 +57,8 @@ def results_of(
         if plan["change"] == "adopt":
             runs = own["aether__adoption"]["members"].get(host) or {}
             step.update(adoption=runs, repositories=runs.get("repositories", order))
+        elif step.get("drain") and not plan.get("copies_jars", True):
+            step["has_jars"] = time.time() - plan["at"] < JARS_CHECKED_FOR
     hours, saved = own.get("aether_window"), own.get("aether__seen") or {}
     left = steps_left(hostvars) if hours else {}
     remaining, to_do = plan.get("remaining", ()), []

@@ -7,10 +7,8 @@
 - name: Keep needrestart from restarting the node
   pragmatica.aether.aether_service:
     service: "{{ aether_service_name }}"
-    files:
-      - path: "{{ aether__needrestart }}"
-        content: |
-          # Managed by the collection pragmatica.aether. Restart nodes with its play rolling_restart.
-          $nrconf{override_rc}{'^{{ aether_service_name | regex_escape }}[.]service$'} = 0;
+    files: ["{{ aether__needrestart_file }}"]
     report: false
-  when: aether__needrestart not in aether__host.paths
+  when:
+    - aether__needrestart not in aether__host.paths
+    - aether__needrestart not in aether__prepared.changed_files | default([])

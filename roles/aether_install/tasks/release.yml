@@ -23,9 +23,10 @@
     - name: Create the directories, and remove old releases
       pragmatica.aether.aether_service:
         service: "{{ aether_service_name }}"
-        files: "{{ aether__folders }}"
+        files: "{{ aether__folders + aether__missing_files }}"
         absent: "{{ aether__host.removable | map('regex_replace', '^', aether_install_dir ~ '/releases/') }}"
         report: false
+      register: aether__prepared
       when: aether__lacks_folders or aether__host.removable | length > 0
 
     # Also if a power cut has damaged it.

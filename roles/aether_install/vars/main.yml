@@ -21,6 +21,12 @@ aether__paths_by_option: {config_dir: "{{ aether_config_dir }}", data_dir: "{{ a
 aether__shared_paths: "{{ aether__host.shared_folders | map('extract', aether__paths_by_option) | list }}"
 aether__folders: "{{ aether__all_folders | rejectattr('path', 'in', aether__shared_paths) | list }}"
 aether__needrestart: /etc/needrestart/conf.d/{{ aether_service_name }}.conf
+aether__needrestart_file:
+  path: "{{ aether__needrestart }}"
+  content: |
+    # Managed by the collection pragmatica.aether. Restart nodes with its play rolling_restart.
+    $nrconf{override_rc}{'^{{ aether_service_name | regex_escape }}[.]service$'} = 0;
+aether__missing_files: "{{ [] if aether__needrestart in aether__host.paths else [aether__needrestart_file] }}"
 aether__lacks_folders: "{{ aether__host.paths | pragmatica.aether.lacks_folders(aether__folders) }}"
 aether__lacks_jar: "{{ aether__sha256 not in aether__host.paths.values() | join }}"
 aether__lacks_account: "{{ not aether__host.user_exists or aether__shared_paths | length > 0 and aether__needs_group }}"

@@ -139,12 +139,6 @@
   run_once: true
   when: aether__plan.plan.copies_jars and aether_tls_before is not defined  # else the saved state brings them
 
-- name: Keep needrestart from restarting the nodes
-  ansible.builtin.import_role:
-    name: pragmatica.aether.aether_install
-    tasks_from: needrestart.yml
-  when: aether__host.active | default(false) or aether__starts
-
 # Slow tasks that do not affect a running node are done here, on all hosts at the same time.
 - name: Prepare the hosts on which a node starts
   when: aether__starts
@@ -160,3 +154,9 @@
     - name: Take a node over, or copy a release or certificates
       ansible.builtin.include_tasks: files.yml
       when: aether_change == 'adopt' or aether__needs_files
+
+- name: Keep needrestart from restarting the nodes
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: needrestart.yml
+  when: aether__host.active | default(false) or aether__starts

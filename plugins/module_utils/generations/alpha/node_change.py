@@ -19,7 +19,7 @@ from ...basics.causes import explain, in_words
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import with_defaults
-from ...basics.waiting import SOON, Polled
+from ...basics.waiting import FIRST_PAUSE, Polled
 from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
@@ -195,7 +195,9 @@ class NodeChange:
         session, look = self.session, self.session.observe()
         at_stake = self.step.action == "restart" and self.name in look.with_state
         # A plan has looked at the other hosts.
-        is_stocked = self.step.count and has_all_jars(session, look, self.name)
+        is_stocked = (
+            self.step.has_jars or self.step.count and has_all_jars(session, look, self.name)
+        )
         refusals = [] if is_stocked else provide(session, look, [self.name] if at_stake else [])
         if refusals and at_stake:
             raise self.refused(refusals)
@@ -304,7 +306,7 @@ class NodeChange:
             with session.client.within(0.5):  # a write that hangs ends when this node is back
                 request = v1.change_nothing()
                 write_through(session, request, why, another_leads)
-            session.wait(poll, HANDOVER_TIMEOUT, longest_pause=SOON)
+            session.wait(poll, HANDOVER_TIMEOUT, longest_pause=FIRST_PAUSE)
         except AetherError as error:
             session.say("%s The change of %s continues." % (error.message, node))
 

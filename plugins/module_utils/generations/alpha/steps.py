@@ -25,12 +25,14 @@ class Step(plans.Step):
 
     Role aether_step adds ``graceful``, with the ``mark`` and the ``timeout`` of a drain,
     and ``reboot``: a step with one has two tasks, ``before`` and ``after`` it.
+    ``has_jars``: the plan has just found the JARs of all slices on this host.
     """
 
     disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
     numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
     graceful: Mapping[str, str] = field(default_factory=dict, hash=False)
     reboot: str = ""
+    has_jars: bool = False
 
 
 def with_peer_lists(

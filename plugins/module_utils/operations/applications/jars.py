@@ -56,6 +56,7 @@ class Jars:
         self.folders: dict[str, JarFolder] = dict(session.disks.folders if session.disks else {})
         self.running = {view.id for view in look.answering}
         self.unreachable: dict[str, str] = {}  # node -> why its host was left out
+        self.surveyed: Mapping[str, Mapping[str, JarFacts]] = {}  # node -> HostState.slice_jars
         self._look = look
         self._at_hand: dict[str, Jar] = {}
         self._stored: set[str] = set()
@@ -159,13 +160,22 @@ class Jars:
         """Artifact -> node -> the JAR on its host. The hosts are asked once for each artifact."""
         names = sorted(set(artifacts))
         new = [name for name in names if name not in self._on_disks]
-        told = self._ask("inspect_jars", artifacts=new) if new else {}
+        told = self._facts(new)
         for name in new:
             self._on_disks[name] = {node: jars[name] for node, jars in told.items() if name in jars}
         return {
             name: {n: facts for n, facts in self._on_disks[name].items() if n in self.folders}
             for name in names
         }
+
+    def _facts(self, artifacts: list[str]) -> dict[str, dict[str, JarFacts]]:
+        """By node, then by artifact. No visit is needed if the surveys have them all."""
+        with suppress(KeyError):
+            return {
+                node: {a: self.surveyed[node][folder.path + "/" + path_of(a)] for a in artifacts}
+                for node, folder in self.folders.items()
+            }
+        return self._ask("inspect_jars", artifacts=artifacts)
 
     def fetch(self, files: Mapping[str, Path]) -> set[str]:
         """Copy what ``on_disk`` describes to these new files. Returns the artifacts that came.

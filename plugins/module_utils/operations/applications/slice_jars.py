@@ -16,6 +16,7 @@ from statistics import mode
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
+from ...cluster.host import Host
 from ...cluster.look import Look
 from ..session import Session, common_result
 from ..via_leader import refused
@@ -38,11 +39,11 @@ class Stock:
 def stock_of(
     session: Session,
     look: Look,
-    nodes: Collection[str],
+    hosts: Sequence[Host],
     restarting: Collection[str] = (),
     places: Sequence[str] = (),
 ) -> Stock:
-    """Look at the disks of ``nodes``. Changes nothing.
+    """Look at the disks of ``hosts``. Changes nothing.
 
     ``restarting``: members whose disks must be readable. ``places``: where the members look after a
     restart, if the inventory says it.
@@ -50,7 +51,8 @@ def stock_of(
     jars = _on_disks(session, look, restarting)
     if jars is None:
         return Stock()
-    jars.folders = {node: folder for node, folder in jars.folders.items() if node in nodes}
+    jars.surveyed = {host.id: host.state.slice_jars for host in hosts}
+    jars.folders = {node: folder for node, folder in jars.folders.items() if node in jars.surveyed}
     try:
         known = jars.checksums(jars.needed())
         incomplete = [name for name, sums in known.items() if not all(sums.values())]

@@ -75,7 +75,7 @@ def compare(
         nodes = {*restarting, *(host.id for host in ours if host.state.peers)}
         nodes |= {h.id for h in hosts if not h.in_play and h.id in look.reliable_ids}
         places = ours[0].wanted.repositories
-        stock = stock_of(session, look, nodes, restarting, places)
+        stock = stock_of(session, look, [h for h in hosts if h.id in nodes], restarting, places)
     return Comparison([*strange, *of_jars(stock), *found], stock.refusals, moved)
 
 
