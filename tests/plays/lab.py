@@ -262,7 +262,7 @@ class Lab:
         result = Result(name, done.returncode, done.stdout, time.monotonic() - start)
         self.results.append(result)
         print("    %s %s ended with %d after %.0f s" % (name, " ".join(arguments), result.code, result.seconds), flush=True)
-        assert result.deprecations == []
+        assert not result.deprecations, result.deprecations
         if ok is not None:
             assert (result.code == 0) is ok, result.tail()
         return result
@@ -285,7 +285,7 @@ class Lab:
         result = Result(name, process.returncode, "".join(output), time.monotonic() - start)
         self.results.append(result)
         print("    %s, met at '%s', ended with %d after %.0f s" % (name, line, result.code, result.seconds), flush=True)
-        assert result.deprecations == []
+        assert not result.deprecations, result.deprecations
         return result
 
     @staticmethod

@@ -36,7 +36,8 @@
   ansible.builtin.slurp:
     src: "{{ hostvars[item].aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/secrets.env"
   delegate_to: "{{ item }}"
-  loop: "{{ aether__exporters if aether_api_keys | default([]) is truthy else [] }}"
+  loop: "{{ aether__exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
+  when: item in aether__exporters and aether_api_keys | default([]) is truthy
   run_once: true
   register: aether__exporter_secrets
   no_log: true
