@@ -64,7 +64,7 @@
         success_msg: "{{ aether__earlier.closing_table + aether__notes + aether__warnings }}"
         fail_msg: |-
           Not every slice is active:
-          {% for sentence in aether__status.unsettled %}
+          {% for sentence in aether__earlier.unsettled %}
           - {{ sentence }}
           {% endfor %}
           The play status shows which play helps. [not_settled]

@@ -35,5 +35,6 @@ RETURN:
       - C(restart_since), when the restart began that resumes with this host. Empty without one.
       - C(has_states), whether a host of the plan may have a saved state from before this run.
       - C(closing_table) and C(closing_notes), the lines with which the run ends.
+      - C(unsettled), why slices are not active at that end, each cause once.
       - C(may_have_keeper), false if the plan has seen that the host has no keeper.
     type: dict

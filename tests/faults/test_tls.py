@@ -261,7 +261,7 @@ def test_a_certificate_that_ends(runbook):
         ({"aether_tls": False}, "it uses HTTPS"),
     ):
         status = lab.play("status", THREE, **variables)
-        assert status.text.count(said) >= 3, status.tail()
+        assert status.text.count(said) == 1 and "n1, n2, n3: " in status.text, status.tail()
     status = lab.play("status", THREE)
     assert "TLS certificates are valid for 36" in status.text and "Needs attention" not in status.text, status.tail()
     # For all the rest it is the node's own, and ends in twenty days.

@@ -121,6 +121,12 @@ def test_only_notes_that_still_hold_end_the_play():
     assert results_of({"n1": {"aether__plan": {"plan": plan}}}, "n1")["closing_notes"] == ["Left."]
 
 
+def test_slices_that_lack_the_same_share_a_line():
+    lacks = ["org.example:%s:1 has 1 of 3 instances active." % name for name in ("cart", "tax")]
+    found = results_of({"n1": {"aether__status": {"unsettled": lacks}}}, "n1")
+    assert found["unsettled"] == ["cart, tax: each has 1 of 3 instances active."]
+
+
 def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
     ages = iter([900.0, 1.0])
 

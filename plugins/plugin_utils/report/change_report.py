@@ -15,10 +15,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from html import escape
 from operator import itemgetter
-from pathlib import Path
 from typing import Any, Callable
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.basics.files import replacing
 from ...module_utils.basics.times import stamp, utc
 from ...module_utils.cluster.report import columns
 from .task_results import CHANGES_A_MEMBER, CHANGING
@@ -244,8 +244,6 @@ def path_of(folder: str, cluster: str, change: str) -> str:
 def write(path: str, report: Mapping[str, Any]) -> None:
     """``report``: the data without secrets. Raises OSError."""
     data = json.dumps(report, indent=1, ensure_ascii=False)
-    part = Path(path + ".part")
     for suffix, text in ((".json", data + "\n"), (".html", page(report))):
-        # A reader sees the former file or the new one, never a part.
-        part.write_text(text, encoding="utf-8", errors="replace")
-        part.replace(path + suffix)
+        with replacing(path + suffix, 0o666, durable=False) as file:
+            file.write(text.encode(errors="replace"))

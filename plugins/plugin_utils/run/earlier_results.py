@@ -15,6 +15,7 @@ from collections.abc import Mapping
 from functools import cache
 from typing import Any
 
+from ...module_utils.basics.causes import once_each
 from ...module_utils.generations.nodes import api_of
 from ..report.closing_notes import closing_notes, closing_table
 from .once_per_task import once_per_task
@@ -72,6 +73,7 @@ def results_of(
         "plan": {**plan, "notes": [*plan["notes"], *to_do]},
         "closing_notes": [*remaining, *to_do, *closing_notes(hostvars, host, plan)],
         "closing_table": closing_table(hostvars, host, plan, is_paused=bool(left)),
+        "unsettled": once_each((own.get("aether__status") or {}).get("unsettled", ())),
         "is_planned": is_planned,
         "changes_members": changes,
         "require": "majority" if left else "complete",
