@@ -32,7 +32,7 @@ def entries(names, number):
 def hosts_of(members, down=(), left=(), **lists):
     """After a plan that starts three of five hosts with the number 8. ``lists``: by host."""
     steps = [{"host": name, "play": 2, "node_id": name + "-8"} for name in FIVE[:3]]
-    plan = {"api": "rc4", "change": "full_restart", "steps": steps, "everyone": FIVE}
+    plan = {"api": "rc4", "change": "full_restart", "steps": steps, "everyone": FIVE, "notes": []}
     hostvars = {}
     for name in FIVE:
         peers = entries(FIVE, 1) if name in left else entries(members, 4) * (name in members)
