@@ -30,11 +30,13 @@ LARGE = "tests/unit/test_large_cluster.py"
 # The longest files begin.
 LONGEST = ["tests/plays/test_%s.py" % name for name in ("plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")]
 PLAYS = LONGEST + sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")} - set(LONGEST))
+LONGEST_FAULTS = ["tests/faults/test_%s.py" % name for name in ("changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4")]
+OTHER_FAULTS = sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/faults/test_*.py")} - set(LONGEST_FAULTS))
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
 # A file stays in one process, for its tests may follow each other on one cluster.
 BY_FILE = ("--dist", "loadfile", "-v", "--durations=100")
-# Two clusters at once leave a quarter of two cores idle. Tests of faults need that, for they judge by the clock.
 TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
+# Two clusters at once leave a quarter of two cores idle. Tests of faults judge by the clock, so they must not be slowed down further.
 THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
 # Simulated clusters run 50 times faster than the product. On a busy machine one may miss its moment: it gets one more try, which the report names.
 ONCE_MORE = ("--reruns", "1", "-rR")
@@ -69,7 +71,7 @@ PARTS = (
     Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
     Part(
         "faults", "everything that may go wrong, and the Molecule scenarios; writes docs/faults.md",
-        ("pytest", "tests/scenarios", "tests/faults", *TWO_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
+        ("pytest", "tests/scenarios", *LONGEST_FAULTS, *OTHER_FAULTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
     ),
     Part(
         "ecosystem", "what a collection passes on its way to others: each core, ansible-test, the importer, the site of its documentation, and every example",

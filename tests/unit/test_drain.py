@@ -197,7 +197,7 @@ def test_a_node_is_drained_and_put_back(lab):
         result["diff"]["before"][home] == "ON_DUTY"
         and result["diff"]["after"][home] == "DECOMMISSIONED"
     )
-    assert any("is still on" in line for line in lines)
+    assert any("still runs" in line for line in lines)
     again = drained(cluster, home)
     assert (
         not again["changed"]
@@ -892,7 +892,7 @@ def test_runbook_drains_on_the_node_itself_and_is_done_when_nothing_shows_on_it(
         and result["api"] == "runbook"
         and "n3 is drained" in result["msg"]
     )
-    assert any("is still on" in line for line in lines) and not list(tmp_path.glob("*.json"))
+    assert any("still runs" in line for line in lines) and not list(tmp_path.glob("*.json"))
     assert not cluster.run(tmp_path, name="n3")["changed"] and len(cluster.posted) == 1
 
 

@@ -154,9 +154,7 @@ def test_done_only_when_decommissioned_and_empty_in_every_view():
     still = running(
         THREE, placed(CART, ["n1", "n2"]) + placed(CART, ["n3"], "UNLOADING"), **gone_from
     )
-    assert why_not_drained(still, "n3") == [
-        "%s is still on n3 in the view of %s" % (CART, node) for node in THREE
-    ]
+    assert why_not_drained(still, "n3") == ["n3 still runs cart in the view of n1, n2, n3"]
     views = running(THREE, placed(CART, ["n1", "n2"]), **gone_from).views
     late = cluster(
         views[0],
@@ -169,7 +167,7 @@ def test_done_only_when_decommissioned_and_empty_in_every_view():
         ),
         views[2],
     )
-    assert why_not_drained(late, "n3") == ["n2 shows n3 as DRAINING"]
+    assert why_not_drained(late, "n3") == ["n3 is DRAINING in the view of n2"]
 
 
 def test_a_member_cut_off_has_no_say_though_it_still_sees_the_others():
@@ -209,7 +207,7 @@ def test_without_lifecycle_done_is_nothing_in_any_view():
             for n in THREE
         ]
     )
-    assert why_not_drained(on, "n3") == ["%s is still on n3 in the view of n2" % CART]
+    assert why_not_drained(on, "n3") == ["n3 still runs cart in the view of n2"]
     off = cluster(*[member(n, THREE, instances=placed(CART, ["n1"]), **plain) for n in THREE])
     assert why_not_drained(off, "n3") == [] and codes(plan(off, "n1")) == ["only_instance"]
     everywhere = cluster(*[member(n, THREE, instances=placed(CART, THREE), **plain) for n in THREE])

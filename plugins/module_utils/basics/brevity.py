@@ -21,9 +21,9 @@ def cut(text: str, most: int = LONGEST) -> str:
     if len(text) <= most:
         return text
     return "%s … (%d characters left out) … %s" % (
-        text[: most * 2 // 3],
+        text[: most * 2 // 3].rstrip(" "),  # a line with two spaces in a row is not wrapped
         len(text) - most,
-        text[-most // 3 :],
+        text[-most // 3 :].lstrip(" "),
     )
 
 

@@ -54,6 +54,14 @@ def once_each(sentences: Iterable[str], nodes: Collection[str] = ()) -> list[str
     return [one.sentence for one in by_cause((Finding("", text) for text in sentences), nodes)]
 
 
+def with_members(pattern: str, reports: Iterable[tuple[str, str]]) -> list[str]:
+    """Each text once, with all members that report it. ``reports``: (text, member)."""
+    members: dict[str, list[str]] = {}
+    for text, member in reports:
+        members.setdefault(text, []).append(member)
+    return [pattern % (text, ", ".join(names)) for text, names in members.items()]
+
+
 def in_words(findings: Iterable[Finding]) -> str:
     """One text, without the codes."""
     return " ".join(finding.sentence for finding in by_cause(findings))

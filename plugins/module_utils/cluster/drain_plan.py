@@ -13,12 +13,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from ..basics.causes import in_words, once_each
+from ..basics.causes import in_words, once_each, with_members
 from ..basics.findings import Finding
 from .failures import Event
 from .look import NO_VIEW, Layout, Look
 from .model import DECOMMISSIONED, DRAINING, ON_DUTY
 from .placement import FAILED, LEAVING, only_host_of, unsettled
+from .report import short
 
 # Refusals that the option ``allow`` overrides. ``no_room`` only counts for APIs that do not show
 # how many instances are wanted: otherwise it is certain that the drain would never end.
@@ -130,13 +131,12 @@ def why_not_drained(look: Look, node: str) -> list[str]:
     if not set(look.reliable_ids) - {node}:
         return [NO_VIEW]
     states = {v.id: v.lifecycle.get(node) for v in look.reliable if v.has_lifecycle}
-    late = ["%s shows %s as %s" % (i, node, s) for i, s in states.items() if s != DECOMMISSIONED]
-    return late + [
-        "%s is still on %s in the view of %s" % (instance.artifact, node, view.id)
-        for view in look.answering
-        for instance in view.instances
-        if instance.node == node
-    ]
+    reports = [("%s is %s" % (node, s), i) for i, s in states.items() if s != DECOMMISSIONED]
+    for view in look.answering:
+        left = sorted(short(i.artifact) for i in view.instances if i.node == node)
+        if left:
+            reports.append(("%s still runs %s" % (node, ", ".join(left)), view.id))
+    return with_members("%s in the view of %s", reports)
 
 
 def what_is_left(

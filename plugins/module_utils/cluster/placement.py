@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
+from ..basics.causes import with_members
 from .look import NO_VIEW, Look
 from .model import ACTIVE
 from .report import short, some
@@ -28,7 +29,7 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
     """
     if artifacts is None and not look.reliable:
         return ["It is unknown whether the slices are active: %s." % NO_VIEW]
-    seen_by: dict[str, list[str]] = {}
+    reports = []
     for view in look.reliable:
         for artifact in sorted(view.targets) if artifacts is None else artifacts:
             instances = view.placed.get(artifact, [])
@@ -38,8 +39,8 @@ def unsettled(look: Look, artifacts: Iterable[str] | None = None) -> list[str]:
                 active = len(instances) - len(others)
                 text = "%s has %d of %d instances active" % (artifact, active, wanted)
                 text += " (%s)" % ", ".join(others) if others else ""
-                seen_by.setdefault(text, []).append(view.id)
-    return ["%s in the view of %s." % (text, ", ".join(ids)) for text, ids in seen_by.items()]
+                reports.append((text, view.id))
+    return with_members("%s in the view of %s.", reports)
 
 
 def unsettled_line(look: Look) -> str:

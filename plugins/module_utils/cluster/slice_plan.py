@@ -14,6 +14,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field
 
+from ..basics.causes import with_members
 from ..basics.findings import Finding
 from ..basics.names import base
 from .blueprints import Blueprint, Document, Slice
@@ -197,7 +198,7 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
     instance on a member that does not answer does not count, whatever the others still show
     (docs/product.md 3).
     """
-    seen_by: dict[str, list[str]] = {}
+    reports = []
     silent = {view.id for view in look.views if not view.answers}
     for view in look.reliable:
         for artifact, count in sorted(plan.wanted.items()):
@@ -215,8 +216,8 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
             elif not shows(view, artifact, plan):
                 text = "%s does not have its new number and minimum yet" % artifact
             if text:
-                seen_by.setdefault(text, []).append(view.id)
-    found = ["%s in the view of %s" % (text, ", ".join(ids)) for text, ids in seen_by.items()]
+                reports.append((text, view.id))
+    found = with_members("%s in the view of %s", reports)
     return found if look.reliable else [NO_VIEW]
 
 

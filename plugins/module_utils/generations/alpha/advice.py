@@ -68,7 +68,7 @@ def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
     about_lists = about(
         (
             [i for i in new if i not in workers],
-            "%s is in the inventory, and not in every peer list. If a removal was interrupted, run"
+            "The inventory has %s, and not every peer list does. If a removal was interrupted, run"
             " remove_node again.",
             "add_node",
         ),

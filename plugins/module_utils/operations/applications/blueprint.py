@@ -518,7 +518,8 @@ class Change:
         costs = costs or plan.step == "replace" or kind == "rejected"
         if not steps or params.get("is_undo") or not (costs or params["rollback_on_failure"]):
             return error
-        text, self.rolled_back = "Restored: what was there before.", True
+        self.session.say("the change has failed: roll back")
+        text, self.rolled_back = "Restored the previous state.", True
         try:
             same = {"cli": params["cli"], "accepts_minimum": self.accepts_minimum}
             restore(self.session, steps, allow_downtime=allow_downtime, **same)

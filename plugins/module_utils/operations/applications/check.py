@@ -80,7 +80,7 @@ class Check(Requests):
                 raise AetherError("bad_version", text, node=failing.member)
             trouble = worse(before, measure(self.between(max(began, now - healthy_time))))
             trouble = trouble or unproven(answers, worked or self.members, self.path)
-            words = "%s is asked on every member, and works" % self.path
+            words = "checking %s on every member: it works" % self.path
             return now - began >= healthy_time and not trouble, trouble or words
 
         if self.path:

@@ -11,6 +11,7 @@ from itertools import product
 from typing import Any, Callable
 
 from ...api.client import Write
+from ...basics.causes import once_each, with_members
 from ...basics.errors import AetherError, Data
 from ...basics.options import options
 from ...basics.waiting import SOON, Polled, Waited
@@ -63,11 +64,13 @@ def set_for_all(
     def late(members: list[str], names: Iterable[str]) -> list[str]:
         """What the members do not show yet. A hidden value cannot be compared."""
         told, troubles = ask_members(session, members, read)
-        return ["%s: %s" % entry for entry in troubles.items()] + [
-            "%s on %s" % (name, member)
+        missing = [
+            (name, member)
             for (member, shown), name in product(told.items(), names)
             if shown.get(name) not in (changes[name], changes[name] and HIDDEN)
         ]
+        unread = once_each(("%s: %s" % entry for entry in troubles.items()), members)
+        return unread + with_members("%s on %s", missing)
 
     if not changes:
         return result("Already as wanted: %s." % (", ".join(wanted) or "nothing is to be changed"))

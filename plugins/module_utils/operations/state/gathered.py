@@ -282,9 +282,11 @@ class Gathered:
         member, state = self.look.members[node], self.told.get(node)
         if state is None:
             return node, "-", "cannot be read" if member.answers else "does not answer", ""
+        quorum = "yes" if member.has_quorum else "no"
+        if node in self.agreed.members:
+            return node, quorum, "agreed", "see below"
         word = "another" if state.anything(self.defaults) else "nothing"
-        word = "agreed" if node in self.agreed.members else word
-        return node, "yes" if member.has_quorum else "no", word, summary(state)
+        return node, quorum, word, summary(state)
 
 
 def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:
