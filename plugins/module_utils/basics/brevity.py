@@ -20,8 +20,9 @@ def cut(text: str, most: int = LONGEST) -> str:
     """The text without its middle if it is too long: its end says what to do."""
     if len(text) <= most:
         return text
+    # A line with two spaces in a row would be taken for a table, and not be wrapped.
     return "%s … (%d characters left out) … %s" % (
-        text[: most * 2 // 3].rstrip(" "),  # a line with two spaces in a row is not wrapped
+        text[: most * 2 // 3].rstrip(" "),
         len(text) - most,
         text[-most // 3 :].lstrip(" "),
     )
