@@ -42,17 +42,18 @@ def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -
     """Run a playbook as a user would. ``brief``: only its finished steps are shown. If it fails, everything is."""
     command = ["ansible-playbook", "-i", str(inventory.relative_to(ROOT)), playbook, *arguments]
     print("$ " + " ".join(command), flush=True)
-    shown, hidden = subprocess.PIPE if brief else None, []
-    # What a play waits for is on stderr.
-    with tempfile.TemporaryFile("w+", encoding="utf-8") as errors:
-        with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=shown, stderr=errors, text=True) as process:
-            for line in process.stdout or ():
-                if line.startswith("  Step "):
-                    print(line, end="", flush=True)
-                hidden.append(line)
+    hidden = []
+    with tempfile.TemporaryFile("w+", encoding="utf-8") as output:
+        # The finished steps are on stderr, among the lines about what a play waits for.
+        with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output if brief else None, stderr=subprocess.PIPE, text=True) as process:
+            for line in process.stderr:
+                if line.lstrip().startswith("Step "):
+                    print("  " + line.strip(), flush=True)
+                else:
+                    hidden.append(line)
         if process.returncode:
-            errors.seek(0)
-            print("".join(hidden) + errors.read())
+            output.seek(0)
+            print(output.read() + "".join(hidden))
             sys.exit(
                 "quickstart: %s ended with %d; what it says is above. Run bin/quickstart again to go on, or bin/quickstart --down to begin anew."
                 % (playbook, process.returncode)

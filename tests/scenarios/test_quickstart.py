@@ -29,9 +29,10 @@ def test_from_nothing_to_five_and_again_and_down():
     try:
         first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
         assert "5 of 5 healthy" in first and "Warning" not in first and len(first.splitlines()) <= 61, first
+        assert "Step 3 of 3" in first and "Step 5 of 5" in first, first
         inventory = HOME / "five.json"
         assert inventory.stat().st_mode & 0o077 == 0, "the cluster's secret can be read by others"
-        stop, status, site = (line.strip() for line in first.splitlines() if line.startswith("    "))
+        stop, status, site = (line.strip() for line in first.partition("Try next")[2].splitlines() if line.startswith("    "))
         activate = ". .dev/venv/bin/activate; "
         run(activate + stop)
         assert site in run(activate + status), "the command that fixes it"

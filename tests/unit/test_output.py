@@ -122,7 +122,7 @@ def test_only_notes_that_still_hold_end_the_play():
 
 
 def test_slices_that_lack_the_same_share_a_line():
-    lacks = ["org.example:%s:1 has 1 of 3 instances active." % name for name in ("cart", "tax")]
+    lacks = ["org.example:%s:1.0.0 has 1 of 3 instances active." % name for name in ("cart", "tax")]
     found = results_of({"n1": {"aether__status": {"unsettled": lacks}}}, "n1")
     assert found["unsettled"] == ["cart, tax: each has 1 of 3 instances active."]
 
