@@ -36,7 +36,7 @@ def bad_version(cluster: Cluster) -> None:
         result = cluster.play("scale_slices", cluster.members, *options)
     time.sleep(SETTLED_WITHIN)
     faults = cluster.faults(cluster.members)
-    if "Restored: " not in result.output:
+    if "Restored the previous state" not in result.output:
         faults.insert(0, "not restored: " + judge.reason(result.output))
     problem = PROBLEM.search(cluster.play("status", cluster.members, *KEEPERS).output)
     if problem:
