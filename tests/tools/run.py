@@ -27,11 +27,17 @@ FAULTS = "docs/faults.md"
 LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 LARGE = "tests/unit/test_large_cluster.py"
-# The longest files begin.
-LONGEST = ["tests/plays/test_%s.py" % name for name in ("plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")]
-PLAYS = LONGEST + sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/plays/test_*.py")} - set(LONGEST))
-LONGEST_FAULTS = ["tests/faults/test_%s.py" % name for name in ("changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4")]
-OTHER_FAULTS = sorted({str(path.relative_to(ROOT)) for path in ROOT.glob("tests/faults/test_*.py")} - set(LONGEST_FAULTS))
+
+
+def longest_first(folder: str, *longest: str) -> List[str]:
+    """The test files of a folder. Those named in ``longest`` begin."""
+    first = ["%s/test_%s.py" % (folder, name) for name in longest]
+    found = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
+    return first + sorted(found - set(first))
+
+
+PLAYS = longest_first("tests/plays", "plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")
+FAULT_TESTS = longest_first("tests/faults", "changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4")
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
 # A file stays in one process, for its tests may follow each other on one cluster.
 BY_FILE = ("--dist", "loadfile", "-v", "--durations=100")
@@ -71,7 +77,7 @@ PARTS = (
     Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
     Part(
         "faults", "everything that may go wrong, and the Molecule scenarios; writes docs/faults.md",
-        ("pytest", "tests/scenarios", *LONGEST_FAULTS, *OTHER_FAULTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
+        ("pytest", "tests/scenarios", *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
     ),
     Part(
         "ecosystem", "what a collection passes on its way to others: each core, ansible-test, the importer, the site of its documentation, and every example",
