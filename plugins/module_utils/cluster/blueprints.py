@@ -6,13 +6,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, Callable, cast
 
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
+from .blueprint_text import normalized, with_numbers
 
 BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", "deployment")
 OVERRIDES = (
@@ -21,8 +21,6 @@ OVERRIDES = (
 )
 SLICE_KEYS = ("artifact", "instances", "minAvailable")
 SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 1.0.0-rc4
-INSTANCES = re.compile(r"""(?m)^\s*["']?instances\b""")
-COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
 
 
 @dataclass(frozen=True)
@@ -105,7 +103,7 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
     if toml is None:
         why = "this Python has no TOML reader. Install the library 'tomli'."
         return None, ["The blueprint cannot be read: " + why], []
-    text = COORDINATES.sub(lambda found: found[1] + as_node_writes(found[2]), plain(text))
+    text = normalized(plain(text))
     text = _with_instances(text, instances) if instances > 1 else text
     try:
         document = toml.loads(text)
@@ -129,12 +127,7 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
 
 
 def _with_instances(text: str, count: int) -> str:
-    tables = re.split(r"(?m)^(?=[ \t]*\[)", text)
-    for number, table in enumerate(tables):
-        head, _newline, rest = table.partition("\n")
-        if head.lstrip().startswith("[[slices]]") and not INSTANCES.search(rest):
-            tables[number] = "%s\ninstances = %d\n%s" % (head, count, rest)
-    return "".join(tables)
+    return with_numbers(text, "instances", lambda entry: None if "instances" in entry else count)
 
 
 def from_data(
@@ -195,5 +188,5 @@ def read_for(
     text: str, floor: Callable[[], Floor]
 ) -> tuple[Blueprint | None, list[str], list[str]]:
     """As ``from_toml``. The cluster is asked for its ``floor`` only if the result depends on it."""
-    is_complete = _with_instances(text, 1) == text
+    is_complete = toml is None or _with_instances(plain(text), 1) == plain(text)
     return from_toml(text, 1 if is_complete else floor().instances)

@@ -14,12 +14,12 @@ also of old versions. So the id stays there, too, although the product's own rol
 
 from __future__ import annotations
 
-import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
 from ..basics.names import base, version_of
+from .blueprint_text import renamed_in
 from .blueprints import Blueprint, Document, from_toml
 
 
@@ -85,11 +85,6 @@ def as_running(documents: Sequence[Document], wanted: Collection[str]) -> list[D
         slices = {back.get(a, a): count for a, count in document.slices.items()}
         found.append(replace(document, slices=slices, rolled_back=back))
     return found
-
-
-def renamed_in(text: str, name: str, new: str, count: int = 0) -> str:
-    """The text of a blueprint with another id or artifact. ``count``: by default everywhere."""
-    return re.sub(r"""(["'])%s\1""" % re.escape(name), r"\g<1>%s\g<1>" % new, text, count=count)
 
 
 def with_id(blueprint: Blueprint, identity: str) -> Blueprint:

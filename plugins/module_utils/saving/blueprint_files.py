@@ -9,13 +9,13 @@ from __future__ import annotations
 import hashlib
 import json
 import math
-import re
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
 
 from ..basics.names import base
+from ..cluster.blueprint_text import renamed_in, with_numbers
 from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
-from ..cluster.succession import renamed_in, with_id
+from ..cluster.succession import with_id
 from .state import Kept, Part, State, is_same
 
 NOTE = "aether-blueprint."
@@ -87,22 +87,10 @@ def whole_file(state: State, blueprint: Kept) -> str:
         return found.text
     if not found.more:
         return text_of(blueprint)
-    lowered = from_toml(_with_minimums(found, blueprint))[0]
+    minimums = {part.artifact: part.own_minimum for part in blueprint.slices if part.own_minimum}
+    text = with_numbers(found.text, "minAvailable", lambda entry: minimums.get(entry["artifact"]))
+    lowered = from_toml(text)[0]
     return lowered.text if lowered and fits(lowered, blueprint) else ""
-
-
-def _with_minimums(file: Blueprint, blueprint: Kept) -> str:
-    """The text of the file, with the minimums that the cluster shows."""
-    tables = re.split(r"(?m)^(?=[ \t]*\[)", file.text)
-    for part in blueprint.slices:
-        for number, table in enumerate(tables):
-            is_its = table.lstrip().startswith("[[slices]]") and part.artifact in table
-            if is_its and part.own_minimum:
-                head, _newline, rest = re.sub(
-                    r"(?m)^[ \t]*minAvailable\b.*\n?", "", table
-                ).partition("\n")
-                tables[number] = "%s\nminAvailable = %d\n%s" % (head, part.own_minimum, rest)
-    return "".join(tables)
 
 
 def as_released(file: Blueprint, state: State) -> Blueprint:

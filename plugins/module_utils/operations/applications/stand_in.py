@@ -12,8 +12,8 @@ every member, also if the new version cannot start. It is removed when the new o
 from __future__ import annotations
 
 from ...basics.errors import AetherError
+from ...cluster.blueprint_text import renamed_in
 from ...cluster.blueprints import Blueprint, Slice, made_of
-from ...cluster.succession import renamed_in
 from ...host.slice_jar import HEAD, UnfitJar, read_slice, with_entry
 from ..session import Session
 from .blueprint import once_more
