@@ -196,6 +196,22 @@ def test_a_new_host_gets_what_the_cluster_runs(tmp_path):
         assert error.value.kind == "jar_disk" and "n2" in error.value.message
 
 
+def test_a_new_member_gets_its_jars_although_the_surveys_are_outdated(tmp_path):
+    with SimCluster(3) as cluster:
+        disks = LocalDisks(tmp_path, [*cluster.ids, "n4"])
+        start(cluster, disks)
+        with_disks(artifact, cluster, disks, artifact=NAME, src=str(jar(tmp_path)))
+        wanted = {"id": "com.example:app:1.0.0", "slices": [{"artifact": NAME, "instances": 3}]}
+        with_disks(blueprint, cluster, disks, **wanted)
+        disks.surveys = {node: disk.survey() for node, disk in disks.folders.items()}
+        for node in ("n1", "n4"):
+            Path(disks.folders[node].path, path_of(NAME)).unlink()
+        with Session(parameters(artifact, endpoints=cluster.endpoint_list())) as asking:
+            asking.disks = disks
+            assert provide(asking, asking.look(), new="n4") == []
+        assert stored(disks) == ["n2", "n3", "n4"], "n1 is checked before its own restart"
+
+
 def test_lost_parts_in_the_clusters_repository_are_no_obstacle(tmp_path, monkeypatch):
     """A restart of members loses some in a cluster of an earlier release. The next one goes on."""
 

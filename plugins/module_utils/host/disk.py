@@ -117,6 +117,7 @@ class OwnDisks:
 
     is_whole_cluster = False
     without_drains = frozenset[str]()
+    surveys: Mapping[str, Data] = {}
 
     def __init__(self, folders: Mapping[str, Disk]):
         self.folders = dict(folders)

@@ -87,6 +87,14 @@ class HostDisks:
             if not (variables.get("aether__host") or {}).get("has_drains", True)
         }
 
+    @cached_property
+    def surveys(self) -> dict[str, Any]:
+        """By node, the JARs that this run found when it inspected the host."""
+        return {
+            node: plain((variables.get("aether__host") or {}).get("slice_jars", {}))
+            for node, variables in zip(self._hosts, self._inventory.nodes)
+        }
+
     def ask(
         self, nodes: Iterable[str], request: str, patience: float = PATIENCE, **arguments: Any
     ) -> Answers:

@@ -194,11 +194,12 @@ class NodeChange:
         """
         session, look = self.session, self.session.observe()
         at_stake = self.step.action == "restart" and self.name in look.with_state
-        # A plan has looked at the other hosts.
-        is_stocked = (
-            self.step.has_jars or self.step.count and has_all_jars(session, look, self.name)
-        )
-        refusals = [] if is_stocked else provide(session, look, [self.name] if at_stake else [])
+        if self.step.new and not at_stake:
+            refusals = provide(session, look, new=self.name)
+        elif self.step.has_jars or self.step.count and has_all_jars(session, look, self.name):
+            refusals = []  # a plan has looked at the other hosts
+        else:
+            refusals = provide(session, look, [self.name] if at_stake else [])
         if refusals and at_stake:
             raise self.refused(refusals)
         for refusal in refusals:

@@ -169,13 +169,14 @@ class Jars:
         }
 
     def _facts(self, artifacts: list[str]) -> dict[str, dict[str, JarFacts]]:
-        """By node, then by artifact. No visit is needed if the surveys have them all."""
-        with suppress(KeyError):
-            return {
-                node: {a: self.surveyed[node][folder.path + "/" + path_of(a)] for a in artifacts}
-                for node, folder in self.folders.items()
-            }
-        return self._ask("inspect_jars", artifacts=artifacts)
+        """By node, then by artifact. A host whose survey has them all needs no visit."""
+        found = {}
+        for node, folder in self.folders.items():
+            with suppress(KeyError):
+                paths = {name: folder.path + "/" + path_of(name) for name in artifacts}
+                found[node] = {name: self.surveyed[node][path] for name, path in paths.items()}
+        others = [node for node in self.folders if node not in found]
+        return {**found, **self._ask(others, "inspect_jars", artifacts=artifacts)}
 
     def fetch(self, files: Mapping[str, Path]) -> set[str]:
         """Copy what ``on_disk`` describes to these new files. Returns the artifacts that came.
@@ -310,7 +311,7 @@ class Jars:
     def clean(self, slices: Collection[str], seconds: int, also: Collection[str] = ()) -> None:
         """Remove other slices from the hosts, unless needed within ``seconds``, or saved."""
         needed = self.needed(slices).union(also)
-        self._ask("clean_jars", needed=sorted(needed), seconds=seconds)
+        self._ask(self.folders, "clean_jars", needed=sorted(needed), seconds=seconds)
 
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""
@@ -347,10 +348,8 @@ class Jars:
         text = "%s cannot be uploaded: the cluster's own repository %s. Give it another version."
         return [Finding("other_content", text % (artifact, why))]
 
-    def _ask(self, request: str, **arguments: Any) -> dict[str, Any]:
-        if not self.folders:
-            return {}
-        return self._values(self.session.disks.ask(self.folders, request, **arguments))
+    def _ask(self, nodes: Collection[str], request: str, **arguments: Any) -> dict[str, Any]:
+        return self._values(self.session.disks.ask(nodes, request, **arguments)) if nodes else {}
 
     def _values(self, answers: Answers) -> dict[str, Any]:
         """A host that is left out gets its JARs before its node starts next."""
