@@ -57,6 +57,7 @@ class CallbackModule(TaskResults):
     CALLBACK_NAME = "return_lock"
     _context: Any = None
     _task: Any = None  # the last one about the lock
+    _previous: Any = None  # the one before it
     _end_run: Any = None  # Ansible's handler of Ctrl-C
     _is_forking = False
 
@@ -106,14 +107,14 @@ class CallbackModule(TaskResults):
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         if task.action.endswith("aether_lock"):
-            self._task = task
+            self._previous, self._task = self._task, task
         if self._end_run is None and task.action.endswith(("aether_lock", "aether_plan_info")):
             self._catch_signals()
 
     def v2_runner_on_skipped(self, result: Any) -> None:
-        """Check mode takes no lock, and neither does a run with ``aether_lock: false``."""
+        """Such a task does not count. Check mode and ``aether_lock: false`` skip all of them."""
         if parts_of(result)[0].action.endswith("aether_lock"):
-            self._task = None
+            self._task = self._previous
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
         is_free = self._task is not None and self._task.args.get("state") == "freed"

@@ -113,6 +113,15 @@ def test_a_failed_play_returns_the_lock(controller, version):
     assert "Take the lock on every host" in output and controller.locks == []
 
 
+def test_a_skipped_renewal_does_not_leave_the_lock_behind(controller):
+    """As in a play that finds nothing to change, and then fails."""
+    role = {"name": "pragmatica.aether.aether_lock", "tasks_from": "begin.yml"}
+    tasks = [{"import_role": role, "when": False}, {"fail": {"msg": "No room."}}]
+    code, output = controller.run(NEWEST, controller.change(block=tasks))
+    assert code == 2 and "No room." in output, output
+    assert controller.locks == []
+
+
 @pytest.mark.parametrize(
     "version, stop",
     [
