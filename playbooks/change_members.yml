@@ -17,7 +17,7 @@
   max_fail_percentage: 0
   environment: {TMPDIR: /dev/shm}  # with pipelining, a host with a full disk is examined, too
   vars: {ansible_pipelining: true}
-  vars_files: vars/full_restart.yml
+  vars_files: vars/saving.yml
   tasks:
     - name: Plan the change
       ansible.builtin.import_role:

@@ -12,7 +12,7 @@
   gather_facts: false
   become: true
   max_fail_percentage: 0
-  vars_files: vars/full_restart.yml
+  vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
     - name: End this play if the cluster has formed anew already
       ansible.builtin.meta: end_play
@@ -111,7 +111,7 @@
   timeout: 0
   gather_facts: false
   become: true
-  vars_files: vars/full_restart.yml
+  vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
     # Each task adds to the downtime.
     - name: End this play after a failure, or if no work is left
@@ -158,7 +158,7 @@
   become: true
   serial: "{{ hostvars | default({}) | pragmatica.aether.starts_at_once }}"
   max_fail_percentage: 0
-  vars_files: vars/full_restart.yml
+  vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
     - name: End this play after a failure
       ansible.builtin.meta: end_play
@@ -179,7 +179,7 @@
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
-  vars_files: vars/full_restart.yml
+  vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
     - name: Bring the state into the new cluster
       when: aether__has_state and not (aether__failed or ansible_check_mode or aether__plan.plan.done)

@@ -17,7 +17,8 @@
   vars:
     aether__earlier: "{{ hostvars | pragmatica.aether.results_of(inventory_hostname) }}"
     # Members that only a restart helps.
-    aether__stuck: "{{ aether__settled.restart | default([]) if aether__earlier.is_planned else [] }}"
+    aether__stuck: "{{ aether__to_restart if aether__to_restart and aether__earlier.is_planned else [] }}"
+    aether__to_restart: "{{ aether__settled.restart | default([]) }}"
     aether__settled: "{{ aether__health.failure | default(aether__health) }}"
   tasks:
     - name: Wait until the cluster is complete
@@ -26,8 +27,9 @@
     # A new cluster without a leader may need the restart of several members, one after the other.
     - name: Restart members that only a restart helps
       ansible.builtin.include_tasks: tasks/restart_stuck.yml
-      loop: "{{ [4, 3, 2, 1, 0] if aether__stuck else [] }}"
+      loop: "{{ [4, 3, 2, 1, 0] if aether__stuck else [0] }}"  # Ansible is slow to skip an empty loop
       loop_control: {loop_var: aether__restarts_left}
+      when: aether__stuck | length > 0
 
     # Those of this run, and those that had to wait until the cluster was up.
     - name: End the drains of this change
@@ -36,6 +38,7 @@
         members: "{{ aether__earlier.plan.members or omit }}"
         retired: "{{ aether__earlier.plan.retired or omit }}"
       run_once: true
+      register: aether__drains_ended
       when: aether__earlier.plan.steps | length > 0 and not ansible_check_mode
 
     - name: Look at the members and the slices
@@ -43,11 +46,12 @@
         members: "{{ aether__earlier.plan.members or omit }}"
         retired: "{{ aether__earlier.plan.retired or omit }}"
         moved: "{{ aether__earlier.plan.moved | default([]) }}"
-        settle_timeout: "{{ 0 if ansible_check_mode else 30 }}"  # it takes 20 s to know that an entry is old
+        settle_timeout: "{{ 0 if ansible_check_mode or aether__has_waited else 30 }}"  # it takes 20 s to know that an entry is old
         # As the play status asks, so that it has nothing to add.
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether__asks_keepers else 0 }}"
       vars:
+        aether__has_waited: "{{ aether__health.settled | default(false) and aether__drains_ended is not changed }}"
         aether__asks_keepers: "{{ aether_keeper | default(true) | bool and not ansible_check_mode }}"
       run_once: true
       register: aether__status

@@ -2,21 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# What the plays share that form a cluster anew, and the plan before them.
-aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
-# On each host, until the state is restored: a copy of it, and its name once the node is stopped.
-aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
+# What the plays share that form a cluster anew.
 aether__has_hook: "{{ aether_change == 'full_restart' and aether_restart_hook | default('') | length > 0 }}"
 aether__maintains: "{{ aether__is_planned_restart and aether_reboot | default('', true) | length > 0 }}"
 aether__is_planned_restart: "{{ aether_change == 'full_restart' and not aether_recover | default(false) | bool }}"
 # Relative to the working folder, or to this playbook.
 aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
 aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
-# The nodes still run with the former TLS setting.
-aether__endpoints: "{{ omit if aether_tls_before is not defined else aether__former_endpoints }}"
-aether__former_endpoints: "{{ aether__nodes | map(attribute='endpoint') | map('regex_replace', '=https?:', aether__scheme) }}"
-aether__scheme: "={{ 'https' if aether_tls_before | bool else 'http' }}:"
-aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
 aether__service: "{{ aether_service_name | default('aether') }}"
 aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
 # Otherwise no node runs, and the state comes from the keepers. Then there is no way back.

@@ -98,6 +98,11 @@ restart:
   type: list
   elements: str
   version_added: 0.4.0
+settled:
+  description: With O(settle_timeout), whether every slice had all its instances at the end. Else false.
+  returned: when the requirement is met
+  type: bool
+  version_added: 0.6.0
 cluster:
   description: RV(ignore:cluster.leader), RV(ignore:cluster.ids), and RV(ignore:cluster.members) with what each member says of itself
     and which members see it.

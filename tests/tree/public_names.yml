@@ -593,7 +593,7 @@ results:
      lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles, old_systemd,
      package_manager, peers, ports, releases, spare_port, unprivileged_port_start]
   aether_quorum_check:
-    [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, waited]
+    [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, settled, waited]
   aether_reach_info: [arrived, probes]
   aether_service: [changed_files, note, start]
   aether_settings: [actions, api, cluster, endpoints, failure, msg, quorum, settings, waited]

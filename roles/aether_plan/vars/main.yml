@@ -28,3 +28,4 @@ aether__of_reboots: "{{ ['aether_maintenance_tasks'] if aether__reboots | defaul
 aether__rolls: "{{ aether__stops | length > 0 and not aether__plan.plan.anew and aether_change != 'adopt' }}"
 aether__stops: "{{ aether__plan.plan.steps | selectattr('action', 'in', ['restart', 'stop']) }}"
 aether__exporters: "{{ groups.aether_monitoring | default([]) | pragmatica.aether.watching(hostvars, aether__group) }}"
+aether__cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"

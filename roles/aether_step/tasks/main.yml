@@ -8,15 +8,9 @@
   when: aether__waits or aether__renews_lock or aether__tries
 
 - name: Change the member
-  ansible.builtin.import_tasks: change.yml
+  ansible.builtin.import_tasks: node.yml
   when: aether__is_plain
 
-- name: Change the member with hooks, a drain or a reboot
+- name: Change the member with hooks, probes, a drain or a reboot
   ansible.builtin.include_tasks: sequence.yml
   when: not aether__is_plain
-
-- name: Remove the note that a restart goes on with this member
-  ansible.builtin.file:
-    path: "{{ aether__restart_note }}"
-    state: absent
-  when: aether__earlier.restart_since | length > 0

@@ -70,3 +70,9 @@
         path: "{{ aether__mark }}"
         state: absent
       when: aether__is_graceful
+
+- name: Remove the note that a restart goes on with this member
+  ansible.builtin.file:
+    path: "{{ aether__restart_note }}"
+    state: absent
+  when: aether__earlier.restart_since | length > 0

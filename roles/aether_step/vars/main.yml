@@ -29,7 +29,10 @@ aether__has_before_hook: "{{ aether_before_member is truthy and not aether__earl
 aether__has_after_hook: "{{ aether_after_member is truthy and not aether__earlier.plan.anew }}"
 aether__is_graceful: "{{ aether_graceful | bool and member_step.action != 'form' and not ansible_check_mode }}"
 aether__has_hooks: "{{ aether__has_before_hook or aether__has_after_hook }}"
-aether__is_plain: "{{ not (aether__is_graceful or aether__has_hooks or aether__drains or aether__host_reboots) }}"
+aether__leaves_service: "{{ aether__is_graceful or aether__has_hooks or aether__drains or aether__host_reboots }}"
+aether__keeps_records: "{{ aether_check_path | default('') is truthy or aether__earlier.restart_since is truthy }}"
+# Such a step is a single task. Skipped ones cost time, too.
+aether__is_plain: "{{ not (aether__leaves_service or aether__keeps_records) }}"
 # The keeper answers GET /ready with 503 while this file is new.
 aether__mark: "{{ aether_install_dir }}/maintenance"
 aether__marks: "{{ aether__is_graceful and member_step.node in member_step.running }}"

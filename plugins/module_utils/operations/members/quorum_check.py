@@ -54,18 +54,19 @@ def run(params: Options, session: Session) -> Data:
     waited = session.wait(poll, params["timeout"], params["stable_for"])
     # On a busy machine, the last look may have come too late for all answers.
     look = looks[-1] if looks[-1].answering else looks[-2:][0]
-    text, restart = waited.last, list[str]()
+    text, restart, settled = waited.last, list[str](), False
     restarts_help = session.generation.members.RESTARTS_HELP
     if waited.met and params["settle_timeout"]:
         text += " " + make_whole(session, params["settle_timeout"])
         fail_if_removed(look, session.last)
+        settled = not unsettled_line(session.last)
         idle = {node for _artifact, node in session.entries.not_running(OLD_AFTER)}
         if restarts_help:
             restart = oldest_if_writes_hang(session)
             restart = restart or sorted(idle.union(not_activated(session.last)))
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
-        return result
+        return {**result, "settled": settled}
     reasons = look.explaining(requirement)
     what = "has no majority" if requirement == "majority" else "is not complete"
     if without:

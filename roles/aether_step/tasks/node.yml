@@ -1,0 +1,14 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# aether_node makes the node's files from the inventory. Directly before the stop, it checks that the cluster survives it, and
+# that this run still has the cluster's lock.
+- name: Change the member and wait for sync
+  pragmatica.aether.aether_node:
+    name: "{{ member_step.node }}"
+    state: "{{ 'stopped' if aether__how.reboot == 'before' else aether__state }}"
+    step: "{{ member_step | combine(aether__how) }}"
+  vars:
+    aether__options: [aether_sync_attempts, aether_check_path, aether_check_headers, aether_ready_timeout]
+  register: aether__changed
