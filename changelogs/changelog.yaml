@@ -224,6 +224,9 @@ releases:
       - A backup that lacks JARs gets a warning and the result ``missing_jars``. Keepers
         and ``uninstall`` add the JARs to states of 0.4.0. Backups and bundles survive
         the exit of ansible-navigator.
+      - A backup keeps the whole file of a blueprint whose minimums have changed,
+        also if a comment names another slice, or a key is quoted.
+      - A play that has nothing to change and then fails releases the lock.
       - A harmless variable without effect gets a warning instead of a refusal.
       - A restore no longer drops a blueprint whose id equals the name of a slice
         or an override.

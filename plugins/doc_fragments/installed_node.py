@@ -62,3 +62,28 @@ options:
     type: path
     default: /var/lib/aether-state
 """
+
+    INSPECTION = r"""
+options:
+  cpu_seconds:
+    description:
+      - Seconds for which the processors are measured. V(0) does not measure them.
+      - If more than 90 % of them are in use, the measurement continues until that ends, for 15
+        seconds at most. So a short peak does not count.
+    type: float
+    default: 0.0
+  wanted_release:
+    description: Name of the Aether build that is going to be used.
+    type: str
+    default: ""
+  keep_releases:
+    description: How many Aether versions stay. The current and the wanted one always stay.
+    type: int
+    default: 3
+  paths:
+    description: Files and folders to describe, so that a play writes only those that differ. Files
+      are read completely, for their checksum.
+    type: list
+    elements: path
+    default: []
+"""

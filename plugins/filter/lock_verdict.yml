@@ -8,7 +8,7 @@ DOCUMENTATION:
   short_description: Part of role aether_lock - decide from the hosts' answers if this run has the cluster's lock
   description:
     - A run has the lock if a majority of all hosts shows this run in their answer to M(pragmatica.aether.aether_lock), and no host shows another one.
-  positional: hosts, play_hosts, first, others, dead
+  positional: hosts, play_hosts, first, others, dead, inspected
   options:
     _input:
       description: The variable C(hostvars).
@@ -37,6 +37,11 @@ DOCUMENTATION:
       type: list
       elements: str
       default: []
+    inspected:
+      description: Private. Whether role aether_plan has asked the hosts of the play while it inspected them.
+      type: bool
+      default: false
+      version_added: 0.6.0
 EXAMPLES: |
   - name: Take the lock on every host
     pragmatica.aether.aether_lock:

@@ -13,27 +13,6 @@ description:
   - Returns Java, user, directories, versions, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
 options:
-  cpu_seconds:
-    description:
-      - Seconds for which the processors are measured. V(0) does not measure them.
-      - If more than 90 % of them are in use, the measurement continues until that ends, for 15
-        seconds at most. So a short peak does not count.
-    type: float
-    default: 0.0
-  wanted_release:
-    description: Name of the Aether build that is going to be used.
-    type: str
-    default: ""
-  keep_releases:
-    description: How many Aether versions stay. The current and the wanted one always stay.
-    type: int
-    default: 3
-  paths:
-    description: Files and folders to describe, so that a play writes only those that differ. Files
-      are read completely, for their checksum.
-    type: list
-    elements: path
-    default: []
   refuse_foreign:
     description: Fail if there are RV(foreign) files, or if the node runs an Aether version that the
       collection cannot operate.
@@ -50,6 +29,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
+  - pragmatica.aether.installed_node.inspection
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -295,131 +275,27 @@ machine:
   sample: {cores: 4, memory_mb: 7964, available_mb: 5120, load: 1.25, disk_mb: 20480, cpu: 0.12}
 """
 
-import grp
-import os
-import pwd
-import re
-import stat
-from collections.abc import Sequence
-from fnmatch import fnmatch
-from glob import glob
-from typing import Any
-
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
-from ..module_utils.basics.host_state import HostState
 from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
-from ..module_utils.host import machine, notes
-from ..module_utils.host.belonging import node_id_of, peers_of
-from ..module_utils.host.jar_folder import JarFolder
-from ..module_utils.host.machine import read_text
-from ..module_utils.host.node_jar import installed, of_jar
-from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
-from ..module_utils.host.ownership import RELEASE, known, name_of, shared_folders
-from ..module_utils.host.relocation import configured_ports, left_behind
-from ..module_utils.host.running import refuse_foreign, what_runs
-from ..module_utils.host.runtimes import find_java, find_python
-from ..module_utils.host.sections import repositories_in
-from ..module_utils.host.unit import FENCE, UNIT, named_in, properties
+from ..module_utils.host.inspection import OPTIONS, inspect_host
+from ..module_utils.host.node_jar import of_jar
+from ..module_utils.host.running import refuse_foreign
 
-USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
-COMMAND = re.compile(r"^ExecStart=.*", re.M)
-ARGUMENT_SPEC = {
-    **OF_NODE,
-    **NEEDS,
-    **options("path", paths=[]),
-    **options(cpu_seconds=0.0, wanted_release="", keep_releases=3, refuse_foreign=False),
-}
-
-
-def note(*path: str) -> str:
-    return read_text("/".join(path)).strip()
-
-
-def removable(names: Sequence[str], current: str, wanted: str, keep: int) -> list[str]:
-    """The oldest of our releases beyond ``keep``, never the current or the wanted one."""
-    staying = {wanted, current} - {""}
-    others = [name for name in names if name not in staying and fnmatch(name, RELEASE)]
-    return others[max(0, keep - len(staying)) :]
-
-
-def described(module: Any, path: str) -> str:
-    """KIND OWNER:GROUP MODE, and the sha256 of a file. The kind of a link is "other"."""
-    found = os.lstat(path)
-    is_file, is_folder = stat.S_ISREG(found.st_mode), stat.S_ISDIR(found.st_mode)
-    kind = "directory" if is_folder else "file" if is_file else "other"
-    owner = name_of(found.st_uid, pwd.getpwuid), name_of(found.st_gid, grp.getgrgid)
-    line = "%s %s:%s %04o" % (kind, *owner, stat.S_IMODE(found.st_mode))
-    return line + " " + module.sha256(path) if is_file else line
+ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False)}
 
 
 def main() -> None:
     module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
-    given = module.params
-    service, user, data_dir = given["service"], given["user"], given["data_dir"]
-    link = given["install_dir"] + "/current"
-    has_release = os.path.exists(link + "/aether-node.jar")
-    release = os.path.basename(os.path.realpath(link)) if has_release else ""
-    names = machine.releases(given["install_dir"])
-    folders = map(os.path.basename, glob(given["install_dir"] + "/releases/*"))
-    with_empty = [*dict.fromkeys([*names, *folders])]  # a copy may have been interrupted
-    account, default_group = known(pwd.getpwnam, user), "aether"
-    if account and not known(grp.getgrnam, default_group):
-        default_group = name_of(account.pw_gid, grp.getgrgid)
-    text, unit = read_text(UNIT % service), properties(module)
-    command, config_dir = "\n".join(COMMAND.findall(text)), named_in(text).get("config_dir")
-    has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
-    running = what_runs(given, unit)
-    refuse_foreign(module, running["foreign"] if given["refuse_foreign"] else [])
-    is_active = unit["ActiveState"] in ("active", "reloading")
-    why = refusal("The node runs", of_jar(link + "/aether-node.jar"))
-    if why and is_active and given["refuse_foreign"]:
-        module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
-    java, java_version = find_java(module.run_command, given["java"], given["java_version"])
-    state = HostState(
-        java=java,
-        java_version=java_version,
-        python=find_python(module.run_command),
-        user_exists=bool(account),
-        makes_group=bool(has_user_groups and not known(grp.getgrnam, user)),
-        release=release,
-        default_group=default_group,
-        group_exists=bool(known(grp.getgrnam, given["group"])),
-        obstacles=obstacles_of({**given, "java": java}),
-        shared_folders=shared_folders(given),
-        left_behind=list(left_behind(given)),
-        configured_ports=configured_ports(service),
-        releases=names,
-        jar_releases=installed(given["install_dir"]),
-        slice_jars=JarFolder(data_dir + "/repository", user, given["state_dir"]).survey(),
-        removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
-        active=is_active,
-        enabled=unit["UnitFileState"] == "enabled",
-        reload_needed=unit["NeedDaemonReload"] == "yes",
-        has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),
-        peers=peers_of(command),
-        node_id=node_id_of(command),
-        **running,
-        repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
-        fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
-        has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
-        has_states=os.path.exists(given["state_dir"]),
-        full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
-        paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
-        machine={
-            "cores": machine.cores(),
-            "memory_mb": machine.memory_mb(),
-            "available_mb": machine.memory_mb("MemAvailable"),
-            "load": round(os.getloadavg()[0], 2),
-            "disk_mb": machine.free_mb(data_dir),
-            "cpu": machine.cpu(given["cpu_seconds"]),
-        },
-        restart_since=note(data_dir, notes.RESTART_SINCE),
-        marker=note(data_dir, notes.ROLLING),
-        restarted_for=note(data_dir, notes.RESTARTED),
-    )
+    state = inspect_host(module)
+    if module.params["refuse_foreign"]:
+        refuse_foreign(module, state.foreign)
+        jar = of_jar(module.params["install_dir"] + "/current/aether-node.jar")
+        why = refusal("The node runs", jar)
+        if why and state.active:
+            module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
     module.exit_json(changed=False, **vars(state))
 
 

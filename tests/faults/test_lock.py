@@ -151,3 +151,23 @@ def test_sigterm_in_the_middle_of_a_change_returns_the_lock(lab, controllers):
     assert result.code == 99 and locks(lab) == [], result.tail()
     code, text = controllers.run("next", elsewhere=True)
     assert code == 0 and ("out", "next") in controllers.inside(), text
+
+
+@pytest.mark.parametrize(
+    "holder, limit", [("n1", "all"), ("n3", "all"), ("n3", "n2")], ids=["first", "last", "outside"]
+)
+def test_a_plan_is_refused_if_a_single_host_shows_another_run(lab, holder, limit):
+    other = {"format": 1, "run": "elsewhere/1/2/3", "until": time.time() + 600}
+    lab.pool.exec(holder, "sh", "-c", "cat > " + LOCK, input=json.dumps(other))
+    result = lab.play("rolling_restart", THREE, "--limit", limit, ok=False)
+    assert "aether_break_lock=elsewhere/1/2/3" in result.text, result.tail()
+    assert locks(lab) == [holder] and not result.changes
+    given = {"aether_break_lock": other["run"], "aether_since": "2020-01-01T00:00:00Z"}
+    lab.play("rolling_restart", THREE, "--limit", limit, given=given)
+    assert locks(lab) == []
+
+
+def test_a_plan_takes_over_from_a_dead_run_and_returns_the_lock_when_it_refuses(lab, controllers):
+    controllers.kill_inside("first")
+    result = lab.play("remove_node", THREE, given={"aether_remove": "n3"}, ok=False)
+    assert "Show or refuse the plan" in result.text and locks(lab) == [], result.tail()

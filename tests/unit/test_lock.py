@@ -40,6 +40,22 @@ def verdict(answers, size):
     return lock_verdict({**dict.fromkeys(hosts, {}), **told}, hosts, hosts)
 
 
+def test_an_inspection_counts_instead_of_the_answers_of_an_earlier_play():
+    held = {"held": True, "holder": {"run": "this"}, "boot": "1"}
+    refused = {"held": False, "holder": {"run": "other"}, "msg": "ann has it."}
+
+    def after(*seen, outside=None):
+        told = {h: {"aether__lock": held, "aether__host": one} for h, one in zip("ab", seen)}
+        others = {"results": [dict(outside or {}, item="c")]}
+        return lock_verdict({**told, "c": {}}, "abc", "ab", {}, others, (), True)
+
+    assert after({"lock": held}, {"lock": held})["inside"]
+    assert after({"lock": held}, {"unreachable": True}, outside=held)["inside"]
+    assert "[lock_majority]" in after({"lock": held}, {"unreachable": True})["msg"]
+    assert "[locked]" in after({"lock": held}, {"lock": refused}, outside=held)["msg"]
+    assert "[locked]" in after({"lock": held}, {"lock": held}, outside=refused)["msg"]
+
+
 def play(hosts, run, inside):
     """What the role does, one module at a time, with a pause between any two."""
     answers, boots = [], [host.boot for host in hosts]

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, unit
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, inspection
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import installed
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
@@ -141,7 +141,7 @@ def test_a_host_names_its_releases(tmp_path):
 def test_no_keeper_is_installed_beside_such_a_node(tmp_path, monkeypatch, state, code):
     node_jar(tmp_path / "current/aether-node.jar", manifest="1.0.0-rc3")
     shown = defaultdict(str, ActiveState=state, MainPID="0")
-    monkeypatch.setattr(unit, "properties", lambda *given: shown)
+    monkeypatch.setattr(inspection, "properties", lambda *given: shown)
     folders = dict.fromkeys(("install_dir", "config_dir", "data_dir"), str(tmp_path))
     given = dict(folders, service="none-such", java="/no/java", refuse_foreign=True)
     ended, answer = call("aether_host_info", **given)

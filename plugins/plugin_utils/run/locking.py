@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Counts the hosts that hold the cluster's lock.
+"""Asks hosts for the cluster's lock, and counts those that hold it.
 
 A majority is not enough if any host shows another run: while a cluster grows, two inventories may
 differ, and their majorities need not overlap.
@@ -10,12 +10,38 @@ differ, and their majorities need not overlap.
 
 from __future__ import annotations
 
+import os
+import socket
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
+from .lifetime import dead as is_dead
+from .lifetime import name_of
+
+
+def as_this_run(options: Mapping[str, Any], visit: Callable[[Data], Data]) -> Data:
+    """Visit a host with these options of aether_lock, and the name of this run.
+
+    Takes over the lock of a dead run on the same controller, with a second visit. ``visit`` returns
+    the result of aether_lock, or one that has it as ``lock``.
+    """
+    lock = {
+        **options,
+        # Tasks run in child processes of ansible-playbook. The run is named after that parent.
+        "run": name_of(os.getppid()),
+        "owner": "%s@%s" % (os.environ.get("USER", os.getuid()), socket.gethostname()),
+        "instead_of": [*(options.get("instead_of") or [])],
+    }
+    while True:
+        result = visit(dict(lock))
+        answer = result.get("lock", result)
+        other = answer.get("holder", {}).get("run", "")
+        if answer.get("held") or other in lock["instead_of"] or not is_dead(other):
+            return result
+        lock["instead_of"].append(other)
 
 
 def lock_verdict(
@@ -25,9 +51,13 @@ def lock_verdict(
     first: Mapping[str, Any] | None = None,
     others: Mapping[str, Any] | None = None,
     dead: Sequence[str] = (),
+    inspected: bool = False,
 ) -> Data:
     """See lock_verdict.yml."""
-    results = {host: hostvars[host].get("aether__lock", {}) for host in play_hosts}
+    if inspected:
+        results = {host: hostvars[host]["aether__host"].get("lock", {}) for host in play_hosts}
+    else:
+        results = {host: hostvars[host].get("aether__lock", {}) for host in play_hosts}
     answers = {}
     for host, result in [("", first or {}), *results.items(), ("", others or {})]:
         for answer in result.get("results", [dict(result, item=host or play_hosts[0])]):

@@ -4,7 +4,8 @@
 ---
 # With the paths, later tasks know whether they have anything to do on the host.
 - name: Look at the host
-  pragmatica.aether.aether_host_info:
+  pragmatica.aether._aether_inspect:
+    lock: "{{ aether__lock_to_take | default({}) }}"
     cpu_seconds: "{{ aether__cpu_seconds | default(omit) }}"
     wanted_release: "{{ aether__wanted_release | default(omit) }}"
     paths: "{{ aether__own_files + (aether__release_paths if aether__wanted_release is defined else []) }}"

@@ -14,4 +14,15 @@ aether__is_first: "{{ inventory_hostname == (ansible_play_batch or [inventory_ho
 # Hosts that are gone for good do not count.
 aether__dead: "{{ aether__leaving if aether_remove_dead | default(false) | bool else [] }}"
 aether__leaving: "{{ aether_remove | default('') | split(',') | map('trim') }}"
-aether__lock_answers: ["{{ aether__cluster_hosts }}", "{{ ansible_play_batch }}", "{{ aether__lock_first }}", {}, "{{ aether__dead }}"]
+aether__lock_request:
+  doing: "{{ aether_doing }}"
+  seconds: "{{ aether_lock_planning_seconds }}"
+  instead_of: "{{ [aether_break_lock] | select }}"
+  path: "{{ aether_lock_path }}"
+aether__lock_answers:
+  - "{{ aether__cluster_hosts }}"
+  - "{{ ansible_play_batch }}"
+  - "{{ aether__lock_first }}"
+  - "{{ aether__lock_left_out if aether__inspected | default(false) else {} }}"
+  - "{{ aether__dead }}"
+  - "{{ aether__inspected | default(false) }}"

@@ -9,16 +9,10 @@
     tasks_from: verify.yml
   when: aether__brings_jar
 
-- name: Take the cluster's lock
+- name: Take the cluster's lock, and look at the hosts
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_lock
-    tasks_from: take.yml
-
-- name: Look at the hosts
-  ansible.builtin.import_role:
-    name: pragmatica.aether.aether_install
-    tasks_from: host.yml
-  ignore_unreachable: true
+    tasks_from: take_and_inspect.yml
   vars:
     # Only a refusal needs this, and on busy processors it takes 15 s.
     aether__cpu_seconds: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"

@@ -1,0 +1,32 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Adds what the inventory has, and the name of this run, to the arguments of _aether_inspect."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data
+from ..module_utils.host.inspection import OPTIONS
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.run.lifetime import part_of_run
+from ..plugin_utils.run.locking import as_this_run
+
+
+class ActionModule(ActionBase):
+    @part_of_run()
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        inventory = Inventory(task_vars or {}, self._templar.template)
+        arguments = {**inventory.options_of(OPTIONS), **self._task.args}
+
+        def visit(lock: Data | None) -> Data:
+            result = self._execute_module(None, {**arguments, "lock": lock}, task_vars=task_vars)
+            result.pop("invocation", None)  # Java options may have passwords
+            return dict(result)
+
+        return as_this_run(arguments["lock"], visit) if arguments.get("lock") else visit(None)

@@ -1,0 +1,123 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the ``HostState`` of this host. Changes nothing."""
+
+from __future__ import annotations
+
+import grp
+import os
+import pwd
+import re
+import stat
+from collections.abc import Sequence
+from fnmatch import fnmatch
+from glob import glob
+from typing import Any
+
+from ..basics.host_state import HostState
+from ..basics.options import options
+from . import machine, notes
+from .belonging import node_id_of, peers_of
+from .jar_folder import JarFolder
+from .machine import read_text
+from .node_jar import installed
+from .obstacles import NEEDS, OF_NODE, obstacles_of
+from .ownership import RELEASE, known, name_of, shared_folders
+from .relocation import configured_ports, left_behind
+from .running import what_runs
+from .runtimes import find_java, find_python
+from .sections import repositories_in
+from .unit import FENCE, UNIT, named_in, properties
+
+USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
+COMMAND = re.compile(r"^ExecStart=.*", re.M)
+OPTIONS = {
+    **OF_NODE,
+    **NEEDS,
+    **options("path", paths=[]),
+    **options(cpu_seconds=0.0, wanted_release="", keep_releases=3),
+}
+
+
+def note(*path: str) -> str:
+    return read_text("/".join(path)).strip()
+
+
+def removable(names: Sequence[str], current: str, wanted: str, keep: int) -> list[str]:
+    """The oldest of our releases beyond ``keep``, never the current or the wanted one."""
+    staying = {wanted, current} - {""}
+    others = [name for name in names if name not in staying and fnmatch(name, RELEASE)]
+    return others[max(0, keep - len(staying)) :]
+
+
+def described(module: Any, path: str) -> str:
+    """KIND OWNER:GROUP MODE, and the sha256 of a file. The kind of a link is "other"."""
+    found = os.lstat(path)
+    is_file, is_folder = stat.S_ISREG(found.st_mode), stat.S_ISDIR(found.st_mode)
+    kind = "directory" if is_folder else "file" if is_file else "other"
+    owner = name_of(found.st_uid, pwd.getpwuid), name_of(found.st_gid, grp.getgrgid)
+    line = "%s %s:%s %04o" % (kind, *owner, stat.S_IMODE(found.st_mode))
+    return line + " " + module.sha256(path) if is_file else line
+
+
+def inspect_host(module: Any) -> HostState:
+    """``module``: one with OPTIONS."""
+    given = module.params
+    service, user, data_dir = given["service"], given["user"], given["data_dir"]
+    link = given["install_dir"] + "/current"
+    has_release = os.path.exists(link + "/aether-node.jar")
+    release = os.path.basename(os.path.realpath(link)) if has_release else ""
+    names = machine.releases(given["install_dir"])
+    folders = map(os.path.basename, glob(given["install_dir"] + "/releases/*"))
+    with_empty = [*dict.fromkeys([*names, *folders])]  # a copy may have been interrupted
+    account, default_group = known(pwd.getpwnam, user), "aether"
+    if account and not known(grp.getgrnam, default_group):
+        default_group = name_of(account.pw_gid, grp.getgrgid)
+    text, unit = read_text(UNIT % service), properties(module)
+    command, config_dir = "\n".join(COMMAND.findall(text)), named_in(text).get("config_dir")
+    has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
+    java, java_version = find_java(module.run_command, given["java"], given["java_version"])
+    return HostState(
+        java=java,
+        java_version=java_version,
+        python=find_python(module.run_command),
+        user_exists=bool(account),
+        makes_group=bool(has_user_groups and not known(grp.getgrnam, user)),
+        release=release,
+        default_group=default_group,
+        group_exists=bool(known(grp.getgrnam, given["group"])),
+        obstacles=obstacles_of({**given, "java": java}),
+        shared_folders=shared_folders(given),
+        left_behind=list(left_behind(given)),
+        configured_ports=configured_ports(service),
+        releases=names,
+        jar_releases=installed(given["install_dir"]),
+        slice_jars=JarFolder(data_dir + "/repository", user, given["state_dir"]).survey(),
+        removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
+        active=unit["ActiveState"] in ("active", "reloading"),
+        enabled=unit["UnitFileState"] == "enabled",
+        reload_needed=unit["NeedDaemonReload"] == "yes",
+        has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),
+        peers=peers_of(command),
+        node_id=node_id_of(command),
+        **what_runs(given, unit),
+        repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
+        fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
+        has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
+        has_states=os.path.exists(given["state_dir"]),
+        full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
+        paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
+        machine={
+            "cores": machine.cores(),
+            "memory_mb": machine.memory_mb(),
+            "available_mb": machine.memory_mb("MemAvailable"),
+            "load": round(os.getloadavg()[0], 2),
+            "disk_mb": machine.free_mb(data_dir),
+            "cpu": machine.cpu(given["cpu_seconds"]),
+        },
+        restart_since=note(data_dir, notes.RESTART_SINCE),
+        marker=note(data_dir, notes.ROLLING),
+        restarted_for=note(data_dir, notes.RESTARTED),
+    )
