@@ -171,3 +171,9 @@ def test_a_plan_takes_over_from_a_dead_run_and_returns_the_lock_when_it_refuses(
     controllers.kill_inside("first")
     result = lab.play("remove_node", THREE, given={"aether_remove": "n3"}, ok=False)
     assert "Show or refuse the plan" in result.text and locks(lab) == [], result.tail()
+
+
+def test_a_dead_host_outside_of_the_play_does_not_end_it_before_the_plan(lab):
+    lab.pool.kill("n3")
+    result = lab.play("rolling_restart", THREE, "--limit", "n1,n2", ok=False)
+    assert "Show or refuse the plan" in result.text and locks(lab) == [], result.tail()
