@@ -5,8 +5,9 @@
 """A member of rc4 counts by its own view, and the majority by the voters."""
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import serving
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from fakes import run
+from fakes import Session, parameters, run
 from simrc4.testing import Cluster
 
 
@@ -40,3 +41,14 @@ def test_only_known_names_stand_for_ids(three):
     unnamed = run(info, three, **given)
     assert unnamed["complete"] and unnamed["cluster"]["ids"] == ["n1-1", "n2-1", "n3-1"]
     assert run(info, three, members=["n1", "n2", "n3"], **given)["complete"]
+
+
+def test_a_member_without_quorum_gets_no_traffic_although_it_is_ready(three):
+    three.switch("n3", never_halts=True)
+    three.cut("n3")
+    three.until(lambda: not three.running["n3"].has_majority)
+    assert three.request("n3", "GET", "/health/ready").status == 200
+    params = parameters(info, endpoints=three.endpoint_list(), api_key=three.key)
+    with Session(params) as session:
+        assert serving.why_not_serving(session, "n3") == "the node has no quorum"
+        assert serving.why_not_serving(session, "n2") == ""

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 from ...api.client import EndpointTrouble
 from ...api.deadlines import within
+from ...api.reading import Fields, fields
 from ..session import Session
 from ..via_leader import ask_members
 
@@ -31,10 +32,18 @@ def why_not_serving(session: Session, node: str, unknown: str = "") -> str:
     if ready.status != 200:
         return "the node is not ready"
     try:
+        if _lacks_quorum(fields(ready, endpoint, "/health/ready")):
+            return "the node has no quorum"
         with within(QUESTION_TIMEOUT):
             return "the node has no routes" if _lacks_routes(session, node) else ""
     except EndpointTrouble:
         return unknown
+
+
+def _lacks_quorum(readiness: Fields) -> bool:
+    """A node of rc4 stays ready without a majority, but serves no route (docs/product-rc4.md 8)."""
+    states = {part.text("name"): part.text("status") for part in readiness.objects("components")}
+    return states.get("quorum") == "DOWN"
 
 
 def _lacks_routes(session: Session, node: str) -> bool:

@@ -41,6 +41,8 @@ def caller(node: Node, request: Request) -> Key:
 
 
 def _answering_slice(node: Node, request: Request) -> str:
+    if not node.has_majority:
+        raise Failure(503, "The node has no quorum")
     matching = [(route, hosts) for route, hosts in slices.routes(node) if route.matches(request)]
     _check_access(node, request, matching[0][0].security if matching else "unspecified")
     if not matching:
