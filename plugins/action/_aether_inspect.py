@@ -23,6 +23,10 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         inventory = Inventory(task_vars or {}, self._templar.template)
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
+        # Ansible looks for Python again: an upgrade may have removed the one that it knows.
+        facts = dict(task_vars.get("ansible_facts") or {})
+        facts.pop("discovered_interpreter_python", None)
+        task_vars = {**task_vars, "ansible_facts": facts}
 
         def visit(lock: Data | None) -> Data:
             result = self._execute_module(None, {**arguments, "lock": lock}, task_vars=task_vars)

@@ -21,6 +21,9 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
 
         def visit(lock: Data) -> Data:
-            return dict(self._execute_module(None, lock, task_vars=task_vars))
+            result = dict(self._execute_module(None, lock, task_vars=task_vars))
+            if self._task.run_once:  # else every host gets the Python that was found on this one
+                result.pop("ansible_facts", None)
+            return result
 
         return as_this_run(self._task.args, visit)

@@ -7,10 +7,12 @@
 from __future__ import annotations
 
 import subprocess
+from pathlib import Path
 from types import SimpleNamespace
 
 import ansible.template
 import pytest
+from ansible.errors import AnsibleError
 from ansible.inventory.manager import InventoryManager
 from ansible.parsing.dataloader import DataLoader
 from ansible.playbook.play_context import PlayContext
@@ -45,7 +47,11 @@ def via(options, remote_user=None):
     hostvars = HostVars(inventory=manager, variable_manager=variables, loader=loader)
     task = Task()
     task.remote_user, task.connection = remote_user, "local"  # the task runs on the controller
-    action = OperationAction(task, None, PlayContext(), loader, None)
+    of_first_host = PlayContext()
+    of_first_host.remote_addr = "n0"
+    of_first_host.remote_user = "user-of-n0"
+    of_first_host.port = 2200
+    action = OperationAction(task, None, of_first_host, loader, None)
     groups = manager.get_groups_dict()
     task_vars = {"hostvars": hostvars, "groups": groups, "inventory_hostname": "localhost"}
     inventory = Inventory(task_vars, lambda value: value)
@@ -81,3 +87,42 @@ def test_large_files_get_a_connection_without_compression(own):
         RemoteHost(SimpleNamespace(_connection=connection), {}).stop_compressing()
         assert settings() == (before if own else ("no", before[1] + "u"))
     assert before[0] == "yes"
+
+
+@pytest.mark.parametrize(
+    ("options", "target"),
+    [
+        ({}, ("n1", None, None)),
+        ({"ansible_host": "{{ inventory_hostname }}-box"}, ("n1-box", None, None)),
+        ({"ansible_user": "ben", "ansible_port": "2201"}, ("n1", "ben", "2201")),
+    ],
+)
+def test_a_plugin_that_reads_the_play_context_finds_its_own_host(options, target):
+    context = via(options)._play_context
+    assert (context.remote_addr, context.remote_user, context.port) == target
+
+
+def host_without_home(system_folders):
+    connection = via({"ansible_connection": "local", "ansible_remote_tmp": "/dev/null/tmp"})
+    connection._shell.set_option("system_tmpdirs", system_folders)
+    action = OperationAction(Task(), connection, connection._play_context, DataLoader(), None)
+    return RemoteHost(action, {})
+
+
+def test_a_user_without_a_home_gets_a_private_folder_elsewhere(tmp_path):
+    with host_without_home(["/dev/null/var", str(tmp_path)]).temporary_folder() as folder:
+        assert Path(folder).parent == tmp_path
+        assert Path(folder).stat().st_mode & 0o777 == 0o700
+    assert not Path(folder).exists()
+
+
+def test_a_host_without_any_writable_folder_is_not_called_unreachable():
+    host = host_without_home(["/dev/null/var"])
+    with pytest.raises(AnsibleError, match="Set ansible_remote_tmp"), host.temporary_folder():
+        pass
+
+
+def test_the_python_of_another_host_is_not_passed_on():
+    result = {"changed": False, "ansible_facts": {"discovered_interpreter_python": "/bin/python"}}
+    action = SimpleNamespace(_connection=via({}), _execute_module=lambda *_, **__: result)
+    assert RemoteHost(action, {}).run("ping", {}) == {"changed": False}

@@ -61,7 +61,7 @@ def connect(action: Any, variables: Mapping[str, Any]) -> Any:
     """A connection to the host with these variables, as the user of the task."""
     connection = connection_loader.get(
         kind_of(variables),
-        action._play_context.copy(),
+        _context_for(action, variables),
         new_stdin=None,
         task_uuid=action._task._uuid,
         ansible_playbook_pid=str(os.getppid()),
@@ -73,6 +73,25 @@ def connect(action: Any, variables: Mapping[str, Any]) -> Any:
     _set_options("connection", connection, keys, variables)
     _set_options("shell", connection._shell, keys, variables)
     return connection
+
+
+def _context_for(action: Any, variables: Mapping[str, Any]) -> Any:
+    """The task's play context, for the host with these variables.
+
+    Many connection plugins, such as podman's, read their target there and not in their options.
+    """
+    play_context = action._play_context.copy()
+    defaults = {
+        "remote_addr": variables.get("inventory_hostname"),
+        "remote_user": action._task.remote_user,
+        "port": action._task.port or C.DEFAULT_REMOTE_PORT,
+        "private_key_file": context.CLIARGS.get("private_key_file"),
+        "executable": C.DEFAULT_EXECUTABLE,
+    }
+    for field, default in defaults.items():
+        values = (variables.get(name) for name in C.MAGIC_VARIABLE_MAPPING[field])
+        setattr(play_context, field, next(filter(None, values), default))
+    return play_context
 
 
 def _set_options(

@@ -17,7 +17,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
-from ansible.errors import AnsibleConnectionFailure
+from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.playbook.task import Task
 from ansible.plugins import loader as plugin_loaders
@@ -27,6 +27,8 @@ from ...module_utils.basics.errors import Data
 from .connections import connect, environment_of, use_become, use_pipelining
 from .variables import Rendered
 
+# Ansible reports these as failures of the connection.
+NO_FOLDER = ("Failed to create temporary directory", "No space left on device")
 _building = threading.Lock()
 
 
@@ -37,11 +39,15 @@ class RemoteHost:
         self._action, self._task_vars = action, task_vars
 
     def run(self, module: str, arguments: Mapping[str, Any], is_async: bool = False) -> Data:
-        """The result of a module."""
+        """The result of a module, without the facts that name this host's Python.
+
+        Ansible would give them to the host of the task, and with ``run_once`` to all hosts.
+        """
         with self._cleaning_up():  # without pipelining, the module is a file there
             result = self._action._execute_module(
                 module, module_args=dict(arguments), task_vars=self._task_vars, wrap_async=is_async
             )
+        result.pop("ansible_facts", None)
         return dict(result)
 
     def run_task(self, action: Any, module: str, arguments: Mapping[str, Any]) -> Data:
@@ -71,9 +77,9 @@ class RemoteHost:
 
     @contextmanager
     def temporary_folder(self) -> Iterator[str]:
-        """Below Ansible's ``remote_tmp``, where files can be transferred without ``become``."""
+        """A private folder where files can be transferred without ``become``."""
         with self._cleaning_up():
-            yield self._action._connection._shell.tmpdir or self._action._make_tmp_path()
+            yield self._action._connection._shell.tmpdir or _make_folder(self._action)
 
     def stop_compressing(self) -> None:
         """Ansible's default ``ssh -C`` gains nothing on JARs, and takes most of their time.
@@ -108,6 +114,28 @@ class RemoteHost:
                 shell.tmpdir = None
 
 
+def _make_folder(action: Any) -> str:
+    """Make a temporary folder in ``remote_tmp``, or else in one of ``system_tmpdirs``.
+
+    With pipelining, the user needs no home. Raises AnsibleError.
+    """
+    shell = action._connection._shell
+    preferred = shell.get_option("remote_tmp")
+    places = [preferred, *shell.get_option("system_tmpdirs")]
+    for place in places:
+        shell.set_option("remote_tmp", place)
+        try:
+            return str(ActionBase._make_tmp_path(action))
+        except AnsibleConnectionFailure as error:
+            if not any(words in str(error) for words in NO_FOLDER):
+                raise
+        finally:
+            shell.set_option("remote_tmp", preferred)
+    raise AnsibleError(
+        f"the remote user cannot create a folder in {', '.join(places)}. Set ansible_remote_tmp"
+    )
+
+
 def other_host(action: Any, variables: Rendered, as_root: bool = True) -> RemoteHost:
     """Any host of the inventory. Each may then be used by a thread of its own.
 
@@ -138,6 +166,9 @@ class _Visitor(ActionBase):
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         raise NotImplementedError("no task has this action")
+
+    def _make_tmp_path(self, remote_user: str | None = None) -> str:
+        return _make_folder(self)
 
     def _configure_module(self, *given: Any, **named: Any) -> Any:
         with _building:

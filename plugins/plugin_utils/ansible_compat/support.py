@@ -31,7 +31,7 @@ IN_CLASSES = {
     "ansible.vars.manager:VariableManager": ("get_vars",),
     "ansible.vars.hostvars:HostVars": ("raw_get",),
     "ansible.utils.vars": ("load_extra_vars",),
-    "ansible.constants": ("config.get_plugin_vars",),
+    "ansible.constants": ("config.get_plugin_vars", "MAGIC_VARIABLE_MAPPING"),
 }
 IN_ACTION = (
     "_connection._load_name",
