@@ -26,10 +26,12 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    folders = ("unit", "plays", "faults", "sandbox", "sandbox/node")
+    folders = ("unit", "plays", "faults", "sandbox", "sandbox/node", "tools")
     for path in (COLLECTIONS, *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
+    for plugin in ("retries", "without_root"):
+        config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
     settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])
     settings.load_profile("patient")

@@ -34,10 +34,14 @@ jobs:
       - name: Run the tests, as root for the sandbox hosts
         run: sudo env "PATH=$PATH" bin/test
 
-  supported-cores:
+  long-parts:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [again, slow, large, contract, faults, ecosystem]
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
         with:
@@ -50,8 +54,22 @@ jobs:
             3.11
             3.12
             3.13
-      - name: Run the checks on each supported ansible-core
-        run: sudo env "PATH=$PATH" bin/test ecosystem
+      - name: Run one of the parts that only --all has
+        run: sudo env "PATH=$PATH" bin/test --all ${{ matrix.part }}
+
+  system-python:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - name: Run the quickstart
+        run: sudo bin/quickstart && sudo bin/quickstart --down
+      - name: Run the tests that need no root
+        run: bin/test
 
   pre-release:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

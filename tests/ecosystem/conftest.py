@@ -9,7 +9,6 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -35,7 +34,7 @@ def tools():
 def tarball():
     """Built by ansible-galaxy, as it is published."""
     subprocess.run(["rm", "-rf", str(PLACE / "built")], check=True)
-    code, text = environments.core(min(environments.CORES)).run("ansible-galaxy", "collection", "build", "--output-path", str(PLACE / "built"), str(ROOT))
+    code, text = environments.core(environments.oldest_core()).run("ansible-galaxy", "collection", "build", "--output-path", str(PLACE / "built"), str(ROOT))
     assert code == 0 and "WARNING" not in text, text
     (found,) = (PLACE / "built").glob("pragmatica-aether-*.tar.gz")
     return found
@@ -47,8 +46,7 @@ def shipped(tarball):
     folder = PLACE / "shipped" / "ansible_collections" / "pragmatica" / "aether"
     subprocess.run(["rm", "-rf", str(folder)], check=True)
     folder.mkdir(parents=True)
-    with tarfile.open(tarball) as archive:
-        archive.extractall(folder, filter="data")
+    subprocess.run(["tar", "--no-same-owner", "-xf", tarball, "-C", folder], check=True)
     subprocess.run(["git", "init", "--quiet", "."], cwd=folder, check=True)  # so that ansible-test sees its files and no others
     subprocess.run(["git", "add", "--all"], cwd=folder, check=True)
     for name in ("get_pip_%s.py" % release for release in ("24_2", "25_2")):

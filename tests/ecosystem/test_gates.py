@@ -11,7 +11,7 @@ import os
 import re
 
 import pytest
-from environments import CORES, GATES, ROOT, Environment, core, python, requirements
+from environments import CORES, GATES, ROOT, Environment, core, python, python_for, requirements
 from simnode.testing import SimCluster, free_ports
 
 TARGET = "3.9"  # the oldest Python on a host
@@ -36,7 +36,7 @@ print(len(names), "imported by", sys.version.split()[0])
 
 @pytest.mark.parametrize("version", [min(CORES), max(CORES)])
 def test_sanity(shipped, version):
-    code, text = core(version).run("ansible-test", "sanity", "--requirements", "--python", CORES[version][1], "--color", "no", cwd=shipped)
+    code, text = core(version).run("ansible-test", "sanity", "--requirements", "--python", python_for(version), "--color", "no", cwd=shipped)
     assert code == 0, "\n".join(line for line in text.splitlines() if line.startswith(("ERROR", "FATAL")))[-4000:]
     assert [line for line in text.splitlines() if line.startswith("WARNING") and not any(words in line for words in OF_THE_MACHINE)] == []
     assert not list(shipped.glob("tests/sanity/ignore*")), "an entry there wants its reason beside it"

@@ -12,7 +12,6 @@ import re
 import shutil
 import subprocess
 import sys
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -105,8 +104,7 @@ def test_the_main_job(tarball, tmp_path):
 
 
 def test_links_in_the_package_lead_somewhere(tarball, tmp_path):
-    with tarfile.open(tarball) as archive:
-        archive.extractall(tmp_path, filter="data")
+    subprocess.run(["tar", "-xf", tarball, "-C", tmp_path], check=True)
     pages = list(tmp_path.rglob("*.md"))
     links = [
         (page.relative_to(tmp_path), link, (page.parent / link).exists())

@@ -9,7 +9,7 @@ test_gates.py runs all of them, on the oldest and the newest core.
 
 from __future__ import annotations
 
-from environments import CORES, core
+from environments import core, oldest_core, python_for
 
 SLOW = ("ansible-doc", "changelog", "import", "pylint")
 CHECKS = {
@@ -20,8 +20,8 @@ CHECKS = {
 
 
 def test_the_quick_checks_of_sanity(shipped):
-    version = min(CORES)
-    words = ["ansible-test", "sanity", "--requirements", "--python", CORES[version][1]]
+    version = oldest_core()
+    words = ["ansible-test", "sanity", "--requirements", "--python", python_for(version)]
     for name, options in CHECKS.items():
         code, text = core(version).run(*words, "--color", "no", *options, cwd=shipped)
         assert code == 0, text[-6000:]

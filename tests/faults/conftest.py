@@ -41,8 +41,10 @@ class Rows:
 
     def __init__(self):
         self.rows = []
+        self.has_skipped = False
 
     def pytest_runtest_logreport(self, report):
+        self.has_skipped |= report.skipped
         if report.when == "teardown" and report.passed:
             self.rows += [tuple(value) for name, value in report.user_properties if name == "fault"]
 
@@ -53,7 +55,9 @@ def pytest_sessionfinish(session, exitstatus):
     rows = session.config.stash[ROWS].rows
     if not rows or exitstatus:
         return
-    for path, old in (("--faults-table", lambda path: []), ("--faults-table-lines", faults_table.read)):
+    # The lines of skipped tests stay.
+    kept = faults_table.read if session.config.stash[ROWS].has_skipped else lambda path: []
+    for path, old in (("--faults-table", kept), ("--faults-table-lines", faults_table.read)):
         path = session.config.getoption(path)
         if path:
             faults_table.write(path, faults_table.renewed(old(path), rows))

@@ -9,9 +9,7 @@ The release comes from the history of this clone.
 
 from __future__ import annotations
 
-import io
 import subprocess
-import tarfile
 from functools import partial
 
 import pytest
@@ -31,8 +29,9 @@ def proxies(name):
 def former_release(collections, release=RELEASE):
     """Put it into this folder. Returns the environment in which plays use it."""
     packed = subprocess.run(["git", "archive", release], cwd=ROOT, check=True, capture_output=True)
-    with tarfile.open(fileobj=io.BytesIO(packed.stdout)) as archive:
-        archive.extractall(collections / "ansible_collections/pragmatica/aether", filter="data")
+    folder = collections / "ansible_collections/pragmatica/aether"
+    folder.mkdir(parents=True, exist_ok=True)
+    subprocess.run(["tar", "--no-same-permissions", "-xC", folder], input=packed.stdout, check=True)
     return {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
 
 

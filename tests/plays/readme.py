@@ -14,7 +14,7 @@ import sys
 from lab import ROOT
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
-from environments import CORES, core
+from environments import core, oldest_core
 
 MARK = "touch /run/mark && sleep 0.02"
 CHANGED = "find /etc /opt /usr/local /var/lib /root -cnewer /run/mark"
@@ -77,7 +77,7 @@ class ReadmePlay:
 
     def _run(self, hosts, **variables):
         newest = self.lab.playbook
-        self.lab.playbook = str(core(min(CORES)).path / "bin" / "ansible-playbook")
+        self.lab.playbook = str(core(oldest_core()).path / "bin" / "ansible-playbook")
         try:
             result = self.lab.play(self.name, hosts, *self.options, **variables)
         finally:

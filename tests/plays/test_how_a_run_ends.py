@@ -15,13 +15,15 @@ from pathlib import Path
 
 import pytest
 import yaml
+from ansible.release import __version__ as ansible_version
 from lab import ROOT
 from simnode.testing import SimCluster
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import CORES, core
 
-OLDEST, NEWEST = min(CORES), max(CORES)
+OLDEST = min(CORES)
+NEWEST = ".".join(ansible_version.split(".")[:2])  # that this Python supports
 
 
 def heed_signals():

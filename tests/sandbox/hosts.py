@@ -27,7 +27,7 @@ from typing import Iterable, Iterator, Optional, Sequence
 
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
-from hosts_rootfs import CACHE, PATH, SandboxError, build, cgroup_root, ensure_machine, jar, javac, locked, rootfs, run, say, ssh_key, write  # noqa: E402
+from hosts_rootfs import CACHE, PATH, SandboxError, build, cgroup_root, ensure_machine, jar, javac, locked, require_root, rootfs, run, say, ssh_key, write  # noqa: E402
 
 __all__ = ["CACHE", "CLI", "Pool", "SandboxError", "build", "jar", "javac", "main", "pools", "rootfs", "ssh_key", "wait_for"]  # what tests and the quickstart use
 
@@ -327,6 +327,7 @@ class Pool:
 
     def down(self) -> None:
         """Remove the pool and everything that belongs to it; nothing happens when there is none."""
+        require_root()
         with locked(LOCK):
             if self.exists:
                 self._remove()

@@ -70,6 +70,10 @@ class SandboxError(Exception):
     """One sentence: what, where, what to do."""
 
 
+class NeedsRoot(SandboxError):
+    """A test that raises it is skipped."""
+
+
 def say(text: str) -> None:
     print("sandbox: %s" % text, file=sys.stderr, flush=True)
 
@@ -94,10 +98,14 @@ def locked(path: Path) -> Iterator[None]:
 # --- the machine ------------------------------------------------------------------------------------------------------
 
 
+def require_root() -> None:
+    if os.geteuid() != 0:
+        raise NeedsRoot("The sandbox's hosts need root, because they are made of namespaces and mounts: run the same command with sudo.")
+
+
 def ensure_machine() -> None:
     """Root, cgroup2, and the packages; those that are missing are installed."""
-    if os.geteuid() != 0:
-        raise SandboxError("The sandbox's hosts need root, because they are made of namespaces and mounts: run the same command with sudo.")
+    require_root()
     cgroup_root()
     ensure_packages()
 

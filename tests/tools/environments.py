@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import functools
 import glob
 import os
 import re
@@ -13,6 +14,8 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+
+import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "sandbox"))
@@ -28,6 +31,8 @@ CORES = {
     "2.21": ("2.21.0", "3.12", "3.13"),
     "2.22": ("2.22.0", "3.13", "3.13"),
 }
+# The newest Python that a core supports, where that is newer than the one it is tested with.
+LAST_PYTHON = {"2.20": "3.14", "2.21": "3.14", "2.22": "3.15"}
 # Of one library ansible-test wants a commit from elsewhere; the release of that name does as well.
 FROM_ELSEWHERE = re.compile(r"^([\w-]+) @ https:\S+", re.M)
 
@@ -57,14 +62,40 @@ class Environment:
         return done.returncode, done.stdout
 
 
-def python(version: str) -> str:
-    """Path of a Python ``version``, by name or among those that pyenv has installed; fails when there is none, for nothing else shows what it would."""
-    found = sorted(glob.glob("%s/versions/%s.*/bin/python" % (os.environ.get("PYENV_ROOT", os.path.expanduser("~/.pyenv")), version)))
-    # That of the system is built with optimizations, and runs a play faster.
-    for candidate in [shutil.which("python" + version, path="/usr/bin"), *found, shutil.which("python" + version)]:
-        if candidate and subprocess.run([candidate, "-c", "import ensurepip, venv"], stderr=subprocess.DEVNULL).returncode == 0:
+@functools.cache
+def find_python(version: str) -> str | None:
+    """Path of a Python ``version`` with venv: the system's, one of pyenv, on PATH, or this one."""
+    name = "python" + version
+    pyenv = os.environ.get("PYENV_ROOT", os.path.expanduser("~/.pyenv"))
+    candidates = [
+        shutil.which(name, path="/usr/bin"),  # built with optimizations, so plays run faster
+        *sorted(glob.glob(f"{pyenv}/versions/{version}.*/bin/python")),
+        shutil.which(name),
+        shutil.which(name, path=Path(sys.executable).parent),
+    ]
+    for candidate in filter(None, candidates):
+        probe = subprocess.run([candidate, "-c", "import ensurepip, venv"], capture_output=True)
+        if probe.returncode == 0:
             return candidate
-    raise LookupError("Python %s with venv is needed and none was found; install it, for instance with 'pyenv install %s'." % (version, version))
+    return None
+
+
+def python(version: str) -> str:
+    """Path of a Python ``version``. Skips the test if this machine has none."""
+    return find_python(version) or pytest.skip(f"needs Python {version}")
+
+
+def python_for(core_version: str) -> str:
+    """The oldest Python on this machine that a core supports; without one, its oldest of all."""
+    _release, first, last = CORES[core_version]
+    last = LAST_PYTHON.get(core_version, last)
+    minors = range(int(first.split(".")[1]), int(last.split(".")[1]) + 1)
+    return next((f"3.{minor}" for minor in minors if find_python(f"3.{minor}")), first)
+
+
+def oldest_core() -> str:
+    """The oldest core that a Python on this machine can run."""
+    return next(version for version in CORES if find_python(python_for(version)))
 
 
 def requirements(path):
@@ -72,8 +103,8 @@ def requirements(path):
 
 
 def core(version: str, release: str = "") -> Environment:
-    """``release``: of Python, the oldest that this core supports by default."""
-    release = release or CORES[version][1]
+    """``release``: of Python, by default the oldest on this machine that this core supports."""
+    release = release or python_for(version)
     return Environment("core-%s-python-%s" % (version, release), ["ansible-core~=" + CORES[version][0], *requirements(ROOT / "requirements.txt")], python(release))
 
 

@@ -4,7 +4,7 @@
 
 """Runs the parts of the test suite, says how long each took, and ends with one line of counts.
 
-A part is a pytest run, counted by its own report, or one command, counted as one test. A part that runs no test has failed.
+Each part is one run of pytest.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ import os
 import subprocess
 import sys
 import time
-import xml.etree.ElementTree as ElementTree
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
-from typing import List, Tuple
+
+from outcome import Outcome, read_outcome
 
 ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
@@ -29,142 +29,206 @@ SANITY = "tests/ecosystem/test_quick_sanity.py"
 LARGE = "tests/unit/test_large_cluster.py"
 
 
-def longest_first(folder: str, *longest: str) -> List[str]:
+def longest_first(folder: str, *longest: str) -> list[str]:
     """The test files of a folder. Those named in ``longest`` begin."""
     first = ["%s/test_%s.py" % (folder, name) for name in longest]
     found = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
     return first + sorted(found - set(first))
 
 
-PLAYS = longest_first("tests/plays", "plays_of_members", "plays_of_applications", "recover", "plays_on_rc4")
-FAULT_TESTS = longest_first("tests/faults", "changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4")
+PLAYS = longest_first(
+    "tests/plays", "plays_of_members", "plays_of_applications", "recover", "plays_on_rc4"
+)
+FAULT_TESTS = longest_first(
+    "tests/faults", "changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4"
+)
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
 # A file stays in one process, for its tests may follow each other on one cluster.
 BY_FILE = ("--dist", "loadfile", "-v", "--durations=100")
 TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
-# Two clusters at once leave a quarter of two cores idle. Tests of faults judge by the clock, so they must not be slowed down further.
+# Two clusters at once leave a quarter of two cores idle. Tests of faults judge by the clock, so
+# they must not be slowed down further.
 THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
-# Simulated clusters run 50 times faster than the product. On a busy machine one may miss its moment: it gets one more try, which the report names.
-ONCE_MORE = ("--reruns", "1", "-rR")
+UNIT = ("tests/unit", "tests/released")
+COVERAGE = ("--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95")
+QUICK = ("--ignore=" + LARGE, "-m", "not every_core and not slow")
+RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
 
 
 @dataclass(frozen=True)
 class Part:
-    """``command``: what to run; a pytest run when it begins with "pytest". ``always``: also without --all.
-
-    ``beside``: it only computes, so it takes the processor time that the other parts leave while they wait. ``settings``: NAME=VALUE.
-    """
+    """One run of pytest."""
 
     name: str
     what: str
-    command: Tuple[str, ...]
-    always: bool = True
-    beside: bool = False
-    settings: Tuple[str, ...] = ()
+    arguments: tuple[str, ...]
+    always: bool = True  # also without --all
+    beside: bool = False  # it only computes, with the processor time that other parts leave
+    settings: tuple[str, ...] = ()  # of the environment, as NAME=VALUE
 
 
 PARTS = (
-    Part("sanity", "ansible-lint, and the quick checks of ansible-test sanity", ("pytest", LINT, SANITY, "-n", "2", "--timeout=3600"), beside=True),
-    Part("tree", "what must never be in the tree, and what must be everywhere", ("pytest", "tests/tree", "--ignore=" + LINT, "-n", "2")),
-    Part("unit", "decisions, client, waits, operations, and a playbook of users of earlier releases; the decisions about the quorum, in look.py, are covered by 95 % at least", ("pytest", "tests/unit", "tests/released", "--ignore=" + LARGE, "-m", "not every_core and not slow", "--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95", "-n", "5", "--dist", "worksteal", *ONCE_MORE)),
-    Part("plays", "each play of the manual once, on simulated nodes", ("pytest", *PLAYS, "-m", "not slow", *THREE_AT_A_TIME, *ONCE_MORE)),
     Part(
-        "again", "no play of the manual changes anything with --check, or in a second run",
-        ("pytest", *OF_README, *THREE_AT_A_TIME, *ONCE_MORE), always=False, settings=("AETHER_PLAYS_AGAIN=1",),
-    ),
-    Part("slow", "long series, and further runs of plays", ("pytest", "tests/unit", "tests/released", "tests/plays", "-m", "slow", "-n", "3", *ONCE_MORE), always=False),
-    Part("large", "simulated nodes grow from 3 to 15 members, and shrink again", ("pytest", LARGE), always=False),
-    Part("contract", "the simulated node against recordings of the product, for changes of that node", ("pytest", "tests/contract", "-n", "4", *ONCE_MORE), always=False),
-    Part(
-        "faults", "everything that may go wrong, and the Molecule scenarios; writes docs/faults.md",
-        ("pytest", "tests/scenarios", *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS), always=False,
+        "sanity",
+        "ansible-lint, and the quick checks of ansible-test sanity",
+        (LINT, SANITY, "-n", "2", "--timeout=3600"),
+        beside=True,
     ),
     Part(
-        "ecosystem", "what a collection passes on its way to others: each core, ansible-test, the importer, the site of its documentation, and every example",
-        ("pytest", "tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME), always=False,
+        "tree",
+        "what must never be in the tree, and what must be everywhere",
+        ("tests/tree", "--ignore=" + LINT, "-n", "2"),
+    ),
+    Part(
+        "unit",
+        "decisions, client, operations, and a playbook of users of earlier releases",
+        (*UNIT, *QUICK, *COVERAGE, "-n", "5", "--dist", "worksteal"),
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "plays",
+        "each play of the manual once, on simulated nodes",
+        (*PLAYS, "-m", "not slow", *THREE_AT_A_TIME),
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "again",
+        "no play of the manual changes anything with --check, or in a second run",
+        (*OF_README, *THREE_AT_A_TIME),
+        always=False,
+        settings=(RETRY_MARKED, "AETHER_PLAYS_AGAIN=1"),
+    ),
+    Part(
+        "slow",
+        "long series, and further runs of plays",
+        (*UNIT, "tests/plays", "-m", "slow", "-n", "3"),
+        always=False,
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "large",
+        "simulated nodes grow from 3 to 15 members, and shrink again",
+        (LARGE,),
+        always=False,
+    ),
+    Part(
+        "contract",
+        "the simulated node against recordings of the product",
+        ("tests/contract", "-n", "4"),
+        always=False,
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "faults",
+        "everything that may go wrong, the quickstart, and Molecule; writes docs/faults.md",
+        ("tests/scenarios", *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS),
+        always=False,
+    ),
+    Part(
+        "ecosystem",
+        "each core, ansible-test, Galaxy's importer, the documentation and its examples",
+        ("tests/ecosystem", "--ignore=" + SANITY, *TWO_AT_A_TIME),
+        always=False,
     ),
 )
-
-
 FORMER = {"lint": "tree", "sandbox": "faults"}
 
 
 @dataclass(frozen=True)
-class Outcome:
-    """``output``: of a part that ran beside the others. They print theirs at once."""
+class Finished:
+    """A part that has run."""
 
-    passed: int
-    failed: int
+    outcome: Outcome
     seconds: float
-    output: str
+    output: str  # of a part that ran beside the others, which print theirs at once
 
 
-def run_part(part: Part) -> Outcome:
-    report, start = REPORTS / (part.name + ".xml"), time.monotonic()
+def run_part(part: Part) -> Finished:
+    start = time.monotonic()
+    report = REPORTS / f"{part.name}.xml"
     report.unlink(missing_ok=True)
-    command = [sys.executable, "-m", *part.command, *([] if "-v" in part.command else ["-q"]), "--color=no", "-p", "no:cacheprovider", "--junitxml=%s" % report]
-    before = ["env", *part.settings, *(("nice", "-n", "19") if part.beside else ())]
-    kept = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
-    done = subprocess.run([*before, *command], cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **kept)
-    return Outcome(*count(report, done.returncode), time.monotonic() - start, done.stdout or "")
+    priority = ("nice", "-n", "19") if part.beside else ()
+    command = ["env", *part.settings, *priority, sys.executable, "-m", "pytest", *part.arguments]
+    command += ["--color=no", "-rfER", "-p", "no:cacheprovider", f"--junitxml={report}"]
+    if "-v" not in command:
+        command.append("-q")
+    captured = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
+    done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **captured)
+    outcome = read_outcome(report, done.returncode)
+    return Finished(outcome, time.monotonic() - start, done.stdout or "")
 
 
-def count(report: Path, code: int) -> Tuple[int, int]:
-    """Passed and failed of a pytest report; a run that failed without a failed test counts as one failure, so does an empty one."""
-    passed = failed = 0
-    if report.exists():
-        for suite in ElementTree.parse(report).getroot().iter("testsuite"):
-            bad = int(suite.get("failures", 0)) + int(suite.get("errors", 0))
-            passed += int(suite.get("tests", 0)) - bad - int(suite.get("skipped", 0))
-            failed += bad
-    if failed == 0 and (code != 0 or passed == 0):
-        failed = 1
-    return passed, failed
+def run_parts(parts: list[Part]) -> dict[str, Finished]:
+    results = {}
+    with ThreadPoolExecutor() as pool:
+        begun = {part: pool.submit(run_part, part) for part in parts if part.beside}
+        for number, part in enumerate(sorted(parts, key=lambda part: part.beside), 1):
+            print(f"\n=== {number}/{len(parts)} {part.name}: {part.what}", flush=True)
+            done = begun[part].result() if part.beside else run_part(part)
+            print(f"{done.output}=== {part.name}: {done.outcome} in {done.seconds:.0f} s")
+            results[part.name] = done
+    return results
 
 
-def main(argv: List[str]) -> int:
-    if argv[:1] == ["real"]:
-        return subprocess.run([sys.executable, "tests/real/run.py", *argv[1:]], cwd=ROOT).returncode
+def parse(argv: list[str]) -> argparse.Namespace:
+    parts = "".join(f"  {part.name:<10} {part.what}\n" for part in PARTS)
     parser = argparse.ArgumentParser(
-        prog="bin/test", description="Run the tests: all parts that are quick enough for every change, or those named.",
-        epilog="bin/test real --help: the plays on the real product, which is not part of this project.",
+        prog="bin/test",
+        description="Run the parts that are quick enough for every change, or those named.",
+        epilog=f"parts:\n{parts}\nbin/test real --help: the plays on the real product.",
+        formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--all", action="store_true", help="also the parts that take longer")
-    parser.add_argument("parts", nargs="*", metavar="PART", help="files of tests, or " + ", ".join("%s (%s)" % (p.name, p.what.replace("%", "%%")) for p in PARTS))
+    parser.add_argument("parts", nargs="*", metavar="PART", help="a part, or a file of tests")
     options = parser.parse_args(argv)
-    options.parts = [FORMER.get(name, name) for name in options.parts]
-    files = tuple(name for name in options.parts if "/" in name)
-    unknown = sorted(set(options.parts) - {p.name for p in PARTS} - set(files))
-    if unknown:
-        parser.error("there is no part %s; the parts are %s" % (", ".join(unknown), ", ".join(p.name for p in PARTS)))
-    chosen = [p for p in PARTS if p.name in options.parts] if options.parts else [p for p in PARTS if p.always or options.all]
-    if files:
-        # Single tests of faults renew their own lines of the table.
-        table = ("--faults-table-lines=" + FAULTS,) if any(name.startswith("tests/faults") for name in files) else ()
-        chosen.append(Part("chosen", " ".join(files), ("pytest", *files, *table)))
-    REPORTS.mkdir(parents=True, exist_ok=True)
+    options.files = [name for name in options.parts if "/" in name]
+    options.parts = [FORMER.get(name, name) for name in options.parts if "/" not in name]
+    known = [part.name for part in PARTS]
+    if unknown := sorted(set(options.parts) - set(known)):
+        parser.error(f"there is no part {', '.join(unknown)}; the parts are {', '.join(known)}")
+    return options
+
+
+def chosen_parts(options: argparse.Namespace) -> list[Part]:
+    if not options.parts and not options.files:
+        return [part for part in PARTS if part.always or options.all]
+    chosen = [part for part in PARTS if part.name in options.parts]
+    if options.files:
+        arguments = tuple(options.files)
+        if any(name.startswith("tests/faults") for name in options.files):
+            arguments += ("--faults-table-lines=" + FAULTS,)  # they renew only their own lines
+        chosen.append(Part("chosen", " ".join(options.files), arguments))
+    return chosen
+
+
+def set_environment(is_all: bool) -> None:
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
-    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # else each process of a part compiles all tests, for 12 s
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # else each process compiles all tests
     if os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1"):
         os.environ["AETHER_COMPILED"] = str(ROOT / ".dev" / "compiled")
-        os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]))
-    os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default core costs a third of the processor time
-    if options.all:
+        paths = [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]
+        os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, paths))
+    if sys.version_info >= (3, 12):
+        os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default costs a third of the time
+    if is_all:
         os.environ.setdefault("AETHER_SEQUENCES", "1000")  # tests/unit/test_sequences_of_rc4.py
-    results, start = {}, time.monotonic()
-    with ThreadPoolExecutor() as pool:
-        begun = {part: pool.submit(run_part, part) for part in chosen if part.beside}
-        for number, part in enumerate(sorted(chosen, key=lambda part: part.beside), 1):
-            print("\n=== %d/%d %s: %s" % (number, len(chosen), part.name, part.what), flush=True)
-            done = results[part.name] = begun[part].result() if part.beside else run_part(part)
-            print("%s=== %s: %d passed, %d failed in %.0f s" % (done.output, part.name, done.passed, done.failed, done.seconds), flush=True)
-    print()
+
+
+def main(argv: list[str]) -> int:
+    if argv[:1] == ["real"]:
+        return subprocess.run([sys.executable, "tests/real/run.py", *argv[1:]], cwd=ROOT).returncode
+    options = parse(argv)
+    REPORTS.mkdir(parents=True, exist_ok=True)
+    set_environment(options.all)
+    start = time.monotonic()
+    results = run_parts(chosen_parts(options))
+    total = sum((done.outcome for done in results.values()), Outcome())
+    print("", *total.remarks(), sep="\n")
     for name, done in results.items():
-        print("%-10s %4d passed %3d failed %6.0f s" % (name, done.passed, done.failed, done.seconds))
-    print("%-32s %6.0f s" % ("together", time.monotonic() - start))
-    failures = sum(done.failed for done in results.values())
-    print("%d passed, %d failed" % (sum(done.passed for done in results.values()), failures), flush=True)
-    return 1 if failures else 0
+        print(f"{name:<10} {done.seconds:5.0f} s  {done.outcome}")
+    print(f"{'together':<10} {time.monotonic() - start:5.0f} s")
+    print(total)
+    return 0 if total.passed and not total.failed else 1
 
 
 if __name__ == "__main__":

@@ -47,7 +47,7 @@ def test_a_jar_is_there_whole_or_not_at_all(folder):
     assert folder.inspect_jars(["org.example:other:1.0.0", CART]) == {CART: facts}
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to act for another user")
 def test_root_has_only_the_rights_of_the_node_there(tmp_path):
     with tempfile.TemporaryDirectory() as data:
         shutil.chown(data, "nobody")

@@ -18,7 +18,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import foreign_node, takeover
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.process import Process
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the modules run as root")
+pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to act for another user")
 CART = "org/shop/cart/1/cart-1.jar"
 OURS = "# Managed by the collection pragmatica.aether.\n"
 WAITS = "exec 3< node.jar 4> out.log; echo; read line"

@@ -207,7 +207,7 @@ def test_saved_states_are_set_aside_until_their_removal_is_asked_for(host):
     assert uninstall(True) == [other] and os.listdir(host.root / "states") == [other.split("/")[1]]
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="it gives files to another user")
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to act for another user")
 @pytest.mark.parametrize("adopted", [False, True])
 def test_older_files_of_the_user_of_the_node_stay_and_are_named(host, adopted):
     host.install(user="nobody")

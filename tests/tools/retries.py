@@ -1,0 +1,94 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A pytest plugin: with AETHER_RETRY=1, a failed test with the mark ``retry(reason)`` runs again.
+
+A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED_CLASSES``.
+``pytest --collect-only -q -m retry`` lists the marked tests.
+"""
+
+from __future__ import annotations
+
+import functools
+import inspect
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from types import CodeType
+
+import pytest
+
+TESTS = str(Path(__file__).resolve().parents[1])
+ACCELERATED = "an accelerated simulated cluster can miss its moment on a busy machine"
+ON_HOSTS = "sandbox hosts share the processors, and their nodes have short timeouts"
+TIMED_CLASSES = {
+    "simnode.testing.SimCluster": ACCELERATED,
+    "simrc4.testing.Cluster": ACCELERATED,
+    "hosts.Pool": ON_HOSTS,
+}
+
+
+def names_in(code: CodeType) -> Iterator[str]:
+    yield from code.co_names
+    for constant in filter(inspect.iscode, code.co_consts):
+        yield from names_in(constant)
+
+
+def is_test_code(value: object) -> bool:
+    """Whether it is a function or a class of the test suite."""
+    if not (inspect.isfunction(value) or inspect.isclass(value)):
+        return False
+    return (getattr(inspect.getmodule(value), "__file__", None) or "").startswith(TESTS)
+
+
+@functools.cache
+def used_by(definition) -> list:
+    """The functions and classes of the test suite that a function or a class names."""
+    if inspect.isclass(definition):
+        used = [*definition.__bases__, *vars(definition).values()]
+    else:
+        function = inspect.unwrap(definition)
+        names = set(names_in(function.__code__))
+        used = [function.__globals__.get(name) for name in names]
+        modules = list(filter(inspect.ismodule, used))
+        used += [vars(module).get(name) for module in modules for name in names]
+    return list(filter(is_test_code, used))
+
+
+def reason_to_retry(item: pytest.Function) -> str | None:
+    """Follows what a test uses until it meets a class that depends on timing."""
+    fixtures = item._fixtureinfo.name2fixturedefs.values()
+    functions = [item.function, *(each.func for overrides in fixtures for each in overrides)]
+    pending = [getattr(function, "__func__", function) for function in functions]
+    pending = list(filter(is_test_code, [*pending, item.cls]))
+    seen = set()
+    while pending:
+        definition = pending.pop()
+        if reason := TIMED_CLASSES.get(f"{definition.__module__}.{definition.__name__}"):
+            return reason
+        if definition not in seen:
+            seen.add(definition)
+            pending.extend(used_by(definition))
+    return None
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "retry(reason): depends on timing, so it gets a second try")
+
+
+def pytest_itemcollected(item: pytest.Function) -> None:
+    if reason := reason_to_retry(item):
+        item.add_marker(pytest.mark.retry(reason))
+    mark = item.get_closest_marker("retry")
+    if item.get_closest_marker("flaky") or (mark and not mark.args):
+        raise pytest.UsageError(f'{item.nodeid}: give a reason, as in mark.retry("because")')
+    if mark and os.environ.get("AETHER_RETRY") == "1":
+        item.add_marker(pytest.mark.flaky(reruns=1))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Function) -> None:
+    """Notes a second try in the JUnit report, where bin/test counts it."""
+    if getattr(item, "execution_count", 1) > 1:
+        item.user_properties.append(("retried", item.get_closest_marker("retry").args[0]))
