@@ -11,8 +11,11 @@ from typing import Any
 
 from ...cluster.migrations import FAILED, Schema
 from ...cluster.needs import MemberSettings, Route, settings_in
+from ...cluster.routes import MemberRoutes, RouteTable, route_name
 from ..client import Client, Endpoint, Write
 from ..reading import (
+    MOST_NODES,
+    NODE,
     Fields,
     read,
 )
@@ -20,6 +23,7 @@ from .events import Events
 from .settings import without_notes
 
 MISSING = re.compile(r"Config section not found: ([\w.-]+)")
+MOST_ROUTES = 10_000
 
 
 class Applications(Events):
@@ -27,6 +31,7 @@ class Applications(Events):
     CONFIG: str
     ROUTES: str
     SCHEMA: str
+    TOPOLOGY = ""  # empty if the API does not show which slice a route belongs to
     SHOWS_FILE = True  # the values of aether.toml, beside the overrides
     IS_TRIED = True  # what we predict about applications was seen on real nodes
     HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
@@ -49,6 +54,25 @@ class Applications(Events):
         """The routes of all slices. Raises EndpointTrouble."""
         entries = self._of_node(client, endpoint, self.ROUTES).objects("routes")
         return [Route(e.text("method"), e.text("path"), e.text("security")) for e in entries]
+
+    def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
+        """Read where this member forwards each route. Raises EndpointTrouble."""
+        table = {}
+        for entry in self._of_node(client, endpoint, self.ROUTES).objects("routes", MOST_ROUTES):
+            route = route_name(entry.text("method"), entry.text("path"))
+            table[route] = frozenset(entry.entries("nodes", NODE, MOST_NODES))
+        return table
+
+    def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
+        """Read the member's table, and the routes of its own slices. Raises EndpointTrouble."""
+        of_slices: dict[str, frozenset[str]] = {}
+        for entry in self._of_node(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES):
+            if entry.text("type") == "ENDPOINT":
+                artifact = entry.artifact("sliceArtifact")
+                method, _space, path = entry.text("label").partition(" ")
+                route = route_name(method, path)
+                of_slices[artifact] = of_slices.get(artifact, frozenset()) | {route}
+        return MemberRoutes(self.route_table(client, endpoint), of_slices)
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""

@@ -36,6 +36,7 @@ class V1(Api):
     BLUEPRINTS = "/api/blueprints"
     DEPLOYMENTS = "/api/deploy"
     ROUTES = "/api/node/routes"
+    TOPOLOGY = "/api/topology"
     SCHEMA = "/api/schema"
     EVENTS = "/api/events"
     THRESHOLDS = "/api/thresholds"
@@ -86,6 +87,11 @@ class V1(Api):
             latency=None if latency is None else latency / 1000,
             **state,
         )
+
+    def glance(self, client: Client, endpoint: Endpoint) -> str:
+        """It also changes when the member loses a route."""
+        routes = sorted(self.route_table(client, endpoint))
+        return f"{super().glance(client, endpoint)} {routes}"
 
     def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         """Nodes that a member is connected to, also passive ones that are no members.

@@ -1,0 +1,145 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Can every member serve every route?
+
+A member serves a route if it runs the slice, or if its own table names a member that does. Else it
+answers 404, although every instance is active (docs/product.md 6).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field, replace
+
+from ..basics.errors import Data
+from .look import Look
+from .placement import FAILED, LEAVING, LOADED
+from .report import short, some
+
+RouteTable = Mapping[str, frozenset[str]]  # route -> the members to which it is forwarded
+NOT_SERVING = {LOADED, FAILED, *LEAVING}
+
+
+def route_name(method: str, path: str) -> str:
+    """Name a route as a node matches it: by its path up to the first parameter."""
+    prefix = re.split(r"[{?]", path)[0]
+    segments = [segment for segment in prefix.strip().split("/") if segment]
+    return f"{method.upper()} /{'/'.join(segments)}"
+
+
+@dataclass(frozen=True)
+class MemberRoutes:
+    """What one member says about routes."""
+
+    table: RouteTable
+    of_slices: Mapping[str, frozenset[str]]  # artifact that it has loaded -> its routes
+
+
+@dataclass(frozen=True)
+class LostRoutes:
+    """The routes of one slice that one member answers with 404."""
+
+    artifact: str
+    member: str
+    routes: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class Routing:
+    """The route tables of the members, and the slices with routes that run."""
+
+    tables: Mapping[str, RouteTable] = field(default_factory=dict)  # by member
+    routes: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
+    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
+    unread: Mapping[str, str] = field(default_factory=dict)  # member -> why its table is missing
+
+    def lost(self) -> list[LostRoutes]:
+        """List what each member neither runs nor can forward."""
+        losses = []
+        for artifact, routes in sorted(self.routes.items()):
+            hosts = self.hosts[artifact]
+            for member in sorted(self.tables.keys() - hosts):
+                table = self.tables[member]
+                missing = [route for route in routes if hosts.isdisjoint(table.get(route, ()))]
+                if missing:
+                    losses.append(LostRoutes(artifact, member, tuple(sorted(missing))))
+        return losses
+
+    def lost_slices(self) -> set[str]:
+        return {loss.artifact for loss in self.lost()}
+
+    def forgotten_hosts(self, artifact: str) -> set[str]:
+        """Find the members that run the slice, but that some table does not name for it."""
+        forgotten: set[str] = set()
+        for table in self.tables.values():
+            for route in self.routes[artifact]:
+                forgotten |= self.hosts[artifact].difference(table.get(route, ()))
+        return forgotten
+
+    def forgetting(self, members: Collection[str]) -> Routing:
+        """Predict the routing after every table has dropped these members."""
+        tables = {
+            owner: {route: hosts.difference(members) for route, hosts in table.items()}
+            for owner, table in self.tables.items()
+        }
+        return replace(self, tables=tables)
+
+    def at_risk(self) -> set[str]:
+        """Find the slices with several instances that some member knows on one host only."""
+        depending: set[str] = set()
+        for member in self.tables:
+            depending |= self.forgetting([member]).lost_slices()
+        replicated = {artifact for artifact in depending if len(self.hosts[artifact]) > 1}
+        return replicated - self.lost_slices()
+
+    def problems(self) -> list[str]:
+        """Describe the lost routes, and the tables that could not be read."""
+        members_by_loss: dict[tuple[str, tuple[str, ...]], list[str]] = {}
+        for loss in self.lost():
+            members_by_loss.setdefault((loss.artifact, loss.routes), []).append(loss.member)
+        sentences = [
+            f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {some([*routes])}."
+            for (artifact, routes), members in members_by_loss.items()
+        ]
+        for member, why in sorted(self.unread.items()):
+            sentences.append(f"The routes of {member} cannot be read: {why.rstrip('.')}.")
+        return sentences
+
+    def as_data(self) -> Data:
+        lost = [
+            {"artifact": loss.artifact, "node": loss.member, "routes": list(loss.routes)}
+            for loss in self.lost()
+        ]
+        return {"lost": lost, "at_risk": sorted(self.at_risk()), "problems": self.problems()}
+
+
+def routing_of(
+    look: Look, answers: Mapping[str, MemberRoutes], unread: Mapping[str, str]
+) -> Routing:
+    """Combine the answers of the members that are in sync.
+
+    A slice without an active instance is left out: other checks name it.
+    """
+    reliable = {member: answers[member] for member in look.reliable_ids if member in answers}
+    routes: dict[str, frozenset[str]] = {}
+    for answer in reliable.values():
+        for artifact, own_routes in answer.of_slices.items():
+            if artifact in look.layout.targets and look.layout.active(artifact):
+                routes[artifact] = own_routes.union(routes.get(artifact, ()))
+    return Routing(
+        tables={member: answer.table for member, answer in reliable.items()},
+        routes=routes,
+        hosts={artifact: hosts_of(look, artifact) for artifact in routes},
+        unread=unread,
+    )
+
+
+def hosts_of(look: Look, artifact: str) -> frozenset[str]:
+    """Find the members that run a slice. Entries may be stale, so a node's own word counts more."""
+    entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
+    shown = frozenset(entry.node for entry in entries if entry.state not in NOT_SERVING)
+    denying = {v.id for v in look.answering if v.loaded is not None and artifact not in v.loaded}
+    return shown - denying
