@@ -14,6 +14,7 @@ import lending_library
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import MAIN_CLASS
@@ -417,3 +418,13 @@ def test_many_notes_of_the_product_and_a_rejected_stream():
     rejected = [{"field": "[streams.sold]", "message": "no such key"}, 7]
     [sentence] = rc4.not_bound(Answer(200, {"rejectedStreamBindings": rejected}))
     assert "[streams.sold]" in sentence and sentence.endswith("no such key")
+
+
+def test_a_slow_start_is_waited_for_and_an_endless_one_is_no_success(tmp_path, monkeypatch):
+    monkeypatch.setattr(entries, "OLD_AFTER", 0.1)
+    with Members(tmp_path, slice_delay=60.0).start_all() as cluster:
+        cluster.task(deploy, **{**cluster.build("1.0.0"), **UNCHECKED})
+        assert "ACTIVATING" not in str(cluster.get("n1", "/slices"))
+        cluster.switch("n1", slice_delay=1e6)
+        endless = {**cluster.build("1.1.0"), **UNCHECKED, "healthy_deadline": 1.0}
+        assert "ACTIVATING" in cluster.refusal(deploy, auto_revert=False, **endless).message

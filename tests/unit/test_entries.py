@@ -43,7 +43,7 @@ def states(monkeypatch):
 
 @pytest.mark.parametrize(
     ("state", "loaded", "believed"),
-    [("ACTIVATING", True, ["ACTIVE"]), ("UNLOADING", False, []), ("LOADED", False, [])],
+    [("UNLOADING", False, []), ("LOADED", False, [])],
 )
 def test_the_node_is_believed_after_a_while(states, state, loaded, believed):
     first, later, notes = states(state, loaded)
@@ -52,6 +52,23 @@ def test_the_node_is_believed_after_a_while(states, state, loaded, believed):
     assert notes == ["The cluster shows %s on n1 as %s. This is old: the node %s it." % words]
     assert states(state, loaded, after=entries.OLD_AFTER - 1)[1:] == ([state], [])
     assert states(state, loaded, between="LOAD")[1:] == ([state], [])
+
+
+@pytest.mark.parametrize("state", ["LOAD", "LOADING", "ACTIVATE", "ACTIVATING", "ROUTING"])
+def test_age_alone_makes_no_instance_active(states, state):
+    assert states(state, loaded=True, after=600.0) == ([state], [state], [])
+    assert states(state, loaded=True, started={(CART, "n1")})[1] == ["ACTIVE"]
+
+
+def test_a_start_proves_nothing_of_the_next_one(monkeypatch):
+    monkeypatch.setattr(entries, "PROVEN_AFTER", 0.0)
+    known = entries.Entries()
+    known.started = {(CART, "n1")}
+    entry = Instance(CART, "n1", "ACTIVATING")
+    starting = View("a", "n1", "n1", instances=(entry,), loaded=frozenset([CART]))
+    assert known.corrected([starting])[0].instances[0].state == "ACTIVE"
+    known.corrected([View("a", "n1", "n1")])
+    assert known.corrected([starting]) == [starting]
 
 
 def test_an_entry_that_flickers_keeps_its_age(states):
@@ -90,7 +107,7 @@ def test_an_entry_that_may_be_true_stays(states, state, loaded):
 
 
 @pytest.mark.parametrize("at_the_leader", ["ACTIVE", "ACTIVATING", "LOADING", "LOADED"])
-def test_a_loaded_instance_is_active_if_the_members_disagree(monkeypatch, at_the_leader):
+def test_a_loaded_instance_is_active_if_one_member_shows_that(monkeypatch, at_the_leader):
     ids, known = ["n1", "n2", "n3"], entries.Entries()
     views = [
         View(node, node, node, instances=(Instance(CART, "n3", state),), loaded=frozenset([CART]))
@@ -100,8 +117,8 @@ def test_a_loaded_instance_is_active_if_the_members_disagree(monkeypatch, at_the
     for now in (100.0, 100.0 + entries.OLD_AFTER):
         monkeypatch.setattr(entries, "time", SimpleNamespace(monotonic=lambda now=now: now))
         shown.append([view.instances[0].state for view in known.corrected(views)])
-    believed = "LOADED" if at_the_leader == "LOADED" else "ACTIVE"
-    assert shown == [[at_the_leader, "LOADED", "LOADED"], [believed] * 3]
+    told = [at_the_leader, "LOADED", "LOADED"]
+    assert shown == [told, ["ACTIVE"] * 3 if at_the_leader == "ACTIVE" else told]
 
 
 @pytest.mark.parametrize(

@@ -327,6 +327,18 @@ def test_what_a_node_tells_after_a_failure_proves_no_start(told, has_started):
     assert bool(failures.past_their_start(events, "")) == has_started
 
 
+@pytest.mark.parametrize(
+    ("told", "has_started"),
+    [("STARTED", False), ("STARTED COMPLETED STARTED", True), ("COMPLETED FAILED STARTED", False)],
+)
+def test_a_begin_long_ago_counts_only_after_a_start(told, has_started):
+    events = [
+        failures.Event(str(second), "DEPLOYMENT_" + kind, artifact="front", node="n1")
+        for second, kind in enumerate(told.split())
+    ]
+    assert bool(failures.past_their_start(events, long_ago="9")) == has_started
+
+
 def test_people_read_tables_and_one_line_for_each_reason(tmp_path):
     with members(tmp_path) as cluster:
         release(cluster)

@@ -6,20 +6,21 @@
 
 The product may write a state again that has passed, and show it for minutes or for ever
 (docs/product.md 5). What a node has loaded is its own word, and counts more than an entry that
-contradicts it for a while.
+contradicts it for a while. But it also lists a slice that is still starting, so an instance counts
+as active only with evidence that its node has said so.
 """
 
 from __future__ import annotations
 
 import time
 from collections import Counter
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from .model import ACTIVE, Instance, View
 from .placement import FAILED, LEAVING, LOADED
 
-OLD_AFTER = 20.0  # seconds; a slice that starts passes each state within some
+OLD_AFTER = 20.0  # seconds for which an entry may lag behind its node
 PROVEN_AFTER = 0.9  # seconds; two looks, one second apart, show it
 FLICKER = 3.0  # seconds; an entry that is back within them keeps its age
 # States that an entry may have while its node has loaded the slice, and while it has not.
@@ -30,8 +31,8 @@ WHILE_NOT_LOADED = {"LOAD", "LOADING", FAILED}
 class Entries:
     """Remembers since when each entry has been seen.
 
-    ``notes``: sentences about the old ones. ``started``: (artifact, node) of instances whose start
-    is over, as the events of their nodes tell. ``unproven``: the nodes whose events would help now.
+    ``notes``: sentences about the old ones. ``started``: (artifact, node) of instances that have
+    become active, by their nodes' events. ``unproven``: the nodes whose events would help now.
     ``contradicted``: whether a node contradicts an entry that may be true.
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
@@ -54,7 +55,7 @@ class Entries:
     def corrected(self, views: Sequence[View]) -> list[View]:
         """The views with old entries as their nodes tell.
 
-        An instance that is loaded counts as active, one that is not as gone.
+        An instance that is loaded and has started counts as active, one that is not loaded as gone.
         """
         now, answering = time.monotonic(), sum(view.answers for view in views)
         told = Counter(entry for view in views for entry in {*view.instances})
@@ -67,6 +68,8 @@ class Entries:
         connected = {peer for view in views for peer in view.peers}
         departed = {e.node for e in told if connected and e.node not in connected}
         in_other_state = {(e.artifact, e.node) for e in told if e.state != LOADED}
+        shown_active = {(e.artifact, e.node) for e in told if e.state == ACTIVE}
+        self._forget_starts(loaded)
         true: dict[Instance, list[Instance]] = {}  # what counts instead of an old entry
         for entry, count in sorted(told.items()):
             place, state = (entry.artifact, entry.node), entry.state
@@ -88,7 +91,10 @@ class Entries:
                 self.missing[place] = age
             is_gone = state == ACTIVE or entry.artifact in self.unwanted or entry.node in departed
             is_proven = place in self.started if runs else is_gone
-            if age >= OLD_AFTER or is_proven and age >= PROVEN_AFTER:
+            # Only the node of an instance writes ACTIVE.
+            may_be_starting = runs and place not in shown_active
+            is_old = age >= OLD_AFTER and not may_be_starting
+            if is_old or (is_proven and age >= PROVEN_AFTER):
                 true[entry] = [replace(entry, state=ACTIVE)] if runs else []
                 text = "The cluster shows %s on %s as %s. This is old: the node %s it."
                 self.notes.append(text % (*place, state, "runs" if runs else "does not run"))
@@ -98,6 +104,15 @@ class Entries:
                     self.unproven.add(entry.node)
         found = [[e for entry in v.instances for e in true.get(entry, [entry])] for v in views]
         return [replace(v, instances=tuple(entries)) for v, entries in zip(views, found)]
+
+    def _forget_starts(self, loaded: Mapping[str, Collection[str]]) -> None:
+        """Keep evidence only for entries that lag now: it says nothing of a later start."""
+        lagging = {
+            (entry.artifact, entry.node)
+            for entry in self._since
+            if entry.state != ACTIVE and entry.artifact in loaded.get(entry.node, ())
+        }
+        self.started = lagging.intersection(self.started)
 
     def _note(self, told: Collection[Instance], now: float) -> None:
         """The product may write two states of an instance in turn, for minutes."""

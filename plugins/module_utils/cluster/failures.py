@@ -121,16 +121,20 @@ def lasting_failures(events: Iterable[Event]) -> list[Event]:
 
 
 def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, str]]:
-    """(artifact, node) of instances that have become active, or began to start ``long_ago``.
+    """(artifact, node) of instances that have become active, and have not failed since.
 
-    ``events``: of one member, because clocks differ.
+    The product may tell a begin again for an instance that runs. It counts as such a repetition
+    if it was ``long_ago``: a slice that really starts again has failed by then, or has started
+    (docs/product.md 5). ``events``: of one member, because clocks differ.
     """
-    last = {e.instance: e for e in _in_order(events) if e.artifact}
-    return {
-        instance
-        for instance, event in last.items()
-        if event.kind == STARTED or event.kind == BEGUN and event.at < long_ago
-    }
+    started = set()
+    for event in _in_order(events):
+        is_starting = event.kind == BEGUN and event.at >= long_ago
+        if event.kind == STARTED:
+            started.add(event.instance)
+        elif event.kind == FAILED or is_starting:
+            started.discard(event.instance)
+    return started
 
 
 def short_reason(text: str) -> str:

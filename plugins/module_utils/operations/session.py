@@ -41,6 +41,7 @@ from .legacy_results import of_cluster
 
 SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0
+LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
 # Options that are not for the client.
 OWN_OPTIONS = {"endpoints", "members", "retired", "api"}
 # Troubles of a node that may have another release: it answers, but not as expected.
@@ -194,16 +195,27 @@ class Session(ABC):
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
         views = self._with_releases(views)
         look = self.gathered(views)
-        if not self.entries.unproven or not dialect.CAN_APPLY:
+        # A product that does not race with itself leaves no entry behind.
+        if not (self.entries.unproven and dialect.CAN_APPLY and dialect.LOSES_RACES):
             return look
-        started = self.client.ask_all(self._started_on, sorted(self.entries.unproven))
-        self.entries.started = set().union(*started)
+        unproven = [view for view in look.answering if view.id in self.entries.unproven]
+        started = self.client.ask_all(self._started_on, unproven)
+        self.entries.started = set(self.entries.started).union(*started)
         return self.gathered(views)
 
-    def _started_on(self, node: str) -> set[tuple[str, str]]:
-        """By its own events: a member that has started later than an instance has none of it."""
-        events = self.dialect.all_slice_events(self.client, [self.endpoint_of(node)])
-        return past_their_start([e for e in events if e.node == node], utc(time.time() - OLD_AFTER))
+    def _started_on(self, view: View) -> set[tuple[str, str]]:
+        """The instances of a member that have become active, by its own events."""
+        try:
+            events = self.ask(view.id, self.dialect.slice_events)
+        except EndpointTrouble:
+            return set()
+        own_events = [event for event in events if event.node == view.id]
+        started = past_their_start(own_events, utc(time.time() - OLD_AFTER))
+        if (view.uptime or 0) < LONGEST_START:
+            return started
+        # It keeps only its latest events. A start that is under way would be among them.
+        forgotten = set(view.loaded or ()) - {event.artifact for event in own_events}
+        return started | {(artifact, view.id) for artifact in forgotten}
 
     def _with_releases(self, views: list[View]) -> list[View]:
         """The views, of which those of other releases say so. Raises AetherError (``release``).

@@ -85,8 +85,10 @@ def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
         is_noticed = node.is_due(instance["since"] + ACTIVATION / 2)
         return _failed(node, artifact, host, instance, loaded) if is_noticed else instance
     is_due = node.is_due(instance["since"] + ACTIVATION + node.switches.slice_delay)
-    if not is_due or _is_held(node, artifact):
+    if _is_held(node, artifact):
         return {"state": "LOADED", "since": instance["since"]}
+    if not is_due:  # its node lists it already
+        return {"state": "ACTIVATING", "since": instance["since"]}
     node.write(routes={**node.state.routes, artifact: loaded["routes"]})
     _note_cooldown(node, artifact)
     return {"state": "ACTIVE", "since": instance["since"]}
