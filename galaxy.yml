@@ -35,7 +35,6 @@ build_ignore:
   - changelogs/.plugin-cache.yaml
   - changelogs/fragments
   - CONTRIBUTING.md
-  - docs/site/index.md  # of the site that bin/docs builds
   - molecule
   - pyproject.toml
   - pytest.ini

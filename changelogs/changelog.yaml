@@ -164,7 +164,7 @@ releases:
       - Misleading options such as ``-c local``, ``--step`` and ``deploy --limit``
         are refused.
       - Plays do not overwrite a manually written unit or ``aether.toml``. Run ``adopt``.
-      - Rows of the filter ``slice_table`` omit the group that most slices share.
+      - Rows of the result ``slice_table`` omit the group that most slices share.
       - Under AWX and ansible-runner, confirm with ``aether_yes``. Bundles and saved
         states go to the job's artifacts or ``aether_artifacts_dir``.
       - With ``aether_via``, the ``path`` of a saved state is on the controller. Use

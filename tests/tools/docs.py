@@ -2,30 +2,44 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Builds the documentation as a site: pages of docs/site and docs, a reference by antsibull-docs, and a page of variables that is made from the code itself.
+"""Builds the pages of docs/ as a site, with a reference by antsibull-docs.
 
 A warning of any of the tools is an error. The result is in .dev/docs/html.
 """
 
 from __future__ import annotations
 
+import argparse
 import re
 import shutil
 import sys
 from pathlib import Path
-from typing import Dict, List
 
 import environments
-import yaml
 from environments import ROOT
-from tables import COLUMNS, described, table, write_readmes
+from generated import LINK_TARGET, SITE, contents, update_pages
 
 PLACE = ROOT / ".dev" / "docs"
 SETTINGS = {
-    "project": "pragmatica.aether", "author": "Contributors to the pragmatica.aether project", "copyright": "Contributors to the pragmatica.aether project",
-    "extensions": ["myst_parser", "sphinx_antsibull_ext"], "html_theme": "furo", "html_title": "pragmatica.aether", "html_show_sphinx": False,
-    "html_copy_source": False, "html_show_sourcelink": False,
-    "myst_heading_anchors": 3, "nitpicky": True, "nitpick_ignore": [("envvar", n) for n in ("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "ANSIBLE_SHOW_CUSTOM_STATS")], "smartquotes": False, "highlight_language": "none", "myst_enable_extensions": ["colon_fence"], "html_css_files": ["site.css"], "html_static_path": ["_static"],
+    "project": "pragmatica.aether",
+    "author": "Contributors to the pragmatica.aether project",
+    "copyright": "Contributors to the pragmatica.aether project",
+    "extensions": ["myst_parser", "sphinx_antsibull_ext"],
+    "html_theme": "furo",
+    "html_title": "pragmatica.aether",
+    "html_show_sphinx": False,
+    "html_copy_source": False,
+    "html_show_sourcelink": False,
+    "myst_heading_anchors": 3,
+    "nitpicky": True,
+    "nitpick_ignore": [
+        ("envvar", n) for n in ("ANSIBLE_DISPLAY_SKIPPED_HOSTS", "ANSIBLE_SHOW_CUSTOM_STATS")
+    ],
+    "smartquotes": False,
+    "highlight_language": "none",
+    "myst_enable_extensions": ["colon_fence"],
+    "html_css_files": ["site.css"],
+    "html_static_path": ["_static"],
 }
 CSS = """@media (max-width: 30em) { h1 { font-size: 1.9rem; } }
 .sidebar-brand-text { font-size: 1.2rem; }
@@ -33,35 +47,82 @@ table.docutils td { vertical-align: top; }
 table.docutils td pre { white-space: pre-wrap; }
 table.docutils td:first-child code { overflow-wrap: anywhere; }
 table.docutils td:first-child code:first-of-type { white-space: nowrap; }
-.idea { width: 100%; max-width: 46rem; height: auto; }
-.idea rect { fill: var(--color-background-secondary); stroke: var(--color-brand-primary); }
-.idea text { fill: var(--color-foreground-primary); font: 15px sans-serif; text-anchor: middle; }
-.idea .small { fill: var(--color-foreground-secondary); font-size: 12px; }
-.idea path { stroke: var(--color-brand-primary); stroke-width: 2; fill: none; marker-end: url(#arrow); }
 """
+LINK = re.compile(r"(?<!!)\[([^\]]+)\]\((?!https?:|#)([^)#]+)(#[^)]*)?\)")
 
 
-def main() -> int:
-    write_readmes()
+def for_sphinx(page: Path) -> str:
+    """A page of the repository for the site, where all pages are in one folder."""
+
+    def link(match: re.Match) -> str:
+        text, path, anchor = match.groups("")
+        target = (page.parent / path).resolve()
+        name = text.strip("`")
+        if target.parent == ROOT / "plugins" / "modules":
+            return f"{{ansplugin}}`{name} <pragmatica.aether.{target.stem}#module>`"
+        if target.match("roles/*/README.md"):
+            return f"{{ansplugin}}`{name} <pragmatica.aether.{target.parent.name}#role>`"
+        if target.is_relative_to(SITE):
+            return f"[{text}]({target.relative_to(SITE)}{anchor})"
+        if target.match("docs/*.md"):
+            return f"[{text}]({target.name}{anchor})"
+        return f"{text} (see `{target.relative_to(ROOT)}`)"
+
+    text = LINK.sub(link, page.read_text(encoding="utf-8"))
+    # The reference of antsibull-docs links to these labels.
+    return re.sub(r"<!-- label: (\w+) -->", r"(\1)=", text)
+
+
+def sidebar() -> str:
+    """A toctree for each row of the table of contents."""
+    lines = []
+    for row in contents()[2:]:
+        topic = row.split("|")[1].strip()
+        pages = [Path(target).stem for target in LINK_TARGET.findall(row)]
+        if topic == "Reference":
+            pages.append("Modules, roles, filters <reference/index>")
+        lines += ["", "```{toctree}", ":hidden:", f":caption: {topic}", *pages, "```", ""]
+    return "\n".join(lines)
+
+
+def build_site() -> int:
     tools = environments.tools()
     shutil.rmtree(PLACE, ignore_errors=True)
     source = PLACE / "source"
-    shutil.copytree(ROOT / "docs" / "site", source)
+    shutil.copytree(SITE, source)
     (source / "_static").mkdir()
     (source / "_static" / "site.css").write_text(CSS, encoding="utf-8")
-    for page in source.glob("*.md"):
-        text = page.read_text(encoding="utf-8")
-        text = re.sub(r"\[([^\]]+)\]\(\.\./\.\./README\.md[^)]*\)", r"\1 (see `README.md`)", text)
-        page.write_text(text.replace("](../", "]("), encoding="utf-8")
-    for name in ("security", "design", "product", "product-rc4", "keeper", "faults", "real"):
-        (source / (name + ".md")).write_text(inside((ROOT / "docs" / (name + ".md")).read_text(encoding="utf-8")), encoding="utf-8")
-    (source / "variables.md").write_text(variables(), encoding="utf-8")
-    (source / "conf.py").write_text("".join("%s = %r\n" % item for item in SETTINGS.items()), encoding="utf-8")
+    for page in [*SITE.glob("*.md"), *SITE.parent.glob("*.md")]:
+        text = for_sphinx(page) + (sidebar() if page.stem == "index" else "")
+        (source / page.name).write_text(text, encoding="utf-8")
+    (source / "conf.py").write_text(
+        "".join("%s = %r\n" % item for item in SETTINGS.items()), encoding="utf-8"
+    )
     reference = source / "reference"
     reference.mkdir()
     steps = (
-        ("antsibull-docs", "collection", "--use-current", "--squash-hierarchy", "--fail-on-error", "--dest-dir", str(reference), "pragmatica.aether"),
-        ("sphinx-build", "-q", "-W", "--keep-going", "-j", "2", "-b", "html", str(source), str(PLACE / "html")),
+        (
+            "antsibull-docs",
+            "collection",
+            "--use-current",
+            "--squash-hierarchy",
+            "--fail-on-error",
+            "--dest-dir",
+            str(reference),
+            "pragmatica.aether",
+        ),
+        (
+            "sphinx-build",
+            "-q",
+            "-W",
+            "--keep-going",
+            "-j",
+            "2",
+            "-b",
+            "html",
+            str(source),
+            str(PLACE / "html"),
+        ),
     )
     for words in steps:
         code, text = tools.run(*words, ANSIBLE_COLLECTIONS_PATH=str(ROOT / ".dev" / "collections"))
@@ -72,34 +133,13 @@ def main() -> int:
     return 0
 
 
-def inside(text: str) -> str:
-    """The text without links to files of the repository that are no pages of the site."""
-    return re.sub(r"\[([^\]]+)\]\((?!https?:|#|(?:security|design|product|product-rc4|keeper|faults|real)\.md)[^)]+\)", r"\1", text)
-
-
-def used_by(row: tuple, roles: List[str]) -> tuple:
-    links = ["{ansplugin}`%s <pragmatica.aether.%s#role>`" % (role[len("aether_") :], role) for role in roles]
-    return row[0], "%s <br>Used by %s." % (row[1], ", ".join(links))
-
-
-def variables() -> str:
-    """Every variable of the roles' argument specs, with the roles that use it; then those that only plays read, from docs/variables.yml."""
-    found: Dict[str, dict] = {}
-    for path in sorted((ROOT / "roles").glob("*/meta/argument_specs.yml")):
-        for entry in yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"].values():
-            for name, option in entry.get("options", {}).items():
-                roles = found.setdefault(name, dict(option, roles=[]))["roles"]
-                if path.parts[-3] not in roles:
-                    roles.append(path.parts[-3])
-    rows = [used_by(described(name, option), option["roles"]) for name, option in sorted(found.items())]
-    parts = [
-        "# Variables\n\nSet them in the inventory, or with `-e`.\n\n## Nodes and clusters\n\nAll roles share these variables. Ansible checks them before a role runs.\n\n"
-        + table(COLUMNS, rows)
-    ]
-    for play, options in yaml.safe_load((ROOT / "docs" / "variables.yml").read_text(encoding="utf-8")).items():
-        title = "Every play" if play == "every play" else "The play `%s`" % play
-        parts.append("\n## %s\n\n%s" % (title, table(COLUMNS, [described(name, option) for name, option in options.items()])))
-    return "".join(parts)
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="bin/docs", description=__doc__)
+    only = "only renew the examples, variables and contents in the repository's pages"
+    parser.add_argument("--update", action="store_true", help=only)
+    options = parser.parse_args()
+    update_pages()
+    return 0 if options.update else build_site()
 
 
 if __name__ == "__main__":

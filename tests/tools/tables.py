@@ -2,11 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tables of variables, made from the roles' argument specs: in their READMEs and on the site."""
+"""Tables of variables, made from the roles' argument specs: in their READMEs and in the manual."""
 
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,17 @@ import yaml
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 COLUMNS = ("variable", "meaning")
 BEGIN, END = "<!-- variables: made by bin/docs -->\n", "<!-- end of variables -->\n"
+VARIABLES_HEAD = """# Variables
+
+<!-- Made by bin/docs from the roles' argument specs and docs/variables.yml. -->
+
+Set them in the inventory, or with `-e`.
+
+## Nodes and clusters
+
+All roles share these variables. Ansible checks them before a role runs.
+
+"""
 
 
 def described(name: str, option: Mapping[str, Any]) -> tuple[str, str]:
@@ -57,10 +69,29 @@ def readme(role: Path) -> str:
     return before + begin + table(COLUMNS, rows) + END + rest.partition(END)[2]
 
 
-def write_readmes() -> None:
-    for role in sorted(ROLES.iterdir()):
-        (role / "README.md").write_text(readme(role), encoding="utf-8")
+def role_variables() -> list[tuple[str, str]]:
+    """A row for every variable of the roles' argument specs, with links to its roles."""
+    options: dict[str, Mapping[str, Any]] = {}
+    roles: dict[str, set[str]] = defaultdict(set)
+    for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
+        for entry in yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"].values():
+            for name, option in entry.get("options", {}).items():
+                options.setdefault(name, option)
+                roles[name].add(path.parts[-3])
+    rows = []
+    for name, option in sorted(options.items()):
+        variable, meaning = described(name, option)
+        links = [f"[`{role}`](../../roles/{role}/README.md)" for role in sorted(roles[name])]
+        rows.append((variable, f"{meaning} <br>Used by {', '.join(links)}."))
+    return rows
 
 
-if __name__ == "__main__":
-    write_readmes()
+def variables_page() -> str:
+    """The variables of the roles, then those that only plays read."""
+    sections = [VARIABLES_HEAD + table(COLUMNS, role_variables())]
+    of_plays = (ROLES.parent / "docs" / "variables.yml").read_text(encoding="utf-8")
+    for play, options in yaml.safe_load(of_plays).items():
+        title = "Every play" if play == "every play" else f"The play `{play}`"
+        rows = [described(name, option) for name, option in options.items()]
+        sections.append(f"## {title}\n\n{table(COLUMNS, rows)}")
+    return "\n".join(sections)

@@ -34,16 +34,6 @@ def test_the_texts_name_variables_that_the_code_has():
     assert len(named) > 100 and named - known == set()
 
 
-def test_the_texts_link_to_files_that_exist():
-    made_by_bin_docs = ("variables.md", "reference/", "design.md", "product.md", "faults.md")
-    broken = []
-    for path in TEXTS:
-        elsewhere = ("http", *(made_by_bin_docs if path.parent.name == "site" else ()))
-        links = re.findall(r"\]\(([^)#\s]+)[^)]*\)", path.read_text(encoding="utf-8"))
-        broken += ["%s: %s" % (path.relative_to(ROOT), link) for link in links if not link.startswith(elsewhere) and not (path.parent / link).exists()]
-    assert broken == []
-
-
 # Word of the glossary -> what it replaces.
 REPLACED = {
     "member, or new node": r"voters?|somebody|nobody|whoever",

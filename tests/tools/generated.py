@@ -1,0 +1,61 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Renews what pages repeat from other files: examples, variables and the table of contents."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from pathlib import Path
+
+from tables import ROLES, readme, variables_page
+
+ROOT = Path(__file__).resolve().parents[2]
+SITE = ROOT / "docs" / "site"
+EXAMPLE = re.compile(r"^(<!-- example: (\S+) -->\n```\w*\n).*?^```$", re.M | re.S)
+LICENCE = re.compile(r"\A.*?SPDX-License-Identifier: \S+\n+(---\n)?", re.S)
+CONTENTS = re.compile(r"(<!-- contents: .*? -->\n).*?(<!-- end of contents -->)", re.S)
+LINK_TARGET = re.compile(r"(?<=\]\()[^)]+")
+
+
+def with_examples(page: Path) -> str:
+    """The page, with FILE in the code block below each ``<!-- example: FILE -->``."""
+
+    def block(match: re.Match) -> str:
+        example = (page.parent / match[2]).read_text(encoding="utf-8")
+        return f"{match[1]}{LICENCE.sub('', example)}```"
+
+    return EXAMPLE.sub(block, page.read_text(encoding="utf-8"))
+
+
+def contents() -> list[str]:
+    """The lines of the manual's table of contents."""
+    return re.findall(r"^\|.*\n", (SITE / "index.md").read_text(encoding="utf-8"), re.M)
+
+
+def main_readme() -> str:
+    rows = "".join(contents())
+    table = LINK_TARGET.sub(lambda link: posixpath.normpath(f"docs/site/{link[0]}"), rows)
+    text = (ROOT / "README.md").read_text(encoding="utf-8")
+    return CONTENTS.sub(lambda match: match[1] + table + match[2], text)
+
+
+def outdated_pages() -> dict[Path, str]:
+    """The pages that differ from their sources, each with its right text."""
+    pages = {page: with_examples(page) for page in ROOT.glob("docs/**/*.md")}
+    pages.update({page: readme(page.parent) for page in ROLES.glob("*/README.md")})
+    pages[SITE / "variables.md"] = variables_page()
+    pages[ROOT / "README.md"] = main_readme()
+    return {
+        page: text
+        for page, text in pages.items()
+        if not page.exists() or page.read_text(encoding="utf-8") != text
+    }
+
+
+def update_pages() -> None:
+    for page, text in outdated_pages().items():
+        page.write_text(text, encoding="utf-8")
+        print(f"Updated {page.relative_to(ROOT)}")
