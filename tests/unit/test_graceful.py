@@ -39,7 +39,7 @@ def quick(monkeypatch, tmp_path):
 @contextlib.contextmanager
 def shop(folder, paths=PATHS, **switches):
     """Three members that each run every slice."""
-    with SimCluster(3, time_factor=0.04, forgets_routes=True, **switches) as made:
+    with SimCluster(3, time_factor=0.04, **switches) as made:
         made.start_all(toml=with_application)
         text = 'id = "org.example:shop:1.0.0"\n'
         for artifact in (CART, NEWS, TAX):

@@ -43,7 +43,7 @@ CONTROLLER = {
     },
 }
 # Paths whose answer in a cluster nobody uses for anything is always the same.
-EMPTY_OBJECTS = ("/api/cluster/governors", "/api/deploy", "/api/invocation-metrics", "/api/storage", "/api/streams", "/api/topology", "/api/ab-tests")
+EMPTY_OBJECTS = ("/api/cluster/governors", "/api/deploy", "/api/invocation-metrics", "/api/storage", "/api/streams", "/api/ab-tests")
 EMPTY_LISTS = ("/api/alerts/active", "/api/alerts/history", "/api/backups", "/api/traces", "/api/observability/depth")
 
 
@@ -114,7 +114,8 @@ class Api:
         yield "POST", "/api/config", self.set_override
         yield "DELETE", "/api/config/([^/]+)", self.delete_override
         yield "DELETE", "/api/config/node/([^/]+)/([^/]+)", self.delete_own_override
-        yield "GET", "/api/node/routes", lambda r: self.node.application.shown_routes()
+        yield "GET", "/api/node/routes", lambda r: self.node.routes.shown()
+        yield "GET", "/api/topology", lambda r: self.node.routes.topology()
         yield "GET", "/api/schema/status", lambda r: self.node.application.schemas()
         yield "POST", "/api/schema/(retry|baseline)/([^/]+)", self.repair_schema
         yield "GET", "/api/scheduled-tasks", lambda r: {"activeTimers": 0}
@@ -306,8 +307,7 @@ class Api:
         return omit({"slices": found})
 
     def node_slices(self, request):
-        placed = sorted({key.rpartition("/")[0] for key, _ in self.node.store.items("instance/")})
-        return omit({"slices": [a for a in placed if self.node.duties.slices.has_loaded(a)]})
+        return omit({"slices": self.node.duties.slices.loaded()})
 
     def parse(self, body: bytes):
         """(id, slices) of a blueprint in TOML; raises Failure with the product's sentence."""

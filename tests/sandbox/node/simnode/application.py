@@ -4,7 +4,8 @@
 
 """What slices serve, and the migrations of their databases (docs/product.md 6 and 9).
 
-A slice serves the routes that the manifest in its JAR names. So only uploaded slices have any.
+A slice serves the routes that the manifest in its JAR names. For those without a JAR, see the
+switch ``routed``.
 """
 
 from __future__ import annotations
@@ -13,7 +14,6 @@ import asyncio
 import json
 import re
 import zipfile
-from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from .calls import Calls
@@ -40,17 +40,6 @@ class Route(NamedTuple):
 class Application:
     def __init__(self, node):
         self.node, self.calls = node, Calls(node)
-        self._forgotten: set[tuple[str, str]] = set()  # (artifact, node)
-
-    def placed(self, artifact: str, host: str, instance: dict[str, Any] | None) -> None:
-        """When a slice with routes leaves a node, all routes of that node are forgotten."""
-        if instance:
-            self._forgotten.discard((artifact, host))
-        elif self.node.switches.forgets_routes and ROUTE.search(self._manifest(artifact)):
-            self._forgotten |= {(other, host) for other, _ in self.node.store.items("target/")}
-
-    def _known(self, route: Route, hosts: list[str]) -> list[str]:
-        return [host for host in hosts if (route.artifact, host) not in self._forgotten]
 
     def _called_by(self, artifact: str) -> list[str]:
         """The wanted version of each slice that it calls."""
@@ -58,48 +47,33 @@ class Application:
         names = {line.rsplit(":", 1)[0] for line in text.split()}
         return [a for a, _ in self.node.store.items("target/") if a.rsplit(":", 1)[0] in names]
 
-    def routes(self) -> Iterator[tuple[Route, list[str]]]:
-        """Each route with the nodes that serve it."""
-        for artifact, _ in self.node.store.items("target/"):
-            instances = self.node.duties.slices.instances(artifact)
-            active = sorted(n for n, i in instances.items() if i["state"] == "ACTIVE")
-            found: dict[str, dict[str, str]] = {}
-            for number, name, value in ROUTE.findall(self._manifest(artifact)) if active else ():
-                found.setdefault(number, {})[name] = value.replace("\\", "").strip()
-            for entry in found.values():
-                yield Route(artifact, **entry), active
+    def declared_routes(self, artifact: str) -> list[Route]:
+        """Read the routes of a slice from its JAR."""
+        manifest = self._manifest(artifact)
+        routed = self.node.switches.routed
+        if not manifest and routed and routed in artifact:
+            return [Route(artifact, "GET", "/" + artifact.split(":")[1], "public")]
+        entries: dict[str, dict[str, str]] = {}
+        for number, name, value in ROUTE.findall(manifest):
+            entries.setdefault(number, {})[name] = value.replace("\\", "").strip()
+        return [Route(artifact, **entry) for entry in entries.values()]
 
     async def serve(self, request: Request) -> Response:
         """The application's port."""
         if (request.method, request.path) == ("GET", "/health"):
             return Response(200, {"status": "UP", "nodeId": self.node.id})
-        for route, hosts in self.routes():
-            if route.matches(request) and (self.node.id in hosts or self._known(route, hosts)):
-                if self.node.leaving:
-                    return _problem(500, "Internal Server Error", "Local router not found")
-                for called in self._called_by(route.artifact):
-                    if not await self.calls.succeeds(called):
-                        return _problem(500, "Internal Server Error", "Target node departed")
-                fails = self.node.switches.app_errors
-                if fails and fails in route.artifact:
-                    return _problem(500, "Internal Server Error", "it broke (simulated)")
-                return Response(200, {"from": route.artifact})
-        what = "No route found for %s %s" % (request.method, request.path)
-        return _problem(404, "Not Found", what)
-
-    def shown_routes(self) -> dict[str, Any]:
-        """GET /api/node/routes"""
-        shown = [
-            {
-                "method": route.method,
-                "path": route.path.partition("{")[0].rstrip("/") + "/",
-                "nodes": self._known(route, nodes),
-                "security": route.security.upper(),
-            }
-            for route, nodes in self.routes()
-            if self._known(route, nodes)
-        ]
-        return {"routes": shown} if shown else {}
+        route = self.node.routes.find(request)
+        if route is None:
+            return _problem(404, "Not Found", f"No route found for {request.method} {request.path}")
+        if self.node.leaving:
+            return _problem(500, "Internal Server Error", "Local router not found")
+        for called in self._called_by(route.artifact):
+            if not await self.calls.succeeds(called):
+                return _problem(500, "Internal Server Error", "Target node departed")
+        fails = self.node.switches.app_errors
+        if fails and fails in route.artifact:
+            return _problem(500, "Internal Server Error", "it broke (simulated)")
+        return Response(200, {"from": route.artifact})
 
     def schemas(self) -> dict[str, Any]:
         """GET /api/schema/status"""

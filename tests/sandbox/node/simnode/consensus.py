@@ -84,6 +84,7 @@ class Consensus:
         self.copy = self._snapshot()
         self.state = STOPPED
         self.store.replace({}, 0)
+        self.node.routes.rebuild()
         for write in self.pending.values():
             if not write.done.done():
                 write.done.set_exception(Inactive("Node %s is inactive" % self.node.id))
@@ -128,6 +129,7 @@ class Consensus:
         state, forced = self.answers[best], self._forced_out_of_sync
         if state is not None:
             self.store.replace({} if forced else state["entries"], state["phase"])
+            self.node.routes.rebuild()
             if not self.was_active:
                 self.not_loaded = state["phase"]
         self.node.say("Node %s takes the state of %s, phase %d" % (self.node.id, best, self.store.phase))

@@ -128,6 +128,7 @@ class Duties:
             self._write({"role/" + peer: "core"})
 
     def disconnected(self, peer: str) -> None:
+        self.node.routes.forget(peer)
         if self.leader == self.node.id:
             self._write({"lifecycle/" + peer: None})
 
@@ -167,8 +168,9 @@ class Duties:
                 self.slices.failing.applied(name, [entry["artifact"] for entry in value["slices"]])
             elif kind == "target":
                 self.slices.believed.pop(name, None)
+                self.slices.just_set.add(name)
             elif kind == "instance":
-                self.node.application.placed(*name.rsplit("/", 1), value)
+                self.node.routes.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 if value is not None:
                     self._tell_instance(*name.rsplit("/", 1), value)
 

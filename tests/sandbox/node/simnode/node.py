@@ -26,6 +26,7 @@ from .duties import Duties
 from .http import HttpServer
 from .network import BEAT, Network
 from .repository import COPY_EVERY, Repository
+from .routes import RouteTable
 from .runbook import RunbookApi
 from .settings import RUNBOOK, Exit, Settings, log_line, node_info
 from .switches import Switches
@@ -58,6 +59,7 @@ class Node:
         self.duties = Duties(self)
         self.repository = Repository(self)
         self.application = Application(self)
+        self.routes = RouteTable(self)
         self._gossip = None
         self._tasks: set = set()
         self._done, self._code = asyncio.Event(), 0  # a node may be ended before it runs

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import hashlib
 from typing import Any, Dict, List, Optional
 
 from .failing import NOT_IN_STORE, Failing
@@ -25,6 +26,9 @@ class SliceEngine:
         self.drains: Dict[str, Any] = {}  # node and time of its drain -> (when this leader first saw it, what was there to move)
         self.failing = Failing(node)
         self.believed: Dict[str, dict] = {}  # artifact -> the number that this leader goes by, until the slice is set again
+        self.just_set: set = set()  # slices whose count was written since the last tick
+        self._replaced: Dict[Any, float] = {}  # (drain, artifact) -> when the replacement was started
+        self._turn = 0  # whose turn it is to get an instance
         self._timers: Dict[str, float] = {}
 
     def _after(self, what: str, span) -> bool:
@@ -47,6 +51,11 @@ class SliceEngine:
         instance = self.instances(artifact).get(self.node.id, {"ghost": True})
         return "ghost" not in instance and instance["at"] > self.node.consensus.not_loaded
 
+    def loaded(self) -> List[str]:
+        """The slices that this process runs."""
+        placed = {key.rpartition("/")[0] for key, _ in self.node.store.items("instance/")}
+        return sorted(filter(self.has_loaded, placed))
+
     def tick(self) -> Dict[str, Any]:
         """The next changes; called on the leader only."""
         changes: Dict[str, Any] = self.failing.removed()
@@ -61,6 +70,7 @@ class SliceEngine:
             if self.node.switches.autoscaler_caps and target["instances"] > len(members):
                 changes["target/" + artifact] = dict(target, instances=len(members), min=len(members))
             self._towards(artifact, dict(target, **self.believed.get(artifact, {})), on_duty, members, changes)
+        self.just_set.clear()
         self._drain(targets, on_duty, changes)
         return changes
 
@@ -108,14 +118,41 @@ class SliceEngine:
                     changes[key] = None
             elif instance["state"] == "UNLOADING" and self._after("gone/%s/%s" % (key, instance["at"]), UNLOADING if host in on_duty else UNLOADING_WITHIN_TURN):
                 changes[key] = dict(instance, ghost=True) if node.switches.ghosts and host not in on_duty else None
-        staying = [h for h, i in placed.items() if i["state"] != "UNLOADING" and h in on_duty]
+        draining = [h for h in placed if self._evicts(artifact, h)]
+        if draining and artifact not in self.just_set:
+            return
+        staying = [h for h, i in placed.items() if i["state"] != "UNLOADING" and h in on_duty + draining]
         free = [h for h in on_duty if h not in placed]
         missing = max(0, target["instances"] - len(staying)) if self.failing.may_start(artifact) else 0
-        for host in sorted(free, key=lambda h: (self._load(h, changes), h))[:missing]:
+        for host in self._to_load(artifact, free, missing, changes):
             changes["instance/%s/%s" % (artifact, host)] = {"state": "ACTIVATING", "at": node.store.phase}
-        first = dict(pair.split("=") for pair in node.switches.unloads.split()).get(artifact.split(":")[1])
-        for host in sorted(staying, key=lambda h: (h == first, h))[target["instances"]:]:
+        for host in self._to_unload(artifact, staying, target["instances"]):
             changes["instance/%s/%s" % (artifact, host)] = {"state": "UNLOADING", "at": node.store.phase}
+
+    def _to_load(self, artifact, free, count, changes) -> List[str]:
+        """Choose hosts for new instances: empty ones first, then all in turn, however much they run.
+
+        The place only matters for slices with routes. The others go where a test can foresee it, here and in ``_to_unload``.
+        """
+        count = min(count, len(free))
+        if not count or not self.node.routes.of_slice(artifact):
+            return sorted(free, key=lambda host: (self._load(host, changes), host))[:count]
+        chosen = [host for host in free if not self._load(host, changes)][:count]
+        on_duty = self.on_duty()
+        while len(chosen) < count:
+            host = on_duty[self._turn % len(on_duty)]
+            self._turn += 1
+            if host in free and host not in chosen:
+                chosen.append(host)
+        return chosen
+
+    def _to_unload(self, artifact, hosts, wanted) -> List[str]:
+        """Choose the surplus instances: the last ones by a hash of slice and host."""
+        ordered = sorted(hosts)
+        if len(hosts) > wanted and self.node.routes.of_slice(artifact):
+            ordered.sort(key=lambda host: hashlib.sha256(f"{artifact}/{host}".encode()).digest())
+        first = dict(pair.split("=") for pair in self.node.switches.unloads.split()).get(artifact.split(":")[1])
+        return sorted(ordered, key=lambda host: host == first)[wanted:]
 
     def rejected(self) -> Dict[str, Any]:
         """A new leader takes up every slice of every blueprint, those as well that were not taken when they were posted."""
@@ -137,6 +174,26 @@ class SliceEngine:
         here |= {key[len("instance/"):] for key, value in changes.items() if key.startswith("instance/") and value is not None}
         return sum(1 for key in here if key.endswith("/" + host))
 
+    def _evicts(self, artifact, host) -> bool:
+        """Is this a slice with routes on a draining host? Then only the drain, or a new count, moves it."""
+        return self.node.store.get("lifecycle/" + host, {}).get("state") == "DRAINING" and bool(self.node.routes.of_slice(artifact))
+
+    def _evict(self, artifact, host, drain, changes):
+        """Start a replacement on the first free member, whatever the count; later unload the instance."""
+        node = self.node
+        placed = self.instances(artifact)
+        if placed[host]["state"] == "UNLOADING":
+            return
+        if (drain, artifact) not in self._replaced:
+            free = [h for h in self.on_duty() if h not in placed]
+            if free:
+                changes[f"instance/{artifact}/{free[0]}"] = {"state": "ACTIVATING", "at": node.store.phase}
+                self._replaced[drain, artifact] = node.now()
+            return
+        runs_elsewhere = any(i["state"] == "ACTIVE" for h, i in placed.items() if h != host)
+        if runs_elsewhere and node.now() - self._replaced[drain, artifact] >= node.t(LEAVES):
+            changes[f"instance/{artifact}/{host}"] = {"state": "UNLOADING", "at": node.store.phase}
+
     def _drain(self, targets, on_duty, changes):
         node = self.node
         for host, entry in node.store.items("lifecycle/"):
@@ -148,6 +205,10 @@ class SliceEngine:
             for position, artifact in enumerate(order):
                 if artifact not in held:
                     continue
+                if self._evicts(artifact, host):
+                    if stays >= node.t(TURN * position):
+                        self._evict(artifact, host, (host, entry["at"]), changes)
+                    break
                 placed = self.instances(artifact)
                 elsewhere = [h for h, i in placed.items() if h in on_duty and i["state"] == "ACTIVE"]
                 if len(elsewhere) < targets[artifact]["instances"]:

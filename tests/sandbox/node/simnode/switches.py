@@ -47,8 +47,9 @@ class Switches:
     ghosts: bool = False  # an instance that left with a drain stays UNLOADING in the state (set it on the leader)
     phantoms: int = 0  # so many instances are still shown as active after their blueprint has gone (set it on the leader)
     autoscaler_caps: bool = False  # it is busy: no slice is wanted more often than nodes are connected (set it on the leader)
-    forgets_routes: bool = False  # when a slice with routes leaves a node, this one forgets all routes of that node
-    unloads: str = ""  # such as "cart=n1 tax=n3": where a lower count unloads first; the product goes by a hash (set it on the leader)
+    forgets_routes: bool = True  # when a slice with routes leaves a node, this one forgets all routes of that node
+    routed: str = ""  # slices without a JAR whose coordinates contain this text serve GET /NAME
+    unloads: str = ""  # such as "cart=n1 tax=n3": where a lower count unloads first; else it goes by a hash (set it on the leader)
     forgets_scaling: bool = False  # as a new leader, it goes by the numbers in the blueprints
     reject_blueprint: bool = False  # answered "applied", but its slices are not taken
     lost_activations: int = 0  # so many instances stay LOADED, as the write that activates them is lost (set it on the leader)
