@@ -17,10 +17,11 @@ from dataclasses import dataclass, field, replace
 from ..basics.errors import Data
 from .look import Look
 from .placement import FAILED, LEAVING, LOADED
-from .report import short, some
+from .report import short
 
 RouteTable = Mapping[str, frozenset[str]]  # route -> the members to which it is forwarded
 NOT_SERVING = {LOADED, FAILED, *LEAVING}
+MOST_NAMED = 3  # routes in one sentence
 
 
 def route_name(method: str, path: str) -> str:
@@ -101,7 +102,7 @@ class Routing:
         for loss in self.lost():
             members_by_loss.setdefault((loss.artifact, loss.routes), []).append(loss.member)
         sentences = [
-            f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {some([*routes])}."
+            f"Lost routes of {short(artifact)}: 404 on {', '.join(members)} for {_listed(routes)}."
             for (artifact, routes), members in members_by_loss.items()
         ]
         for member, why in sorted(self.unread.items()):
@@ -114,6 +115,12 @@ class Routing:
             for loss in self.lost()
         ]
         return {"lost": lost, "at_risk": sorted(self.at_risk()), "problems": self.problems()}
+
+
+def _listed(routes: tuple[str, ...]) -> str:
+    named = ", ".join(routes[:MOST_NAMED])
+    unnamed = len(routes) - MOST_NAMED
+    return f"{named} and {unnamed} more" if unnamed > 0 else named
 
 
 def routing_of(

@@ -1,0 +1,143 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Chooses moves of instances that cost no slice its routes (docs/product.md 6).
+
+When an instance with routes leaves a member, every table forgets that member for all slices. Only
+an instance that starts is announced. The leader chooses which instance a lower count unloads, so
+that is safe only if it is safe for each of them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, replace
+from typing import Literal
+
+from ...cluster.look import Layout
+from ...cluster.routes import Routing
+
+
+@dataclass(frozen=True)
+class Move:
+    """Add or unload one instance of a slice, or drain a member and put it back on duty."""
+
+    kind: Literal["add", "unload", "drain"]
+    subject: str  # the artifact, or the member
+
+
+@dataclass(frozen=True)
+class RoutePlanner:
+    routing: Routing
+    layout: Layout
+    drainable: Collection[str] = ()  # members that may be drained
+    leaving: Collection[str] = ()  # slices that are being removed, and need no protection
+
+    # --- which slices would lose routes?
+
+    def exposed_by_unload(self, artifact: str) -> set[str]:
+        hosts = self.routing.hosts.get(artifact, frozenset())
+        exposed: set[str] = set()
+        for member in hosts:
+            remaining = {**self.routing.hosts, artifact: hosts - {member}}
+            after = replace(self.routing, hosts=remaining).forgetting([member])
+            exposed |= self._newly_lost(after)
+        return exposed
+
+    def exposed_by_drain(self, member: str) -> set[str]:
+        """A drain starts a slice elsewhere before it unloads it, so a single one is safe."""
+        own_slices = [a for a, hosts in self.routing.hosts.items() if member in hosts]
+        if len(own_slices) < 2:
+            return set()
+        return self._newly_lost(self.routing.forgetting([member]))
+
+    def exposed_by_removal(self) -> set[str]:
+        return self._newly_lost(self.routing.forgetting(self._hosts_of_leaving()))
+
+    # --- the next move; None if no move helps
+
+    def toward(self, counts: Mapping[str, int], may_add: bool = False) -> Move | None:
+        """Lower slices to these counts. ``may_add``: protect others with extra instances."""
+        exposed = {artifact: self.exposed_by_unload(artifact) for artifact in self.above(counts)}
+        for artifact, endangered in exposed.items():
+            if not endangered:
+                return Move("unload", artifact)
+        drain = self.announcing(set().union(*exposed.values()))
+        if drain or not may_add:
+            return drain
+        for endangered in exposed.values():
+            if endangered.isdisjoint(counts) and all(map(self.can_add, endangered)):
+                return Move("add", min(endangered))
+        return None
+
+    def before_drain(self, member: str, keep_room: bool) -> Move | None:
+        """``keep_room``: add no instance that takes the last free member, and blocks the drain."""
+        exposed = self.exposed_by_drain(member)
+        drain = self.announcing(exposed)
+        if drain:
+            return drain
+        for artifact in sorted(filter(self.can_add, exposed)):
+            if not keep_room or len(self.free_for(artifact)) > 1:
+                return Move("add", artifact)
+        return None
+
+    def before_removal(self, fixed: Collection[str] = ()) -> Move | None:
+        """Add an instance where it can outlast the removal. ``fixed``: counts that must stay.
+
+        A slice on every member needs no table. But it takes a restart to leave that state, so only
+        a slice that the repair would bring there anyway is protected this way.
+        """
+        for artifact in sorted(self.exposed_by_removal().difference(fixed)):
+            free = self.free_for(artifact)
+            can_outlast = len(free) == 1 or free - self._hosts_of_leaving()
+            if can_outlast and self.can_add(artifact):
+                return Move("add", artifact)
+        return None
+
+    def announcing(self, artifacts: Collection[str]) -> Move | None:
+        """Drain a forgotten host of these slices: its instances are announced where they start.
+
+        If that would expose further slices, a forgotten host of those goes first.
+        """
+        members = self._forgotten_hosts(artifacts)
+        in_the_way = set().union(*map(self.exposed_by_drain, members))
+        for member in [*members, *self._forgotten_hosts(in_the_way)]:
+            has_room = all(map(self.free_for, self.layout.on(member)))
+            if member in self.drainable and has_room and not self.exposed_by_drain(member):
+                return Move("drain", member)
+        return None
+
+    def member_to_restart(self, counts: Mapping[str, int]) -> str:
+        """Name the member whose restart brings these counts nearer. Empty if none does."""
+        exposed = set().union(*map(self.exposed_by_unload, self.above(counts)))
+        members = self._forgotten_hosts(exposed)
+        return min(members, key=lambda member: len(self.exposed_by_drain(member)), default="")
+
+    # --- where the slices are
+
+    def above(self, counts: Mapping[str, int]) -> list[str]:
+        """List the slices with more instances than ``counts``, those that block drains first."""
+        targets = self.layout.targets
+        artifacts = [a for a, count in counts.items() if targets.get(a, 0) > count]
+        return sorted(artifacts, key=lambda artifact: (-targets[artifact], artifact))
+
+    def free_for(self, artifact: str) -> frozenset[str]:
+        return self.layout.on_duty.difference(self.layout.hosts[artifact])
+
+    def can_add(self, artifact: str) -> bool:
+        """Whether a member is free for the slice, and no instance is on its way already."""
+        is_complete = len(self.layout.hosts[artifact]) >= self.layout.targets[artifact]
+        return is_complete and bool(self.free_for(artifact))
+
+    def _forgotten_hosts(self, artifacts: Collection[str]) -> list[str]:
+        """Those that are forgotten for most of these slices first, and the leader last."""
+        members = [m for artifact in artifacts for m in self.routing.forgotten_hosts(artifact)]
+        return sorted(set(members), key=lambda m: (-members.count(m), m == self.layout.witness, m))
+
+    def _hosts_of_leaving(self) -> set[str]:
+        return {m for artifact in self.leaving for m in self.routing.hosts.get(artifact, ())}
+
+    def _newly_lost(self, after: Routing) -> set[str]:
+        losses = set(after.lost()).difference(self.routing.lost())
+        return {loss.artifact for loss in losses}.difference(self.leaving)

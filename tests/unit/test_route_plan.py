@@ -1,0 +1,141 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The planner of moves, against a model in which the leader chooses at random."""
+
+import random
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.routes import (
+    Routing,
+    route_name,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import route_plan
+
+
+class Model:
+    """Members are single letters, and all have the same table. ``outages``: slices with a 404."""
+
+    def __init__(self, members, seed=0, **hosts):
+        self.members = set(members)
+        self.hosts = {name: set(own) for name, own in hosts.items()}
+        self.known = {name: set(own) for name, own in hosts.items()}
+        self.random = random.Random(seed)
+        self.outages = set()
+        self.moves = []
+
+    def planner(self, leaving=()):
+        table = {name: frozenset(known) for name, known in self.known.items()}
+        routes = {name: frozenset([name]) for name in self.hosts}
+        hosts = {name: frozenset(own) for name, own in self.hosts.items()}
+        routing = Routing(dict.fromkeys(self.members, table), routes, hosts)
+        layout = Layout("a", frozenset(self.members), {}, hosts, self.counts(), {})
+        return route_plan.RoutePlanner(routing, layout, self.members, leaving)
+
+    def counts(self):
+        return {name: len(hosts) for name, hosts in self.hosts.items()}
+
+    def add(self, name):
+        member = self.random.choice(sorted(self.members - self.hosts[name]))
+        self.hosts[name].add(member)
+        self.known[name].add(member)
+
+    def unload(self, name, member=None):
+        member = member or self.random.choice(sorted(self.hosts[name]))
+        self.hosts[name].remove(member)
+        for other, known in self.known.items():
+            known.discard(member)
+            if not known and self.hosts[other] != self.members:
+                self.outages.add(other)
+
+    def drain(self, member):
+        for name in [name for name, hosts in self.hosts.items() if member in hosts]:
+            self.add(name)
+            self.unload(name, member)
+
+    def follow(self, choose):
+        while move := choose(self.planner()):
+            self.moves.append(move.kind)
+            assert len(self.moves) < 200
+            getattr(self, move.kind)(move.subject)
+
+    def scale(self, name, count):
+        wanted = {**self.counts(), name: count}
+        while len(self.hosts[name]) < count:
+            self.add(name)
+        self.follow(lambda planner: planner.toward({name: count}, may_add=True))
+        self.follow(lambda planner: planner.toward(wanted))
+        self.follow(lambda planner: planner.announcing(planner.routing.at_risk()))
+
+
+def shop(seed):
+    return Model("abcde", seed, stock="abc", pay="dea", price="bcd", ship="eab", order="cde")
+
+
+def test_two_slices_go_up_and_down_without_an_outage_or_a_restart():
+    exact = 0
+    for seed in range(50):
+        model = shop(seed)
+        for name in ("stock", "pay"):
+            model.scale(name, 5)
+            model.scale(name, 2)
+        assert not model.outages
+        exact += list(model.counts().values()) == [2, 2, 3, 3, 3]
+    assert exact == 50
+
+
+@pytest.mark.parametrize("members", ["abc", "abcde", "abcdefg"])
+def test_no_series_of_counts_loses_a_route(members):
+    for seed in range(15):
+        model = Model(members, seed, stock="ab", pay="c", price="abc")
+        for _change in range(8):
+            name = model.random.choice(sorted(model.hosts))
+            model.scale(name, model.random.randint(1, len(members)))
+        assert "unload" in model.moves
+        assert not model.outages
+
+
+def test_a_slice_that_is_everywhere_and_known_nowhere_needs_a_restart():
+    model = Model("abc", stock="abc")
+    model.known["stock"].clear()
+    planner = model.planner()
+    assert planner.routing.lost() == []
+    assert planner.toward({"stock": 2}, may_add=True) is None
+    assert planner.member_to_restart({"stock": 2}) == "b"
+
+
+def test_a_single_instance_gets_a_second_one_before_its_member_is_drained():
+    model = Model("abc", stock="ab", pay="a")
+    model.follow(lambda planner: planner.before_drain("a", keep_room=True))
+    model.drain("a")
+    assert (model.moves, model.outages) == (["add"], set())
+
+
+@pytest.mark.parametrize(
+    ("stays", "leaves", "is_exposed", "adds"),
+    [
+        ("abc", "ab", False, False),
+        ("abc", "abc", True, True),
+        ("abcd", "abcde", True, True),
+        ("abc", "abcde", True, False),
+    ],
+)
+def test_an_instance_is_added_only_where_it_outlasts_a_removal(stays, leaves, is_exposed, adds):
+    planner = Model("abcde", stock=stays, old=leaves).planner(leaving=["old"])
+    assert bool(planner.exposed_by_removal()) is is_exposed
+    assert bool(planner.before_removal()) is adds
+
+
+def test_lost_routes_and_those_at_risk():
+    model = Model("abc", stock="ab", pay="ab", price="ab", single="a")
+    model.known.update(stock={"c"}, pay={"a"})  # c does not run it
+    routing = model.planner().routing
+    assert routing.problems() == ["Lost routes of stock: 404 on c for stock."]
+    assert routing.at_risk() == {"pay"}
+
+
+@pytest.mark.parametrize("path", ["/a/b", "/a/b/", "a//b", "/a/b/{id:Long}/c", "/a/b?limit"])
+def test_a_manifest_and_a_table_name_a_route_alike(path):
+    assert route_name("get", path) == "GET /a/b"
