@@ -11,7 +11,8 @@
   timeout: 0
   gather_facts: false
   become: true
-  serial: 1
+  # 1, except for a new cluster of 1.0.0-rc4: its nodes wait only 75 s for each other.
+  serial: "{{ hostvars | default({}) | pragmatica.aether.starts_at_once }}"
   max_fail_percentage: 0
   tasks:
     - name: Carry out the host's step

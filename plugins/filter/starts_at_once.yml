@@ -17,5 +17,5 @@ EXAMPLES: |
   serial: "{{ hostvars | default({}) | pragmatica.aether.starts_at_once }}"
 RETURN:
   _value:
-    description: The value for C(serial). V(1) as long as there is no plan.
+    description: The value for C(serial). V(1) as long as there is no plan, and for a plan that forms no cluster.
     type: int

@@ -101,8 +101,10 @@ def test_new_hosts_do_not_hide_that_most_members_were_stopped(stopped, expected)
 
 @pytest.mark.parametrize("generation, at_once", [("alpha", 1), ("rc4", 5)])
 def test_one_kind_of_plays_gets_the_steps(generation, at_once):
-    steps = [{"host": name, "play": 1} for name in FIVE]
+    steps = [{"host": name, "play": 1, "action": "form"} for name in FIVE]
     plan = {"at": 1, "api": "v1", "generation": generation, "anew": True, "steps": steps}
     hostvars = {"n1": {"aether__plan": {"plan": plan}}}
     assert (planned(hostvars, anew=True), planned(hostvars, anew=False)) == (FIVE, [])
     assert (starts_at_once(hostvars), starts_at_once({})) == (at_once, 1)
+    steps[0]["action"] = "restart"
+    assert starts_at_once(hostvars) == 1

@@ -109,7 +109,8 @@ def starts_at_once(hostvars: Any) -> int:
     """See starts_at_once.yml."""
     plan = _newest(hostvars) or NO_PLAN
     node = NODES[api_of(plan.get("generation", ""), plan["api"])]
-    return 1 if node.FORMS_IN_TURN else max(1, len(plan["steps"]))
+    actions = {step["action"] for step in plan["steps"]}
+    return len(plan["steps"]) if actions == {"form"} and not node.FORMS_IN_TURN else 1
 
 
 def _newest(hostvars: Any, variable: str = "aether__plan") -> Data | None:
