@@ -18,7 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import e
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import MAIN_CLASS
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     artifact,
@@ -42,6 +42,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     node_secrets,
 )
 from disks import LocalDisks, run
+from fakes import Session, parameters
 from fakes import run as run_without_disks
 from keeper_hosts import Hosts, keeper_program
 from simnode.testing import SimCluster
@@ -428,3 +429,15 @@ def test_a_slow_start_is_waited_for_and_an_endless_one_is_no_success(tmp_path, m
         cluster.switch("n1", slice_delay=1e6)
         endless = {**cluster.build("1.1.0"), **UNCHECKED, "healthy_deadline": 1.0}
         assert "ACTIVATING" in cluster.refusal(deploy, auto_revert=False, **endless).message
+
+
+def test_a_member_that_lacks_a_route_is_named(tmp_path):
+    with FiveMembers(tmp_path).start_all() as cluster:
+        cluster.task(deploy, **cluster.build("1.0.0"))
+        with Session(parameters(info, endpoints=cluster.endpoint_list())) as asking:
+            asking.observe()
+            assert routes.read_routing(asking).problems() == []
+            cluster.switch("n5", forgets_routes=True)
+            lost = routes.read_routing(asking).lost()
+        assert [(loss.member, loss.routes) for loss in lost] == [("n5", ("GET /cart/count",))]
+        assert cluster.request("n5", "GET", "/cart/count", application=True).status == 404

@@ -4,7 +4,10 @@
 
 """A member of rc4 counts by its own view, and the majority by the voters."""
 
+import asyncio
+
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4 import routes
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import serving
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import Session, parameters, run
@@ -52,3 +55,40 @@ def test_a_member_without_quorum_gets_no_traffic_although_it_is_ready(three):
     with Session(params) as session:
         assert serving.why_not_serving(session, "n3") == "the node has no quorum"
         assert serving.why_not_serving(session, "n2") == ""
+
+
+class SilentLeader(Cluster):
+    """While n1 is ``silent`` it answers nothing, and requests that are forwarded to it hang."""
+
+    silent = is_noticed = False
+
+    async def _handle(self, host, application, request):
+        is_forwarded = request.path == "/api/v1/slices" and self.running[host].leader == "n1-1"
+        if self.silent and (host == "n1" or is_forwarded):
+            if self.is_noticed:
+                await asyncio.sleep(0.2)
+                await asyncio.to_thread(self.cut, "n1")
+            await asyncio.sleep(60)
+        return await super()._handle(host, application, request)
+
+
+@pytest.mark.parametrize("is_noticed", [False, True])
+def test_followers_of_a_silent_leader_keep_their_own_answers(is_noticed):
+    with SilentLeader() as cluster:
+        cluster.form(3)
+        cluster.silent, cluster.is_noticed = True, is_noticed
+        given = {"endpoints": cluster.endpoint_list(), "api_key": cluster.key, "api": "rc4"}
+        with Session(parameters(info, read_timeout=1.0, **given)) as session:
+            look = session.observe()
+    assert [view.id for view in look.answering if view.ready] == ["n2", "n3"]
+    assert look.healthy == (("n2", "n3") if is_noticed else ())
+
+
+def test_routes_are_named_as_mounted_and_found_by_their_hosts():
+    hosts = {"cart": {"n1", "n2"}, "stock": {"n2", "n3"}, "mailer": {"n1", "n2"}}
+    table = {"GET /cart/items": hosts["cart"], "GET /stock": hosts["stock"]}
+    declared = {"cart": {"GET /cart/v2/items", "GET /cart/v2/lost"}}
+    assert routes.routes_of_slices(declared, hosts, table) == {
+        "cart": {"GET /cart/items", "GET /cart/v2/lost"},
+        "stock": {"GET /stock"},
+    }

@@ -66,7 +66,7 @@ class Applications(Events):
     def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
         """Read the member's table, and the routes of its own slices. Raises EndpointTrouble."""
         of_slices: dict[str, frozenset[str]] = {}
-        for entry in self._of_node(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES):
+        for entry in read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES):
             if entry.text("type") == "ENDPOINT":
                 artifact = entry.artifact("sliceArtifact")
                 method, _space, path = entry.text("label").partition(" ")

@@ -10,6 +10,7 @@ Answers name processes, and leave this file with the names of members.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
@@ -28,9 +29,11 @@ from ...api.reading import (
 )
 from ...basics.errors import Data
 from ...basics.times import seconds_of, utc
-from ...cluster.model import DRAINING, ON_DUTY, Processes, Replacement, View
+from ...cluster.model import ACTIVE, DRAINING, ON_DUTY, Processes, Replacement, View
+from ...cluster.routes import MemberRoutes, RouteTable
 from .applications import Applications
 from .ids import name_of
+from .routes import routes_of_slices
 
 FORMING = "GENESIS_PENDING"
 HEARD = ("Member", "Departing")  # states in a node's membership
@@ -51,6 +54,7 @@ class Rc4(Applications):
     BLUEPRINT = BLUEPRINTS = "/api/v1/blueprints"
     DEPLOYMENTS = "/api/v1/deploy"
     ROUTES = "/api/v1/nodes/routes"
+    TOPOLOGY = "/api/v1/slices/topology"
     SCHEMA = "/api/v1/schema"
     EVENTS = "/api/v1/events"
     THRESHOLDS = "/api/v1/thresholds"
@@ -65,20 +69,37 @@ class Rc4(Applications):
         return read(client, endpoint, below(path, live.node("nodeId")), **options)
 
     def _view(self, client: Client, endpoint: Endpoint) -> View:
-        """Only a process with a seat is ready, and only such processes count as its peers."""
+        """A follower whose leader is silent keeps its own answers, and has no leader."""
         try:
             status = self._status(client, endpoint)
         except EndpointTrouble as error:
             return self._before_its_key(client, endpoint, error)
+        view = self._own_view(client, endpoint, status)
+        try:
+            return self._with_state(client, endpoint, view, status)
+        except EndpointTrouble as error:
+            follows = status.text("leader") != status.text("nodeId")
+            waits_for_leader = follows and error.trouble.kind == "hanging"
+            if not (waits_for_leader or error.trouble.kind == "error"):
+                raise
+        with suppress(EndpointTrouble):  # another leader may have been elected during that wait
+            later = self._status(client, endpoint)
+            if later.text("leader") != status.text("leader"):
+                view = self._own_view(client, endpoint, later)
+                return self._with_state(client, endpoint, view, later)
+        return view
+
+    def _own_view(self, client: Client, endpoint: Endpoint, status: Fields) -> View:
+        """Only a process with a seat is ready, and only such processes count as its peers."""
         known = self._processes(client, endpoint, status)
         seated = set(known.voters).intersection(known.live)
-        leader, runtime = status.text("leader", "none"), status.text("runtimeState")
+        runtime = status.text("runtimeState")
         latency = status.inner("metrics").number("avgLatencyMs")
         states = {
             node.node("id"): node.text("derivedStatus")
             for node in status.inner("cluster").objects("nodes", MOST_NODES)
         }
-        view = View(
+        return View(
             endpoint=endpoint.url,
             name=endpoint.name,
             node_id=_name(client, known.own),
@@ -93,14 +114,6 @@ class Rc4(Applications):
             latency=None if latency is None else latency / 1000,
             processes=known,
         )
-        if leader in ("", "none") or not view.ready:
-            return view
-        try:
-            return self._with_state(client, endpoint, view, status.node("leader"))
-        except EndpointTrouble as error:
-            if error.trouble.kind != "error":
-                raise
-            return view  # it names a leader, and does not reach it
 
     def _before_its_key(self, client: Client, endpoint: Endpoint, error: EndpointTrouble) -> View:
         """A node knows the key from the secret only once it is in a cluster. Raises ``error``."""
@@ -128,8 +141,11 @@ class Rc4(Applications):
             known=tuple(sorted({own, *states})),
         )
 
-    def _with_state(self, client: Client, endpoint: Endpoint, view: View, leader: str) -> View:
+    def _with_state(self, client: Client, endpoint: Endpoint, view: View, status: Fields) -> View:
         """The view with what the leader shows. An entry of a former process keeps its id."""
+        if status.text("leader") in ("", "none") or not view.ready:
+            return view
+        leader = status.node("leader")
         known, state, loaded = view.processes or Processes(""), self._state(client, endpoint), None
         if any(instance.node == known.own for instance in state["instances"]):
             own = read(client, endpoint, below("/api/v1/nodes/slices", known.own))
@@ -160,6 +176,22 @@ class Rc4(Applications):
             )
             for entry in found.objects("list")
         )
+
+    def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
+        return {
+            route: frozenset(_name(client, node_id) for node_id in node_ids)
+            for route, node_ids in super().route_table(client, endpoint).items()
+        }
+
+    def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
+        """Read the member's table. The routes of slices come from the leader."""
+        answer = super().member_routes(client, endpoint)
+        hosts = {}
+        for entry in read(client, endpoint, self.SLICES).objects("slices"):
+            active = [one for one in entry.objects("instances") if one.text("state") == ACTIVE]
+            names = frozenset(_name(client, one.node("nodeId")) for one in active)
+            hosts[entry.artifact("artifact")] = names
+        return replace(answer, of_slices=routes_of_slices(answer.of_slices, hosts, answer.table))
 
     def reserve(self, old: str, new: str) -> Write:
         """No request takes it back (docs/product-rc4.md 5)."""

@@ -69,6 +69,7 @@ ENDPOINTS = {
     "GET /cluster/config": Endpoint(OWNER, views.cluster_config),
     "POST /cluster/scale": Endpoint(LEADER, seats.scale, OPERATOR),
     "GET /slices": Endpoint(LEADER, blueprints.cluster_slices),
+    "GET /slices/topology": Endpoint(LEADER, views.topology),
     "POST /scale": Endpoint(OWNER, blueprints.scale, OPERATOR),
     "GET /blueprints": Endpoint(OWNER, blueprints.listed),
     "GET /blueprints/*": Endpoint(OWNER, blueprints.one),

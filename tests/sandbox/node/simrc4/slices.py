@@ -150,5 +150,7 @@ def routes(node: Node) -> Iterator[tuple[Route, list[str]]]:
     """Each route with the nodes that serve it."""
     for artifact, entries in node.state.routes.items():
         hosts = having(node, artifact, "ACTIVE")
+        if node.switches.forgets_routes:
+            hosts = [host for host in hosts if host == node.id]
         for entry in entries if hosts else ():
             yield Route(artifact, *entry), hosts

@@ -63,6 +63,7 @@ class Switches:
     boot_delay: float = 0.0
     stop_delay: float = 0.0
     hang: bool = False  # no answer over HTTP; it stays a member
+    forgets_routes: bool = False  # its table names no other node
     slice_fail: str = ""  # artifacts that contain this text cannot start
     slice_delay: float = 0.0
     app_errors: str = ""  # artifacts that contain this text answer with 500

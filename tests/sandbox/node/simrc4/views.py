@@ -192,6 +192,17 @@ def routes(node: Node, request: Request, peer: str = "") -> Table:
     return {"routes": shown}
 
 
+def topology(node: Node, request: Request) -> Table:
+    """Of the slices that this node has loaded, and without the edges."""
+    parts = []
+    for artifact in _loaded(node):
+        labels = [("SLICE", artifact)]
+        for method, path, _security in node.loaded[artifact]["routes"]:
+            labels.append(("ENDPOINT", f"{method} {path}"))
+        parts += [{"type": kind, "label": text, "sliceArtifact": artifact} for kind, text in labels]
+    return {"nodes": parts}
+
+
 def _policy(security: str) -> str:
     kind, colon, role = security.partition(":")
     return kind.upper() + colon + role
