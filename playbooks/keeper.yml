@@ -10,7 +10,7 @@
     aether__new_hosts: true
 
 - name: Keep the cluster's state on the hosts
-  hosts: "{{ [] if hostvars | default({}) | pragmatica.aether.steps_left else aether__nodes }}"
+  hosts: "{{ [] if aether__postponed else aether__nodes }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -19,6 +19,7 @@
   ignore_unreachable: true  # continue on the other hosts
   vars:
     aether__nodes: "{{ aether_group | default('aether_nodes') }}"
+    aether__postponed: "{{ hostvars | default({}) | pragmatica.aether.steps_left(group=aether__nodes) }}"
   tasks:
     - name: Install and start the keeper
       ansible.builtin.import_role:

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.operation_action import OperationAction
+from ..plugin_utils.hosts_action import HostsAction
 
 
-class ActionModule(OperationAction):
+class ActionModule(HostsAction):
     pass

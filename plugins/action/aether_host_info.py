@@ -25,6 +25,7 @@ from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.render import generations
 from ..plugin_utils.render.node_files import databases_of
 from ..plugin_utils.report.task_results import module_of
+from ..plugin_utils.run_state import HostResults
 
 REASON = 140  # characters
 
@@ -72,7 +73,7 @@ class ActionModule(ActionBase):
 
 def targets(inventory: Inventory) -> list[Data]:
     """The ports of all hosts that aether_preflight_info has looked at."""
-    looks = {node.host: node.get("aether__look") or {} for node in inventory.nodes}
+    looks = {node.host: HostResults(node).preflight_facts for node in inventory.nodes}
     return reach_targets({host: look for host, look in looks.items() if "ports" in look})
 
 
@@ -88,7 +89,7 @@ def limits_of(database: Database) -> Data:
 def databases(inventory: Inventory) -> Data:
     """The databases of the node on this host, with the connections of all members."""
     variables = inventory.variables_of(inventory.here.host)
-    looks = [node.get("aether__host") or node.get("aether__look") or {} for node in inventory.nodes]
+    looks = [HostResults(node).any_facts for node in inventory.nodes]
     named = generations.of_inventory(variables, looks).get("generation")
     generation = named or generations.of_hosts(looks)
     own, connections = databases_of(variables, generation), Counter[Any]()

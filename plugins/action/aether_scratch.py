@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.causes import explain
 from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.cluster.member_step import MemberStep
 from ..module_utils.host.scratch import last_words
 from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.inventory.cluster import Inventory
@@ -19,6 +20,7 @@ from ..plugin_utils.inventory.variables import refusing
 from ..plugin_utils.plain import plain
 from ..plugin_utils.render.scratch_node import ScratchNode
 from ..plugin_utils.report.failure_reasons import reason
+from ..plugin_utils.run_state import HostResults
 
 FAILED = (
     "Refused, this run has stopped no node. A scratch node was started with the new JAR and"
@@ -44,7 +46,7 @@ class ActionModule(ActionBase):
         if not step:
             return self._start(arguments, task_vars)
         variables = Inventory(task_vars, self._templar.template).here
-        node = refusing(ScratchNode)(variables, step)
+        node = refusing(ScratchNode)(variables, MemberStep.from_data(step))
         result = self._start({**refusing(node.options)(), **arguments}, task_vars)
         if "nodes" not in result:
             text = UNTRIED % (variables.host, " ".join(reason(result)))
@@ -54,9 +56,7 @@ class ActionModule(ActionBase):
         if not findings:
             return {**result, "msg": "A scratch node of %s has started." % node.name}
         text = " ".join(filter(None, (FAILED, explain(findings), last_words(outcome))))
-        drop_ins = [
-            one["path"] for one in (variables.get("aether__host") or {}).get("drop_ins", ())
-        ]
+        drop_ins = [one["path"] for one in HostResults(variables).state.drop_ins]
         if drop_ins:
             text += WITHOUT_DROP_INS % ", ".join(drop_ins)
         return {"changed": False, "failed": True, "msg": with_code(text, "would_not_start")}

@@ -2,10 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+"""Runs aether_state_info where the saved state is."""
+
 from __future__ import annotations
 
-from ..plugin_utils.operation_action import OperationAction
+from ..module_utils.basics.errors import Data
+from ..plugin_utils.hosts_action import HostsAction
 
 
-class ActionModule(OperationAction):
-    pass
+class ActionModule(HostsAction):
+    def files_to_read(self, arguments: Data) -> list[str]:
+        files = super().files_to_read(arguments)
+        if arguments.get("path"):
+            files.append(str(arguments["path"]))
+        return files

@@ -28,15 +28,16 @@ from ..module_utils.basics.times import stamp
 from ..module_utils.host import support
 from ..module_utils.host.machine import read_text
 from ..plugin_utils.hosts.facts import for_plan
+from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.known_secrets import known_secrets
-from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.plain import plain
 from ..plugin_utils.report.change_report import why_not_writable
+from ..plugin_utils.run_state import HostResults
 
 
-class ActionModule(OperationAction):
+class ActionModule(HostsAction):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         given, check_mode = self._task.args, self._task.check_mode
         inventory = Inventory(task_vars, self._templar.template)
@@ -53,9 +54,9 @@ class ActionModule(OperationAction):
         redactor = Redactor(known_secrets(inventory))
         hosts = [host for host in for_plan(inventory) if not host["retired"]]
         for host in hosts:
-            variables = inventory.variables_of(host["host"])
-            host["look"] = _registered(variables, "aether__host")
-            host["report"] = _registered(variables, "aether__support")
+            results = HostResults(inventory.variables_of(host["host"]))
+            host["look"] = _as_data(results.inspection)
+            host["report"] = _as_data(results.support_report)
         found = [redactor.text(sentence) for sentence in support.findings(hosts, cluster)]
         path, message = "", "No bundle is written in check mode."
         if not check_mode:
@@ -70,9 +71,8 @@ class ActionModule(OperationAction):
         return {**result, "warnings": job.warnings(path, "aether_bundle_dir") if path else []}
 
 
-def _registered(variables: Mapping[str, Any], name: str) -> Any:
+def _as_data(result: Mapping[str, Any]) -> Any:
     """What a task of the play returned. Ansible warns when a value of ``timedout`` is read."""
-    result = variables.get(name) or {}
     return plain({key: key == "timedout" or result[key] for key in result})
 
 

@@ -31,13 +31,15 @@ from ..plugin_utils.run.locking import lock_verdict
 from ..plugin_utils.run.once_per_task import once_per_task
 from ..plugin_utils.run.rollback import note_for_way_back, way_back
 from ..plugin_utils.run.steps_left import pauses, planned, starts_at_once, steps_left
+from ..plugin_utils.run_state import HostResults
 
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:
     """The hosts, or none if check_inventory.yml has checked them already in this run."""
     # Loaded once here: Ansible forks a process from this one for each host of a task.
     test_loader.get("defined")
-    done = any("aether__inventory" in hostvars[host] for host in hosts if host in hostvars)
+    known = (HostResults.of(hostvars, host) for host in hosts if host in hostvars)
+    done = any(results.is_inventory_checked for results in known)
     return [] if done else hosts
 
 

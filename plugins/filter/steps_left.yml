@@ -23,6 +23,11 @@ DOCUMENTATION:
       description: The number of the host's step, from 1.
       type: int
       default: 1
+    group:
+      description: Without O(host), the group of the cluster. By default the cluster that was planned last.
+      type: str
+      default: ""
+      version_added: 0.7.0
 EXAMPLES: |
   - name: Show what is left
     ansible.builtin.debug:

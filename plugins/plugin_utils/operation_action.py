@@ -23,7 +23,6 @@ from typing import Any
 from ansible import constants as C
 from ansible.errors import AnsibleActionFail, AnsibleConnectionFailure, AnsibleError
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
-from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
@@ -31,20 +30,16 @@ from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
 from ..module_utils.api.routing import OUT_OF_REACH, taking
-from ..module_utils.basics.errors import AetherError, Data, with_code
-from ..module_utils.run_operation import failure, needs_cluster, run_operation
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.run_operation import needs_cluster, run_operation
 from .ansible_compat.connections import environment_of, runs_on_host, variables_to_connect
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
 from .core_version import too_old
-from .hosts.disks import HostDisks, disks_behind, fetch_file
-from .hosts.facts import HOSTS_FOR, options_for
-from .hosts.jar_transfer import CarriedJars
-from .hosts.state_copies import from_hosts, kept_for_later
+from .hosts.disks import HostDisks, fetch_file
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
-from .inventory.jobs import job_of
-from .inventory.variables import as_list
+from .inventory.variables import as_list, refusing
 from .legacy.names import tolerated, with_present_options
 from .plain import plain
 from .report.failure_reasons import reason
@@ -53,13 +48,45 @@ from .report.task_results import module_of
 from .report.terminal import fitted
 from .run.lifetime import part_of_run
 from .tunnel.relay_hosts import are_of_members, way_of
-from .tunnel.via import can_only_ask_there, has_notes_there, lacks_files, via_of
+from .tunnel.via import can_only_ask_there, files_in, via_of
 
 SHORTEST_SECRET = 6  # as the value of a header
 
 
 class OperationAction(ActionBase):
+    """The action of a module overrides the public methods for what only its operation needs."""
+
     _supports_async = True
+    disks: HostDisks | None = None
+
+    def prepared(self, arguments: Data, inventory: Inventory) -> Data:
+        """Add to the task's arguments what the operation needs besides the connection."""
+        return arguments
+
+    def disks_with_endpoints(self, arguments: Data, inventory: Inventory) -> HostDisks | None:
+        """Return the hosts' disks if the operation needs them although it has ``endpoints``."""
+        return None
+
+    def files_to_read(self, arguments: Data) -> list[str]:
+        """List the files that the operation reads where it runs."""
+        return files_in(arguments)
+
+    def belongs_on(self, via: str, arguments: Data, inventory: Inventory) -> bool:
+        """Tell whether the module has to run on the host that ``aether_via`` names."""
+        return can_only_ask_there(inventory, via, arguments)
+
+    def run_on_host(self, host: RemoteHost, arguments: Data) -> Data:
+        """Run the module on a host instead of the controller."""
+        return host.run_task(self, f"pragmatica.aether.{module_of(self._task)}", arguments)
+
+    def finished(self, outcome: Data, arguments: Data, inventory: Inventory) -> Data:
+        """Add to the operation's result what only the controller can do."""
+        return outcome
+
+    @property
+    def is_sent(self) -> bool:
+        """Whether the task itself asks to run on a host."""
+        return bool(self._task.async_val or runs_on_host(self))
 
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
@@ -74,29 +101,9 @@ class OperationAction(ActionBase):
         arguments, notes = with_present_options(module, plain(self._task.args))
         if notes:
             result["warnings"] = notes
-        arguments = self._complete(name, arguments, operation, inventory)
-        via = via_of(inventory) if needs_cluster(operation) else ""
-        is_sent = self._task.async_val or runs_on_host(self)
-        state = arguments.get("state", "restored") if name == "state" and not is_sent else ""
-        if state == "restored":
-            arguments["path"] = self._state_here(arguments.get("path"))
-        here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
-        there = partial(self._run_via, via, name, arguments, inventory)
-        is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
-        if is_sent and (is_member or not via):
-            outcome = self._run_on_host(RemoteHost(self, task_vars), name, arguments)
-        elif via and (is_sent or self._belongs_there(via, name, arguments, inventory)):
-            outcome = there()
-        elif via and lacks_files(name, arguments, self._is_here):
-            outcome = there()
-            if str(outcome.get("msg")).endswith("[no_httpx]"):  # so the file was meant to be here
-                outcome = here()
-        else:
-            outcome = here()
-            if via and kind_of_failure(outcome) == "no_cli":  # nothing has happened yet
-                outcome = there()
-        if state == "saved":
-            outcome = kept_for_later(job_of(inventory.here), self._disks, outcome)
+        arguments = self._complete(arguments, operation, inventory)
+        outcome = self._run_where_it_belongs(operation, arguments, inventory, task_vars)
+        outcome = self.finished(outcome, arguments, inventory)
         result.update(outcome)
         if notes and outcome.get("warnings"):
             result["warnings"] = [*notes, *outcome["warnings"]]
@@ -109,7 +116,28 @@ class OperationAction(ActionBase):
         place = task_vars.get("role_path") or task_vars.get("playbook_dir") or ""
         return for_reader(result, module, spec, str(place), handed)
 
-    def _complete(self, name: str, given: Data, operation: Any, inventory: Inventory) -> Data:
+    def _run_where_it_belongs(
+        self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
+    ) -> Data:
+        via = via_of(inventory) if needs_cluster(operation) else ""
+        here = partial(self._run_on_way, via, operation, arguments, inventory, task_vars)
+        there = partial(self._run_via, via, arguments, inventory)
+        is_member = self._task.delegate_to in inventory.hosts  # it has the files of the task
+        if self.is_sent and (is_member or not via):
+            return self.run_on_host(RemoteHost(self, task_vars), arguments)
+        if not via:
+            return here()
+        if self.is_sent or self.belongs_on(via, arguments, inventory):
+            return there()
+        if not all(self._is_here(path) for path in self.files_to_read(arguments)):
+            outcome = there()
+            # Without httpx there, the file was meant to be here.
+            return here() if str(outcome.get("msg")).endswith("[no_httpx]") else outcome
+        outcome = here()
+        # Without the product's CLI here, nothing has happened yet.
+        return there() if kind_of_failure(outcome) == "no_cli" else outcome
+
+    def _complete(self, given: Data, operation: Any, inventory: Inventory) -> Data:
         """The arguments with connection options from the environment, else from the inventory.
 
         A task that gives ``endpoints`` gets no members from the inventory.
@@ -128,21 +156,17 @@ class OperationAction(ActionBase):
             is_text = spec.get(option, {}).get("type", "str") in ("str", "path", "raw")
             if value is not None and (value != "" or is_text):  # else a variable that is not set
                 found[option] = value
-        is_known = "endpoints" in found or not needs_cluster(operation)
         self._has_endpoints = "endpoints" in found
-        # A plan has the hosts of the inventory, also with the endpoints of a former TLS setting.
-        has_hosts = name == "plan_info" and "hosts" not in found and bool(inventory.hosts)
-        self._disks = HostDisks(self, inventory) if has_hosts or not is_known else None
-        keeps_notes = name == "drain" and not self._task.check_mode
-        if "endpoints" in found and (keeps_notes or moves_jars(name, found)):
-            self._disks = disks_behind(self, inventory, as_list(found["endpoints"]))
-        known = {} if is_known else self._members(inventory, found.get("members"))
-        known.update(inventory.access())
-        if not is_known or name in HOSTS_FOR:
-            known["retired"] = inventory.retired()
+        known = inventory.access()
+        if self._has_endpoints:
+            self.disks = self.disks_with_endpoints(found, inventory)
+        elif needs_cluster(operation):
+            self.disks = HostDisks(self, inventory)
+            members = self._members(inventory, found.get("members"))
+            known = {**members, **known, "retired": inventory.retired()}
         if "command" in spec:
             known["command"] = inventory.command()
-        return {**plain(known), **options_for(name, inventory, found)}
+        return {**plain(known), **refusing(self.prepared)(found, inventory)}
 
     def _members(self, inventory: Inventory, wanted: Any) -> Data:
         """``members`` and ``endpoints``. ``wanted``: ids of the members to use, from the task."""
@@ -157,24 +181,6 @@ class OperationAction(ActionBase):
         asked = ids if wanted is None else as_list(wanted)
         endpoints = [member["endpoint"] for member in found if member["id"] in asked]
         return {"endpoints": endpoints, "members": ids}
-
-    def _run_on_host(self, host: RemoteHost, name: str, arguments: Data) -> Data:
-        """Run the module there. The JARs that it names get to the disks of all hosts."""
-        run = partial(host.run_task, self, "pragmatica.aether.aether_" + name, arguments)
-        if self._disks is None or not moves_jars(name, arguments):
-            return run()
-        jars = CarriedJars(self._disks, host, self._task.check_mode)
-        try:
-            if name == "state" and arguments.get("state", "restored") == "restored":
-                jars.of_state(str(arguments.get("path")))
-            outcome = run()
-            if name == "artifact" and outcome.get("artifact") and not outcome.get("failed"):
-                about, overwrite = outcome["artifact"], boolean(arguments.get("overwrite", False))
-                if jars.of_file(about["artifact"], arguments["src"], about["sha1"], overwrite):
-                    outcome["not_on_disks"] = ""
-        except AetherError as error:
-            outcome = {**failure(error), "failed": True}
-        return {**outcome, "changed": True} if jars.changed else outcome
 
     def _run_here(
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
@@ -216,7 +222,7 @@ class OperationAction(ActionBase):
                 on_host=on_host,
                 from_host=partial(fetch_file, RemoteHost(self, task_vars)),
                 folder=C.DEFAULT_LOCAL_TMP,
-                disks=self._disks,
+                disks=self.disks,
             )
         except Exception as error:  # a bug: its text may have secrets, so Ansible does not get it
             text = "%s: unexpected %s: %s" % (self._task.action, type(error).__name__, error)
@@ -241,28 +247,11 @@ class OperationAction(ActionBase):
             outcome["unreachable"] = outcome.pop("failed")
         return outcome
 
-    def _belongs_there(self, via: str, name: str, arguments: Data, inventory: Inventory) -> bool:
-        if can_only_ask_there(inventory, via, arguments):
-            return True
-        return name == "drain" and has_notes_there(self, inventory, via, arguments)
-
-    def _run_via(self, via: str, name: str, arguments: Data, inventory: Inventory) -> Data:
+    def _run_via(self, via: str, arguments: Data, inventory: Inventory) -> Data:
         host = other_host(self, variables_to_connect(self, inventory, via), as_root=False)
-        outcome = self._run_on_host(host, name, arguments)
+        outcome = self.run_on_host(host, arguments)
         outcome.pop("ansible_facts", None)  # its Python is not that of the task's host
         return outcome
-
-    def _state_here(self, path: Any) -> Any:
-        """The path, or that of the copy that a job has left on the hosts under this name."""
-        if not path or not self._disks or os.path.lexists(os.path.expanduser(path)):
-            return path
-        try:
-            found = from_hosts(self._disks, path)
-        except AetherError as error:
-            raise AnsibleActionFail(with_code(error.message, error.kind)) from None
-        if found:
-            self._progress("%s is not here. The host of %s has a copy." % (path, found[1]))
-        return found[0] if found else path
 
     def _is_here(self, path: str) -> bool:
         try:
@@ -273,13 +262,6 @@ class OperationAction(ActionBase):
 
 def kind_of_failure(outcome: Data) -> str:
     return str((outcome.get("failure") or {}).get("kind", ""))
-
-
-def moves_jars(name: str, arguments: Data) -> bool:
-    """Whether a task has to read or write JARs on the hosts' disks."""
-    if name == "state":
-        return arguments.get("state", "restored") in ("saved", "restored")
-    return name in ("artifact", "deploy")
 
 
 def scrubbed(value: Any, secrets: Iterable[Any]) -> Any:

@@ -13,12 +13,16 @@ import re
 import threading
 import time
 from contextlib import ExitStack, contextmanager, nullcontext
+from dataclasses import replace
 from unittest import mock
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import (
     Answer,
     Client,
     EndpointTrouble,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
@@ -158,7 +162,7 @@ class Site:
             self._tick()
             self.units[name] = arguments
             self._tick()
-            unit = NodeFiles({}, {**arguments["step"], "api": "rc4"}).unit()
+            unit = NodeFiles({}, replace(MemberStep.from_data(arguments["step"]), api="rc4")).unit()
             entries = re.search(r"--peers=(\S+)", unit)[1].split(",")
             peers = dict(entry.split(":")[:2] for entry in entries)
             environ = {**environment_of(unit), "AETHER_API_KEYS": self.world.key + ":plays::ADMIN"}

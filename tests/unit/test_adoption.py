@@ -12,6 +12,9 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import adopting
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.adopt.adoption import Adoption
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
@@ -199,7 +202,9 @@ def test_a_new_host_gets_what_the_members_have_in_common():
 def test_the_step_leaves_no_former_line_and_no_overruling_drop_in():
     runs = {"leaving": ["/etc/systemd/system/aether.service.d/env.conf"], "process": "7:1"}
     step = {"action": "restart", "node": "n1", "entries": ["n1:h:1"], "endpoints": ()}
-    service = NodeFiles({"aether_extra_env": {"A": "1"}}, {**step, "adoption": runs}).service()
+    service = NodeFiles(
+        {"aether_extra_env": {"A": "1"}}, MemberStep(**step, adoption=runs)
+    ).service()
     assert not any(file.get("shared") for file in service["files"])
     assert {*runs["leaving"], "/etc/aether/secrets.env"} < set(service["absent"])
     assert service["process"] == "7:1"

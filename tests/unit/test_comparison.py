@@ -105,7 +105,7 @@ class Shop:
 
 def as_written(name, peers, variables):
     """What aether_host_info tells of a node that runs with these variables."""
-    step = {**NO_STEP, "node": name, "entries": peers, "repositories": ["local", "builtin"]}
+    step = replace(NO_STEP, node=name, entries=peers, repositories=["local", "builtin"])
     files = NodeFiles(variables, step)
     line = files.unit().partition("\nExecStart=")[2].partition("\n")[0]
     texts = {f["path"]: running.text_of(f) for f in files.files() if "/etc/aether/" in f["path"]}
@@ -115,7 +115,7 @@ def as_written(name, peers, variables):
         "running_jar": "/opt/aether/releases/%s/aether-node.jar" % RELEASE,
         "digests": {path: running.digest(text) for path, text in texts.items()},
         "default_group": "aether",
-        "repositories": step["repositories"],
+        "repositories": step.repositories,
         **{name: [] for name in ("foreign", "drop_ins", "changed_since_start")},
     }
 

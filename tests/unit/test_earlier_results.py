@@ -12,9 +12,9 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import configure
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.sections import repositories_in
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
-    NO_PLAN,
     results_of,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import NO_PLAN
 
 
 @pytest.mark.parametrize("host_with_states", ["n1", "n2", ""])

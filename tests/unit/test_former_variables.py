@@ -45,7 +45,7 @@ def test_each_default_of_a_role_is_that_of_its_description():
 
 
 def test_the_filter_node_service_takes_a_step_of_today():
-    step = {**NO_STEP, "action": "restart", "release": "0123456789ab"}
+    step = {**NO_STEP.as_data(), "action": "restart", "release": "0123456789ab"}
     made = node_service({}, step, {})
     assert made["service"]["release"] == made["wanted"]["release"] == "0123456789ab"
 

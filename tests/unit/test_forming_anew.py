@@ -8,6 +8,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import with_identity
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
     interrupted,
@@ -85,7 +88,9 @@ def test_the_former_unit_differs_only_in_its_id_and_peers():
     def unit(number):
         step = {"node": "n1", "node_id": "n1-%d" % number, "api": "rc4", "endpoints": []}
         variables = {"aether_java_options": ["-Dhost=n1-1"]}
-        return NodeFiles(variables, {**step, "entries": entries(FIVE, number)}).unit()
+        return NodeFiles(
+            variables, MemberStep(**step, action="form", entries=entries(FIVE, number))
+        ).unit()
 
     assert with_identity(unit(1), "n1-12", entries(FIVE, 12)) == unit(12)
 

@@ -11,6 +11,9 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.rollback import (
     Former,
     plan_rollback,
@@ -103,7 +106,9 @@ def test_only_the_snapshot_of_this_restart_is_put_back(files, tmp_path, text):
 
 def test_a_scratch_node_has_the_new_release_and_knows_no_member():
     option = '-Dwords=100% "of" $HOME\\'
-    (node,) = ScratchNode({"aether_java_options": [option]}, STEP).options()["nodes"]
+    (node,) = ScratchNode({"aether_java_options": [option]}, MemberStep.from_data(STEP)).options()[
+        "nodes"
+    ]
     command = node["command"]
     assert option in command and "/opt/aether/releases/abc/aether-node.jar" in command
     assert "--peers=n1:127.0.0.1:21000,n2:127.0.0.1:8090,n3:127.0.0.1:21002" in command
@@ -122,7 +127,9 @@ def test_a_scratch_node_has_the_new_release_and_knows_no_member():
     ],
 )
 def test_only_a_node_that_answers_with_its_configuration_has_started(outcome, codes):
-    assert [f.code for f in ScratchNode({}, STEP).findings({**STARTED, **outcome})] == codes
+    assert [
+        f.code for f in ScratchNode({}, MemberStep.from_data(STEP)).findings({**STARTED, **outcome})
+    ] == codes
 
 
 def test_the_last_words_have_the_reason_and_no_stack_trace():

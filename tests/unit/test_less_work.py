@@ -13,12 +13,12 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.filter.filters import lacks_folders
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
-    NO_PLAN,
     results_of,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.once_per_task import (
     once_per_task,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import NO_PLAN
 
 PLUGINS = Path(__file__).resolve().parents[2] / "plugins"
 KEEPER = {"/etc/systemd/system/aether-keeper.service": "file root:root 0644 0a1b"}

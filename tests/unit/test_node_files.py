@@ -11,14 +11,18 @@ from base64 import b64decode
 
 import pytest
 from ansible.errors import AnsibleError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
-    options_for,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import refusing
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from test_host_facts import inventory, task_vars
+from test_operation_action import action
 
 ENTRIES = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090"]
 STEP = {
@@ -35,7 +39,7 @@ SHOP = {"async_url": "postgresql://db.example:5432/shop", "username": "shop", "p
 def files(**variables):
     """{name: content} of the node's files."""
     given = {"aether_" + name: value for name, value in variables.items()}
-    found = NodeFiles(given, STEP).service()["files"]
+    found = NodeFiles(given, MemberStep(**STEP)).service()["files"]
     return {
         file["path"].rpartition("/")[2]: file.get("content")
         or b64decode(file.get("secret_content", "")).decode()
@@ -70,7 +74,7 @@ def test_a_host_may_differ_from_its_cluster():
 
 def test_a_node_that_leaves_keeps_its_files_unless_they_are_purged():
     for purge in (False, True):
-        service = NodeFiles({"aether_purge": purge}, {**STEP, "action": "stop"}).service()
+        service = NodeFiles({"aether_purge": purge}, MemberStep("n1", "stop")).service()
         assert service["purge"] is purge and "files" not in service
 
 
@@ -82,13 +86,14 @@ def test_a_step_gets_its_files_from_the_inventory():
     """With the variables of the play and the role, as every task has them."""
     known = {**task_vars({"n1": {}}), "inventory_hostname": "n1", "aether_heap": "{{ half }}"}
     here = Inventory(known, templated)
-    given = options_for("node", here, {"name": "n1", "step": STEP})
+    prepared = refusing(action("aether_node").prepared)
+    given = prepared({"name": "n1", "step": STEP}, here)
     assert "-Xmx1g" in given["service"]["files"][0]["content"]
     assert given["step"]["wanted"]["cluster_port"] == 8090
-    assert options_for("node", here, {"name": "n1"}) == {"name": "n1"}
+    assert prepared({"name": "n1"}, here) == {"name": "n1"}
     wrong = Inventory({**known, "aether_config": {"cluster": {"nodes": 4}}}, templated)
     with pytest.raises(AnsibleError, match="nothing was written: .*cluster.nodes is not possible"):
-        options_for("node", wrong, {"name": "n1", "step": STEP})
+        prepared({"name": "n1", "step": STEP}, wrong)
 
 
 @pytest.mark.parametrize(
@@ -139,7 +144,7 @@ def test_core_max_may_be_the_number_of_members(value):
     given["aether_extra_env"] = {"CORE_MAX": value}
     known = inventory({"n1": given, "n2": {}, "n3": {}})
     assert for_plan(known, check=True)[0]["errors"] == for_preflight(known)[0]["errors"] == []
-    node = NodeFiles(given, STEP)
+    node = NodeFiles(given, MemberStep(**STEP))
     assert "core_max" not in node.configuration.toml and "CORE_MAX" not in node.environment
 
 

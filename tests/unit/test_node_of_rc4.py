@@ -13,6 +13,9 @@ import subprocess
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import (
     peers_of,
@@ -52,7 +55,7 @@ JWT = {"aether_app_access": "jwt", "aether_config": {"app-http": {"jwks_url": "h
 def files_of(name, variables, **of_step):
     step = {"node": name, "node_id": name + "-4", "api": "rc4", "action": "form"}
     step.update(entries=ENTRIES, endpoints=[], repositories=["local"], **of_step)
-    service = NodeFiles({**SECRET, **variables}, step).service()
+    service = NodeFiles({**SECRET, **variables}, MemberStep.from_data(step)).service()
     assert service["enabled"] is False
     return {file["path"]: text_of(file) for file in service["files"]}
 

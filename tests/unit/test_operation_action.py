@@ -14,6 +14,7 @@ import os
 import re
 import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 from types import SimpleNamespace
 from unittest import mock
@@ -23,7 +24,6 @@ import yaml
 from ansible.errors import AnsibleActionFail
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
-from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
@@ -94,7 +94,7 @@ def action(module_name, /, check_mode=False, environ=None, transport="ssh", dele
         delegate_to=delegate_to, run_once=False,
     )
     connection = SimpleNamespace(transport=transport, become=object(), _shell=SimpleNamespace(tmpdir="/nowhere", env_prefix=lambda **_environment: ""), option_definitions={})
-    made = ActionModule(task, connection, None, None, Templar(loader=DataLoader()))
+    made = import_module(PLUGINS + "action." + module_name).ActionModule(task, connection, None, None, Templar(loader=DataLoader()))
     made.shipped = []
     made._execute_module = lambda _module, **how: made.shipped.append(how) or {"changed": False}
     return made

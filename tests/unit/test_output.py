@@ -27,6 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.terminal 
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
     results_of,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from fakes import run
 from simnode.testing import SimCluster
 from test_attention import SAVED
@@ -90,7 +91,8 @@ def ending(actions, release="old", is_paused=False, **variables):
     steps = [Step(n, a, host=n, new=n > "n3", release=release).as_data() for n, a in actions]
     members = [node for node in FIVE if (node, "stop") not in actions]
     plan = {"change": "add", "steps": steps, "members": members, "everyone": FIVE}
-    return closing_table(hostvars, "n1", plan, is_paused)
+    hostvars["n1"]["aether__plan"] = {"plan": plan}
+    return closing_table(RunState(hostvars, "n1"), variables, is_paused)
 
 
 def test_a_change_ends_with_what_changed_and_the_exact_version():

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import sys
+from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import (
@@ -76,7 +77,7 @@ def test_the_python_of_the_system_unless_it_is_too_old(tmp_path, monkeypatch, ta
 def test_the_unit_has_what_was_found_last_unless_the_inventory_names_a_java(api):
     looks = {"aether__host": {"java": "java", "python": "/usr/bin/python3.11"}}
     looks["aether__java_now"] = {"java": "/opt/jdk/bin/java"}
-    unit = NodeFiles(looks, {**NO_STEP, "api": api}).unit()
+    unit = NodeFiles(looks, replace(NO_STEP, api=api)).unit()
     assert "ExecStart=/opt/jdk/bin/java " in unit and "python3 " not in unit
     assert "ExecStart=/own/java " in NodeFiles({**looks, "aether_java": "/own/java"}).unit()
 

@@ -10,6 +10,7 @@ import json
 import os
 import pwd
 import shutil
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
@@ -60,7 +61,9 @@ class Host:
     def install(self, name="aether", api="v1", **other):
         given = self.given(name, **other)
         variables = {"aether_" + option: given[option] for option in given if option != "group"}
-        self.write("units/%s.service" % name, NodeFiles(variables, {**NO_STEP, "api": api}).unit())
+        self.write(
+            "units/%s.service" % name, NodeFiles(variables, replace(NO_STEP, api=api)).unit()
+        )
         self.write(given["install_dir"] + "/" + RELEASE)
         self.write(given["install_dir"] + "/booting.py")
         self.write(given["config_dir"] + "/aether.toml", MARK)

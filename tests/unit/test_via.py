@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import NO_NODE
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel.via import lacks_files
+from test_operation_action import action
 
 HERE = {"my shop.toml", "jars", "state"}
 
@@ -26,7 +26,7 @@ HERE = {"my shop.toml", "jars", "state"}
     ],
 )
 def test_which_files_a_task_reads(name, arguments, lacks):
-    assert lacks_files(name, arguments, HERE.__contains__) == lacks
+    assert HERE.issuperset(action(f"aether_{name}").files_to_read(arguments)) != lacks
 
 
 @pytest.mark.parametrize(

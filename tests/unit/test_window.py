@@ -9,6 +9,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta, timezone
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import typed
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.window import window
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import steps_left as module
@@ -74,7 +75,7 @@ def test_values():
     ],
 )
 def test_steps_that_help_need_no_window(action, new, change, needed):
-    assert needs_window({"action": action, "new": new}, change) is needed
+    assert needs_window(Step("n1", action, new=new), change) is needed
 
 
 # --- the next step of a plan ----------------------------------------------------------------------
@@ -113,8 +114,18 @@ def test_nothing_is_left_while_the_window_is_open(variables):
 def test_what_was_left_in_this_run():
     known = hostvars()
     assert steps_left(known) == {}
-    known["b"][module.LEFT], known["c"][module.LEFT] = {}, {"msg": "later"}
+    known["b"]["aether__left"], known["c"]["aether__left"] = {}, {"msg": "later"}
     assert steps_left(known) == {"msg": "later"}
+
+
+def test_a_closed_window_of_one_cluster_does_not_end_the_changes_of_another():
+    known = hostvars(groups={"blue": list("abc"), "green": ["g"]})
+    known["c"]["aether__left"] = {"msg": "later"}
+    known["g"] = {}
+    assert steps_left(known, group="green") == {}
+    known["g"]["aether__plan"] = {"plan": {"at": 2.0, "steps": [{"host": "g", "play": 2}]}}
+    assert module.planned(known, 2) == ["g"]
+    assert steps_left(known, group="blue") == {"msg": "later"}
 
 
 def test_pause_comes_between_two_members():

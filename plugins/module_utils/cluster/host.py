@@ -62,14 +62,14 @@ class Host:
     def from_data(cls, data: Mapping[str, Any]) -> Host:
         """``data``: an element of the option ``hosts``, as plugin_utils/hosts/facts.py fills it."""
         seen = data.get("seen") or {}
-        state = HostState(**_fields(HostState, seen))
+        state = HostState(**fields_in(HostState, seen))
         is_root = all(obstacle["code"] != "not_root" for obstacle in state.obstacles)
-        known = _fields(cls, data)
+        known = fields_in(cls, data)
         known.update(
             state=state,
             is_reached=bool(seen),
             is_compared="foreign" in seen and is_root,
-            wanted=WantedNode(**_fields(WantedNode, data.get("wanted") or {})),
+            wanted=WantedNode(**fields_in(WantedNode, data.get("wanted") or {})),
         )
         return cls(**known)
 
@@ -78,5 +78,6 @@ def read_hosts(option: Iterable[Mapping[str, Any]]) -> list[Host]:
     return [Host.from_data(data) for data in option]
 
 
-def _fields(kind: type, data: Mapping[str, Any]) -> Data:
+def fields_in(kind: type, data: Mapping[str, Any]) -> Data:
+    """Pick the values of ``data`` for which the dataclass has a field."""
     return {f.name: data[f.name] for f in fields(kind) if data.get(f.name) is not None}

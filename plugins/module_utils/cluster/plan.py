@@ -36,7 +36,7 @@ class Step:
     this step.
 
     What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
-    node starts with; empty if that is its name. A generation may have more fields.
+    node starts with; empty if that is its name.
     """
 
     node: str
@@ -61,13 +61,23 @@ class Step:
     release_from: str = ""
     running: tuple[str, ...] = ()
 
+    # Each member's peer list before this step, for an API that shows none.
+    disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
+    # Wanted instances and minimum of each slice before the first step.
+    numbers: Mapping[str, Sequence[int]] = field(default_factory=dict, hash=False)
+    # Where each process has a fresh id:
+    ids: tuple[str, ...] = ()  # those of ``peers``
+    has_started: bool = False  # an earlier run has started ``node_id``; this step waits for it
+    seats: int = 0  # how many voters the cluster has, with dead ones
+
     def as_data(self) -> Data:
         return {k: list(v) if isinstance(v, tuple) else v for k, v in vars(self).items()}
 
     @classmethod
     def from_data(cls: type[AnyStep], data: Mapping[str, Any]) -> AnyStep:
-        """``data`` may have more."""
-        known: Data = {f.name: data[f.name] for f in fields(cls) if f.name in data}
+        """Read a step from a result or an option, which may have fewer or more keys."""
+        known: Data = {"node": "", "action": ""}
+        known.update({f.name: data[f.name] for f in fields(cls) if f.name in data})
         known.update({k: tuple(v) for k, v in known.items() if isinstance(v, list)})
         return cls(**known)
 

@@ -39,7 +39,15 @@ class Former:
         return int(self.entries[self.peers.index(self.node)].rpartition(":")[2])
 
 
-def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[Step]:
+@dataclass(frozen=True)
+class RollbackStep(Step):
+    """The start of a node with its previous files."""
+
+    port: int = 0  # of the cluster, in these files
+    identity: Mapping[str, object] | None = None  # a fresh id and peer list for its unit
+
+
+def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[RollbackStep]:
     """The starts, in the order of the former peer list.
 
     ``noted``: by host. ``usable``: the hosts that have not failed on the way back.
@@ -58,7 +66,8 @@ def plan_rollback(noted: Mapping[str, Former], usable: Collection[str]) -> list[
     steps = start_in_turn(nodes, peers, (), "%s starts as it was.")
     return [
         replace(
-            step,
+            RollbackStep(**vars(step)),
+            port=members[host_of[step.node]].cluster_port,
             number=number,
             count=len(steps),
             host=host_of[step.node],

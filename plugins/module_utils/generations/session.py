@@ -10,6 +10,7 @@ from ..api.client import Endpoint, EndpointTrouble
 from ..api.node_release import shown_by
 from ..basics.errors import AetherError
 from ..basics.release import ALPHA, RC4
+from ..cluster.plan import Step
 from ..operations import session
 from ..operations.generation import Generation
 from .alpha import advice as alpha_advice
@@ -39,7 +40,8 @@ class Session(session.Session):
         If no endpoint answers, that is v1, and later reads report the errors. Raises AetherError
         (``unknown_api``) if all endpoints answer, but with no known dialect.
         """
-        if (self.params.get("step") or {}).get("node_id"):  # no member may run that shows it
+        step = Step.from_data(self.params.get("step") or {})
+        if step.node_id:  # no member may run that shows it
             return GENERATIONS[rc4.NAME]
         api = self.params.get("api") or "auto"
         if api != "auto":

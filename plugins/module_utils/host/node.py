@@ -9,8 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 
-from ..basics.errors import Data
 from ..basics.findings import Finding
+from ..cluster.plan import Step
+from ..cluster.rollback import RollbackStep
 from .configuration import Configuration, Tree
 from .startup import Facts
 
@@ -67,10 +68,10 @@ class Node(Protocol):
     def environment(self, setup: Setup, configured: Tree) -> Tree:
         """All of ``aether.env``. ``configured``: what the configuration and the user put there."""
 
-    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
+    def peers(self, step: Step) -> Sequence[str]:
         """Those ``entries`` of a plan's step that go into --peers."""
 
-    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
         """The values of the fields that only this generation has in its ``UNIT``."""
 
     def port_arguments(self, setup: Setup) -> list[str]:
@@ -91,7 +92,7 @@ class Node(Protocol):
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         """What is wrong with a start. host/startup.py describes both arguments."""
 
-    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+    def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
         """The steps that form a former cluster with the files that it had.
 
         ``steps``: of cluster/rollback.py, with names in their ``entries``. ``used``: all ids that

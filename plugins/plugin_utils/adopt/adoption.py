@@ -19,6 +19,7 @@ from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables, Variables, value_of
 from ..plain import plain
 from ..render.node_files import NodeFiles, app_roles
+from ..run_state import HostResults
 from .inventory_text import inventory_text
 from .node_variables import KEYS, NOT_CONFIG, RunningNode, address_of, api_keys, megabytes
 
@@ -117,11 +118,11 @@ class Member:
 
 
 class Adoption:
-    """``hosts``: with the result of aether_adopt_info in ``aether__running``."""
+    """``hosts``: with the result of aether_adopt_info."""
 
     def __init__(self, hosts: Sequence[HostVariables]):
         self.hosts = hosts
-        self.read = {host.host: plain(host.get("aether__running") or {}) for host in hosts}
+        self.read = {host.host: plain(HostResults(host).foreign_node) for host in hosts}
         facts = [(host, self.read[host.host].get("node")) for host in hosts]
         self.foreign = {host.host: Member(host, node) for host, node in facts if node}
         running = [member.node for member in self.foreign.values()]

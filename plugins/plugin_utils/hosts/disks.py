@@ -29,6 +29,7 @@ from ..inventory.command_line import one_machine
 from ..inventory.variables import Variables, value_of
 from ..plain import plain
 from ..report.failure_reasons import reason
+from ..run_state import HostResults
 
 SLOWEST = 2**17  # bytes in a second, for each host
 PATIENCE = 60.0  # seconds for a request without files
@@ -83,15 +84,15 @@ class HostDisks:
         return {
             node
             for node, variables in zip(self._hosts, self._inventory.nodes)
-            if "aether__lock_verdict" in variables
-            if not (variables.get("aether__host") or {}).get("has_drains", True)
+            if HostResults(variables).lock
+            if not HostResults(variables).inspection.get("has_drains", True)
         }
 
     @cached_property
     def surveys(self) -> dict[str, Any]:
         """By node, the JARs that this run found when it inspected the host."""
         return {
-            node: plain((variables.get("aether__host") or {}).get("slice_jars", {}))
+            node: plain(HostResults(variables).inspection.get("slice_jars", {}))
             for node, variables in zip(self._hosts, self._inventory.nodes)
         }
 

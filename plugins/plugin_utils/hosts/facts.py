@@ -9,9 +9,9 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -20,26 +20,23 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.redaction import without_credentials
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.release import refusal
-from ...module_utils.cluster.host import read_hosts
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.node import Membership
 from ...module_utils.host.node_jar import generation_on, of_jar
 from ...module_utils.operations.members.steps import UPGRADES
-from ...module_utils.saving.restart_journal import UNFINISHED, interrupted
 from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
     as_list,
     of_nodes,
-    refusing,
     value_of,
     wrong_variables,
 )
-from ..plain import plain
 from ..render import generations
-from ..render.node_files import NodeFiles, node_findings
+from ..render.node_files import node_findings
 from ..render.wanted_node import wanted_node
+from ..run_state import HostResults
 
 # What the preflight compares with the hosts, without the beginning "aether_".
 WANTED = (
@@ -63,43 +60,22 @@ WANTED = (
 JAR = ("jar", "jar_url", "jar_sha256")
 
 
-@refusing
-def options_for(operation: str, inventory: Inventory, given: Mapping[str, Any]) -> Data:
-    """The arguments of an operation, with what the inventory has for it besides the connection."""
-    hosts_for = HOSTS_FOR.get(operation)
-    if operation == "plan_info":
-        hosts_for = partial(for_plan, check=True, change=given.get("change", ""))
-    if hosts_for and given.get("hosts") is None:
-        given = {**given, "hosts": plain(hosts_for(inventory))}
-        # Every plan that forms anew goes on with the state of an interrupted one.
-        goes_on = operation == "plan_info" and given.get("change") != "full_restart"
-        if goes_on and not given.get("phase") and interrupted(read_hosts(given["hosts"])):
-            given["phase"] = UNFINISHED[0]
-        return given
-    if operation == "info" and given.get("compare") and given.get("hosts") is None:
-        return {**given, "hosts": plain(for_status(inventory))}
-    step = given.get("step") or {}
-    if operation == "node" and "repositories" in step and given.get("service") is None:
-        node = NodeFiles(inventory.here, step)
-        step = {**step, "wanted": node.wanted_start()}
-        return {**given, "service": node.service(), "step": step}
-    return dict(given)
-
-
 def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> list[Data]:
     """The option ``hosts``, which cluster/host.py reads. ``seen`` is the result of the visit.
 
     ``check``: whether to add ``errors`` for this ``change``, and ``wanted``.
     """
     retired, found = inventory.retired_members(), members_of(inventory.nodes)
-    looks = [node.get("aether__host") or {} for node in inventory.nodes]
+    looks = [HostResults(node).inspection for node in inventory.nodes]
     leaving = as_list(inventory.variable("aether_remove") or [])
     names = [member["id"] for member in found + retired]
     to_be = Membership(names, former_size(looks), leaving)
     of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
     for member in found:
         variables = inventory.variables_of(member["host"])
-        seen, installed = variables.get("aether__host") or {}, value_of("aether_release", variables)
+        results = HostResults(variables)
+        seen = results.inspection
+        installed = value_of("aether_release", variables)
         jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
         named = generations.of_inventory(variables, looks)
         starts = of_hosts or named.get("generation") or generation_on(seen)
@@ -113,16 +89,14 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             wanted_jar=named,
             wanted_generation=named.get("generation", ""),
             installed=bool(installed),
-            adoption=(variables.get("aether__adoption") or {})
-            .get("members", {})
-            .get(member["host"]),
+            adoption=results.adopted_nodes.get(member["host"]),
             retired=False,
             errors=errors,
             graceful=not errors and value_of("aether_graceful", variables),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
         )
-        if inventory.variable("aether__reboots") and "aether__maintenance" in variables:
-            member["maintenance"] = maintenance_in_words(variables["aether__maintenance"])
+        if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
+            member["maintenance"] = maintenance_in_words(results.maintenance)
         if check and not errors and "digests" in seen:
             with suppress(ValueError):  # the variables may fit only the generation that starts
                 member["wanted"] = wanted_node(variables, member["id"], seen)
@@ -157,7 +131,7 @@ def for_status(inventory: Inventory) -> list[Data]:
     found = members_of(inventory.nodes)
     for member in found:
         variables = inventory.variables_of(member["host"])
-        seen = variables.get("aether__host") or {}
+        seen = HostResults(variables).inspection
         member.update(seen={}, not_seen=seen.get("not_seen", ""), in_play=True, retired=False)
         if "digests" not in seen:
             continue
@@ -173,7 +147,7 @@ def for_status(inventory: Inventory) -> list[Data]:
 
 def wrong_settings(variables: HostVariables, generation: str, members: Membership) -> list[str]:
     """Why a node cannot have the variables of its host. The plan and the preflight ask this."""
-    if "aether__inventory" not in variables:  # a play without check_inventory.yml
+    if not HostResults(variables).is_inventory_checked:  # a play without check_inventory.yml
         wrong = wrong_variables([variables], of_nodes())
         if wrong:
             return [sentence + "." for sentence in wrong]
@@ -255,18 +229,19 @@ def preflight_entry(
     variables: HostVariables, in_play: bool, hosts: Sequence[HostVariables]
 ) -> Data:
     """``hosts``: all of the cluster."""
-    looks = [host.get("aether__host") or host.get("aether__look") or {} for host in hosts]
+    looks = [HostResults(host).any_facts for host in hosts]
     names = [str(host.get("aether_node_id") or host.host) for host in hosts]
     leaving = as_list(variables.get("aether_remove") or [])
-    look = variables.get("aether__look") or {}
+    results = HostResults(variables)
+    look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
-    jar = _jar_to_check(wants, variables.get("aether__download") or {})
+    jar = _jar_to_check(wants, results.jar_download)
     named = jar["release"]["generation"] if "release" in jar else generation_on(look)
     # Most changes start a new node with the release of the members.
-    plan = (variables.get("aether__plan") or {}).get("plan") or {}
-    starts = (
-        "" if plan.get("change") in (None, *UPGRADES) else generations.of_hosts(looks)
-    ) or named
+    plan = results.plan()
+    starts = named
+    if plan and plan.change not in UPGRADES:
+        starts = generations.of_hosts(looks) or named
     return {
         "host": variables.host,
         "in_play": in_play,
@@ -275,8 +250,8 @@ def preflight_entry(
         "errors": wrong_settings(variables, starts, Membership(names, former_size(looks), leaving)),
         "jar": jar,
         "facts": generations.with_names(look, looks) if "clock" in look else None,
-        "probes": (variables.get("aether__probed") or {}).get("probes") or [],
-        "databases": variables.get("aether__databases") or {},
+        "probes": results.port_probes,
+        "databases": results.database_check,
     }
 
 
@@ -288,13 +263,3 @@ def wanted(variables: HostVariables) -> Data:
         name = "aether_" + option
         found[option] = value_of(name, {} if variables.wrong(name) else variables)
     return {**found, "jar_url": without_credentials(found["jar_url"])}
-
-
-# These operations get the facts in their option ``hosts``.
-HOSTS_FOR: dict[str, Callable[[Inventory], list[Data]]] = {
-    "capacity_info": for_plan,
-    "plan_info": partial(for_plan, check=True),
-    "preflight": for_preflight,
-    "state_info": for_plan,
-    "support_bundle": for_plan,
-}

@@ -16,6 +16,7 @@ from ...module_utils.host.belonging import names_one_of
 from ...module_utils.host.running import NOT_OURS
 from ..inventory.cluster import Inventory, Member, members_of
 from ..inventory.variables import as_list
+from ..run_state import HostResults
 
 Looks = Mapping[str, Mapping[str, Data]]  # host -> the result ``parts`` of aether_uninstall
 DONE = "Nothing of the cluster %s is left to remove."
@@ -32,7 +33,7 @@ def uninstall_plan(
 ) -> Data:
     """See uninstall_plan.yml."""
     inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
-    answers = {host: hostvars[host].get("aether__installed") or {} for host in play_hosts}
+    answers = {host: HostResults.of(hostvars, host).installed_parts for host in play_hosts}
     looks = {host: answer["parts"] for host, answer in answers.items() if "parts" in answer}
     members, retired = members_of(inventory.nodes), inventory.retired_members()
     whole = Cluster(cluster, members, retired, as_list(dead or []), looks)

@@ -15,6 +15,7 @@ from ...module_utils.basics.errors import with_code
 from ...module_utils.host.writable import why_no_file
 from ..ansible_compat.variables import raw_variables
 from ..legacy.names import name_in_use
+from ..run_state import HostResults
 from .cluster import Inventory
 from .play_variables import plays_for
 
@@ -53,7 +54,7 @@ def missing_task_files(inventory: Inventory) -> Iterator[str]:
     """Each host may have its own."""
     change = inventory.variable("aether_change")
     names = list(HOOKS) if change else []
-    if change == "full_restart" or inventory.variable("aether__reboots"):
+    if change == "full_restart" or HostResults(inventory.here).is_rolling_reboot:
         names.append("aether_maintenance_tasks")
     for name in names:
         for path in (node.get(name) for node in inventory.nodes):

@@ -16,6 +16,7 @@ from ...module_utils.cluster.refusals import ROTATION
 from ...module_utils.host.configuration import values
 from ...module_utils.host.systemd import read_environment
 from ..render.node_files import NodeFiles
+from ..run_state import HostResults
 from .cluster import Inventory
 from .variables import Variables
 
@@ -50,7 +51,7 @@ def lockout(inventory: Inventory, variables: Variables) -> str:
 def _exporter_keys(inventory: Inventory) -> dict[str, str]:
     """Host -> the key that its exporter runs with, as role aether_plan has read it."""
     found = {}
-    for result in (inventory.variable("aether__exporter_secrets") or {}).get("results", ()):
+    for result in HostResults(inventory.here).exporter_secrets:
         if "content" in result:
             environment = read_environment(b64decode(result["content"]).decode())
             found[result["item"]] = environment.get("AETHER_API_KEY", "")

@@ -9,6 +9,7 @@ from __future__ import annotations
 import os
 
 from ...module_utils.api.redaction import NAMED, secret_arguments, secret_values
+from ..run_state import PRIVATE
 from .cluster import Inventory
 
 # Each of their values may be a secret, whatever its name is.
@@ -22,7 +23,7 @@ def known_secrets(inventory: Inventory, results: bool = True) -> set[str]:
     for variables in inventory.nodes:
         # The collection's own variables may have a password inside, such as aether_jar_url.
         for name in [n for n in variables if n.startswith("aether_") or NAMED.search(n)]:
-            if name.startswith("aether__") and not results:
+            if name.startswith(PRIVATE) and not results:
                 continue
             try:
                 value = variables[name]

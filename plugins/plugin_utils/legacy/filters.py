@@ -7,13 +7,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.member_step import MemberStep
 from ..hosts.facts import preflight_entry
 from ..inventory.cluster import RETIRED, members
 from ..inventory.variables import HostVariables, Variables
 from ..render.node_files import NodeFiles
+from ..run_state import HostResults
 
 Vars = Mapping[str, Mapping[str, Any]]
 
@@ -27,7 +30,7 @@ def retired(hostvars: Vars, groups: Mapping[str, list[str]]) -> list[str]:
 def machines(hostvars: Vars, hosts: Sequence[str]) -> list[Data]:
     """What aether_host_info measured on these hosts, for aether_capacity_info."""
     looks = [
-        (m["id"], hostvars[m["host"]].get("aether__host") or {}) for m in members(hostvars, hosts)
+        (m["id"], HostResults.of(hostvars, m["host"]).inspection) for m in members(hostvars, hosts)
     ]
     return [dict(look["machine"], node=node) for node, look in looks if look.get("machine")]
 
@@ -40,9 +43,11 @@ def preflight_hosts(hostvars: Vars, hosts: Sequence[str], play_hosts: Sequence[s
 
 def node_service(variables: Variables, step: Mapping[str, Any], lock: Mapping[str, Any]) -> Data:
     """See node_service.yml. aether_node makes this itself."""
-    named = variables.get("aether_release") or step.get("wanted_release") or step.get("release")
-    release, name = (named or "").lower()[:12], variables.get("aether_node_id") or step["node"]
-    node = NodeFiles(variables, {**step, "node": name, "lock": lock})
+    given = MemberStep.from_data(step)
+    named = variables.get("aether_release") or step.get("wanted_release") or given.release
+    release = (named or "").lower()[:12]
+    name = variables.get("aether_node_id") or given.node
+    node = NodeFiles(variables, replace(given, node=name, lock=lock))
     service, wanted = node.service(), {**node.wanted_start(), "release": release}
     if "files" in service:
         service["release"] = release

@@ -12,12 +12,13 @@ from __future__ import annotations
 
 from base64 import b64decode, b64encode
 from collections.abc import Mapping, Sequence
-from types import MappingProxyType
+from dataclasses import replace
 from typing import Any
 
 from ansible.utils.vars import merge_hash
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of
 from ...module_utils.host.configuration import OF_VARIABLES, databases
 from ...module_utils.host.node import Membership
@@ -30,29 +31,27 @@ from .runtimes import java_of, python_of
 from .units import UNIT, unit
 
 # Of a node that is not changed.
-NO_STEP: Variables = MappingProxyType(
-    {"action": "", "node": "n1", "entries": ["n1:h:1"], "endpoints": ()}
-)
+NO_STEP = MemberStep(node="n1", action="", entries=("n1:h:1",))
 
 
 class NodeFiles:
-    """``step``: of a plan, from earlier_results.py, with what the node starts with.
+    """``step``: has what the node starts with.
 
     ``kind``: what its generation says about it.
     """
 
-    def __init__(self, variables: Variables, step: Variables = NO_STEP):
+    def __init__(self, variables: Variables, step: MemberStep = NO_STEP):
         self.variables, self.step = variables, step
-        self.kind = NODES[api_of("", step.get("api", self["api"]))]
-        self.node_id = step.get("node_id") or step["node"]
+        self.kind = NODES[api_of("", step.api or self["api"])]
+        self.node_id = step.node_id or step.node
         # The product takes no other numbers in its file.
-        count, sizes = len(step["entries"]), self.kind.SIZES
+        count, sizes = len(step.entries), self.kind.SIZES
         self.nodes = max([size for size in sizes if size <= count], default=sizes[0])
         # The node's id and its peers are arguments of the service. The secret of TLS is in the
         # environment, which no reader of the configuration is shown.
         own = {path: value_of(name, variables) for path, name in OF_VARIABLES.items()}
         own.update({"cluster.nodes": self.nodes, "app-http.enabled": True})
-        own["slice.repositories"] = self["repositories"] or step.get("repositories", [])
+        own["slice.repositories"] = self["repositories"] or list(step.repositories or ())
         if self["tls"]:
             own["tls.auto_generate"] = True
         self.wanted = merge_hash(self["config"], self["host_config"])
@@ -60,7 +59,7 @@ class NodeFiles:
         self.configuration = self.kind.configuration(self, own)
         configured = {**self.configuration.environment, **self["extra_env"]}
         self.environment = self.kind.environment(self, configured)
-        self.group = self["user_group"] or step.get("group") or "aether"
+        self.group = self["user_group"] or step.group
         self.unit_path = UNIT % self["service_name"]
 
     def __getitem__(self, name: str) -> Any:
@@ -71,14 +70,14 @@ class NodeFiles:
         """The options of aether_service."""
         found = {o: value_of(variable_of(o), self.variables) for o in SERVICE_OPTIONS}
         found["timeout"] = self["ready_timeout"]
-        if self.step.get("lock"):
+        if self.step.lock:
             more = {"seconds": self["lock_seconds"], "path": self["lock_path"]}
-            found["lock"] = {**self.step["lock"], **more}
-        if self.step["action"] == "stop":
+            found["lock"] = {**self.step.lock, **more}
+        if self.step.action == "stop":
             return {**found, "enabled": False, "absent": [], "purge": self["purge"]}
         fence = self.unit_path + ".d/replaced.conf"
         found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
-        return taking_over(found, self.step["adoption"]) if self.step.get("adoption") else found
+        return taking_over(found, self.step.adoption) if self.step.adoption else found
 
     def wanted_start(self) -> Data:
         """aether_node checks that the node has started with this."""
@@ -108,11 +107,11 @@ class NodeFiles:
         ]
 
     def unit(self) -> str:
-        node, entries = self.node_id, self.step["entries"]
+        node, entries = self.node_id, self.step.entries
         more = ["--node-id=" + node, *self.kind.port_arguments(self)]
         if self.configuration.toml:
             more.insert(0, "--config=%s/aether.toml" % self["config_dir"])
-        asked = zip(self.step["endpoints"], entries) if self.kind.can_be_asked(self) else ()
+        asked = zip(self.step.endpoints, entries) if self.kind.can_be_asked(self) else ()
         members = [among_hosts(endpoint, entry.split(":")[1]) for endpoint, entry in asked]
         return unit(
             self.kind.UNIT,
@@ -157,8 +156,8 @@ def node_findings(variables: Variables, api: str, members: Membership) -> list[s
 
     They are found on the controller, so that no module and no cache gets the secrets.
     """
-    entries = NO_STEP["entries"] * len(members.names)
-    node = NodeFiles(variables, {**NO_STEP, "api": api, "entries": entries})
+    entries = NO_STEP.entries * len(members.names)
+    node = NodeFiles(variables, replace(NO_STEP, api=api, entries=entries))
     found = list(node.kind.findings(node, members))
     text = (
         "aether_config: %s.password has a character that is not ASCII, and the node could never"

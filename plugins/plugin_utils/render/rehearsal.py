@@ -9,6 +9,7 @@ from __future__ import annotations
 from secrets import token_hex
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.member_step import MemberStep
 from ..inventory.variables import Variables, value_of
 from .scratch_node import FIRST_PORT, ScratchNode
 
@@ -69,10 +70,9 @@ class Rehearsal:
             "api_keys": [{"name": "rehearsal", "key": self.api_key, "role": "ADMIN"}],
         }
         entries = ["%s:127.0.0.1:%d" % (n, FIRST_PORT + i) for i, n in enumerate(NAMES)]
-        step = {"node": name, "action": "form", "release": "", "api": self.api}
-        step_of_plan = {**step, "entries": entries, "endpoints": ()}
+        step = MemberStep(name, "form", api=self.api, entries=tuple(entries))
         variables = {"aether_" + variable: value for variable, value in own.items()}
-        node: Data = ScratchNode(variables, step_of_plan).options()["nodes"][0]
+        node: Data = ScratchNode(variables, step).options()["nodes"][0]
         # Other programs may run as this user, and would lose their shared memory.
         node["properties"].remove("RemoveIPC=true")
         node["properties"].append("CPUWeight=20")  # a member on this host goes first

@@ -8,9 +8,7 @@ from __future__ import annotations
 
 from ...module_utils.host.runtimes import JAVA, PYTHON
 from ..inventory.variables import Variables, value_of
-
-# Results of aether_host_info, the latest first.
-LOOKS = ("aether__java_now", "aether__host")
+from ..run_state import HostResults
 
 
 def java_of(variables: Variables) -> str:
@@ -23,5 +21,5 @@ def python_of(variables: Variables) -> str:
 
 
 def _found(variables: Variables, program: str) -> str:
-    found = ((variables.get(look) or {}).get(program) for look in LOOKS)
-    return str(next(filter(None, found), ""))
+    results = HostResults(variables)
+    return str(results.later_inspection.get(program) or results.inspection.get(program) or "")

@@ -12,10 +12,12 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
+from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.host.startup import KEY_DEMANDED, placeholders
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
@@ -27,13 +29,11 @@ FIRST_PORT = 21000  # of the other members, which do not run
 
 
 class ScratchNode:
-    """``step``: of a plan, from earlier_results.py."""
-
-    def __init__(self, variables: Variables, step: Mapping[str, Any]):
-        self.name, self.release = step["node"], step["release"]
+    def __init__(self, variables: Variables, step: MemberStep):
+        self.name, self.release = step.node, step.release
         self.node = NodeFiles(variables, step)
-        entries = [self._on_loopback(n, entry) for n, entry in enumerate(step["entries"])]
-        self.node.step = {**step, "entries": entries}
+        entries = [self._on_loopback(n, entry) for n, entry in enumerate(step.entries)]
+        self.node.step = replace(step, entries=tuple(entries))
 
     def _on_loopback(self, number: int, entry: str) -> str:
         """``entry``: ID:ADDRESS:PORT, or ADDRESS:PORT."""
@@ -74,7 +74,7 @@ class ScratchNode:
     def findings(self, outcome: Mapping[str, Any]) -> list[Finding]:
         """``outcome``: what aether_scratch returned for the node."""
         node = self.node
-        wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step["entries"]}
+        wanted = {**node.wanted_start(), "node": node.node_id, "peers": node.step.entries}
         wanted["open"] = outcome.get("probe_status") not in (None, *KEY_DEMANDED)
         start = {**outcome, "placeholders": placeholders(node.configuration.toml)}
         found = node.kind.check_start(start, wanted)

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_started_with
 from ...module_utils.host.node_jar import generation_on
 from ...module_utils.host.running import digest, text_of, without_secrets
@@ -27,17 +28,17 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
 
     ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
     """
-    peers = seen["peers"] or NO_STEP["entries"]
+    peers = seen["peers"] or NO_STEP.entries
     api = api_started_with(generation_on(seen), peers)
-    step = {
-        **NO_STEP,
-        "node": node_id,
-        "entries": peers,
-        "node_id": "" if NODES[api].RETURNS else seen["node_id"],
-        "api": api,
-        "group": seen["default_group"],
-        "repositories": seen["repositories"],
-    }
+    step = MemberStep(
+        node=node_id,
+        action="",
+        entries=tuple(peers),
+        node_id="" if NODES[api].RETURNS else seen["node_id"],
+        api=api,
+        group=seen["default_group"],
+        repositories=tuple(seen["repositories"]),
+    )
     node = NodeFiles(variables, step)
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
     texts = {file["path"]: text_of(file) for file in node.files()}

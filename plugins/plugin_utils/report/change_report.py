@@ -21,6 +21,7 @@ from ...module_utils.basics.errors import Data
 from ...module_utils.basics.files import replacing
 from ...module_utils.basics.times import stamp, utc
 from ...module_utils.cluster.report import columns
+from ..run_state import HostResults
 from .task_results import CHANGES_A_MEMBER, CHANGING
 
 # What is read of a task's result.
@@ -133,7 +134,7 @@ class Report:
             data["change"], data["steps"] = plan["change"], [{**s, **STEP} for s in plan["steps"]]
             data["since"] = plan["since"] if plan["change"] == "restart" else ""
         data["table"] = result.get("table") or data["table"]
-        left = result.get("ansible_facts", {}).get("aether__left")
+        left = HostResults(result.get("ansible_facts", {})).steps_left
         if left:
             data["left"] = left["msg"]
         if module == CHANGES_A_MEMBER:

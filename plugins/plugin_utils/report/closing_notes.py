@@ -7,21 +7,22 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from ...module_utils.api.node_release import OF_APRIL
+from ...module_utils.cluster.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
-from ..inventory.variables import HostVariables
+from ..inventory.variables import HostVariables, Variables
 from ..render.generations import of_inventory
+from ..run_state import RunState
 
 DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
 
 
-def changed_members(plan: Mapping[str, Any]) -> list[str]:
+def changed_members(steps: Sequence[Step], members: Sequence[str]) -> list[str]:
     """One line. A member with several steps is named once."""
-    verbs = {step["node"]: DONE[step["action"]] for step in plan["steps"]}
-    verbs.update({s["node"]: "added" for s in plan["steps"] if s["new"]})
-    verbs.update({node: "removed" for node in verbs if node not in plan["members"]})
+    verbs = {step.node: DONE[step.action] for step in steps}
+    verbs.update({step.node: "added" for step in steps if step.new})
+    verbs.update({node: "removed" for node in verbs if node not in members})
     parts = [
         "%s %s" % (verb, ", ".join(sorted(node for node in verbs if verbs[node] == verb)))
         for verb in sorted(set(verbs.values()))
@@ -29,44 +30,42 @@ def changed_members(plan: Mapping[str, Any]) -> list[str]:
     return ["Changed: %s." % "; ".join(parts)] if parts else []
 
 
-def installed_versions(hostvars: Any, plan: Mapping[str, Any]) -> str:
-    """Which Aether the JARs of the members are after the plan. Empty if one is unknown."""
-    seen = {host: hostvars[host].get("aether__host") or {} for host in plan.get("everyone", ())}
+def installed_versions(run: RunState, steps: Sequence[Step]) -> str:
+    """Which Aether the JARs of the members are after the steps. Empty if one is unknown."""
+    seen = run.inspections
     jars = {host: facts.get("jar_releases") or {} for host, facts in seen.items()}
     known = {checksum: jar for own in jars.values() for checksum, jar in own.items()}
     running = {host: jars[host].get("current") for host in seen if seen[host].get("active")}
-    for step in plan["steps"]:
-        host = step["host"]
-        if step["action"] == "stop":
+    for step in steps:
+        host = step.host
+        if step.action == "stop":
             running.pop(host, None)
-        elif step["release"] in known:
-            running[host] = known[step["release"]]
-        elif step["release"] and plan["change"] != "adopt":  # this run has installed it
-            running[host] = of_inventory(HostVariables(hostvars, host), seen.values())
+        elif step.release in known:
+            running[host] = known[step.release]
+        elif step.release and run.plan.change != "adopt":  # this run has installed it
+            running[host] = of_inventory(HostVariables(run.hostvars, host), seen.values())
     names = {jar["name"] if jar else "" for jar in running.values()}
     return "; ".join(sorted(names)) if all(names) else ""
 
 
-def closing_table(hostvars: Any, host: str, plan: Mapping[str, Any], is_paused: bool) -> list[str]:
+def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[str]:
     """What has changed, and the table of status. The Aether version is named once in a run.
 
     ``is_paused``: the maintenance window has left some steps for later.
     """
-    own = hostvars[host]
-    status = own.get("aether__status") or {}
+    status = run.own.status
     if is_paused or not status.get("table"):
         return list(status.get("table") or ())
-    if own.get("ansible_check_mode"):
-        plan = {**plan, "steps": []}
+    steps = () if variables.get("ansible_check_mode") else run.plan.steps
     version = shown = status["release"]
     if shown == OF_APRIL.name:  # only their JARs tell them apart
-        version = installed_versions(hostvars, plan) or shown
-    preflight = (own.get("aether__ready") or {}).get("findings") or ()
+        version = installed_versions(run, steps) or shown
+    preflight = run.own.preflight_findings
     named = [finding["message"] for finding in preflight if finding["code"] == "release"]
     is_named = bool(named) and all(text.endswith(" %s." % version) for text in named)
     instead = {VERSION_LINE % shown: [] if is_named else [VERSION_LINE % version]}
     table = [new for line in status["table"] for new in instead.get(line, [line])]
-    return [*changed_members(plan), *table]
+    return [*changed_members(steps, run.plan.members), *table]
 
 
 def failed_probes(probes: Sequence[Mapping[str, int]], path: str) -> list[str]:
@@ -89,12 +88,11 @@ def idle_members(slices: Mapping[str, Sequence[str]]) -> list[str]:
     ]
 
 
-def closing_notes(hostvars: Any, host: str, plan: Mapping[str, Any]) -> list[str]:
+def closing_notes(run: RunState, variables: Variables) -> list[str]:
     """Empty until verify.yml has looked at the cluster."""
-    own = hostvars[host]
-    status = own.get("aether__status") or {}
-    if not (plan["steps"] and "slices" in status) or own.get("ansible_check_mode"):
+    status = run.own.status
+    if not (run.plan.steps and "slices" in status) or variables.get("ansible_check_mode"):
         return []
-    probes = [step for h in plan["everyone"] for step in hostvars[h].get("aether__probes") or ()]
-    idle = idle_members(status["slices"]) if plan["change"] == "add" else []
-    return [*failed_probes(probes, own.get("aether_check_path")), *idle]
+    probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
+    idle = idle_members(status["slices"]) if run.plan.change == "add" else []
+    return [*failed_probes(probes, variables.get("aether_check_path") or ""), *idle]

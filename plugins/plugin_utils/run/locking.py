@@ -18,6 +18,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
+from ..run_state import HostResults
 from .lifetime import dead as is_dead
 from .lifetime import name_of
 
@@ -55,9 +56,11 @@ def lock_verdict(
 ) -> Data:
     """See lock_verdict.yml."""
     if inspected:
-        results = {host: hostvars[host]["aether__host"].get("lock", {}) for host in play_hosts}
+        results = {
+            host: HostResults.of(hostvars, host).inspection.get("lock", {}) for host in play_hosts
+        }
     else:
-        results = {host: hostvars[host].get("aether__lock", {}) for host in play_hosts}
+        results = {host: HostResults.of(hostvars, host).lock_answer for host in play_hosts}
     answers = {}
     for host, result in [("", first or {}), *results.items(), ("", others or {})]:
         for answer in result.get("results", [dict(result, item=host or play_hosts[0])]):

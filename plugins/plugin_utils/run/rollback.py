@@ -4,9 +4,6 @@
 
 """The way back of a full restart: what a host notes for it, and what the play does with that.
 
-form_anew.yml sets ``aether__failure`` where the restart fails. On the way back it registers
-the note of each host as ``aether__former``, and sets ``aether__back_failure`` where a host fails.
-
 A rollback starts the files that the hosts had, because the inventory describes only the new
 cluster. Nothing records a rollback: the next run tries the inventory again, which may have been
 corrected.
@@ -27,7 +24,8 @@ from ..inventory.variables import HostVariables
 from ..plain import plain
 from ..render.generations import with_names
 from ..render.node_files import NodeFiles
-from .earlier_results import results_of
+from ..run_state import RunState
+from .build_step import build_step
 
 # The first writes of a new cluster may hang for good (docs/product.md 2). It has no state yet, so
 # forming it once more loses nothing.
@@ -36,9 +34,11 @@ TRIES = 3
 
 def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Data:
     """See note_for_way_back.yml."""
-    variables, earlier = HostVariables(hostvars, host), results_of(hostvars, host)
-    api, looks = earlier["plan"]["api"], _looks(hostvars, earlier["plan"])
-    node, seen = member_of(variables)["id"], with_names(variables["aether__host"], looks.values())
+    run = RunState(hostvars, host)
+    variables = HostVariables(hostvars, host)
+    api = run.plan.api
+    node = member_of(variables)["id"]
+    seen = with_names(run.own.inspection, run.inspections.values())
     entries = seen["peers"]
     # The host of a member that was removed still has its unit. Where no unit is ever enabled, the
     # list tells the members.
@@ -54,38 +54,33 @@ def note_for_way_back(hostvars: Any, host: str, endpoints: Sequence[str]) -> Dat
         at=time.time(),
     )
     paths = []
-    if earlier["step"]:
-        files = NodeFiles(variables, earlier["step"])
+    planned = run.plan.step_of(host)
+    if planned:
+        files = NodeFiles(variables, build_step(run, planned))
         service = files.service()
         paths = [file["path"] for file in service["files"] if not file.get("directory")]
         paths += [*service["absent"], files["install_dir"] + "/current"]
     return {"paths": paths, "note": {**asdict(former), "entries": list(former.entries)}}
 
 
-def _looks(hostvars: Any, plan: Data) -> dict[str, Data]:
-    """What aether_host_info has found before the first stop, by host."""
-    return {host: hostvars[host]["aether__host"] for host in plan["everyone"]}
-
-
 def _has(entries: Sequence[str], node: str) -> bool:
     return any(entry.startswith(node + ":") for entry in entries)
 
 
-def _used_ids(hostvars: Any, plan: Data) -> list[str]:
+def _used_ids(run: RunState) -> list[str]:
     """Of the former processes, and of those that this run may have started."""
-    looks = _looks(hostvars, plan).values()
+    looks = run.inspections.values()
     listed = [entry.partition(":")[0] for look in looks for entry in look["peers"]]
     noted = [look["last_id"] for look in looks]
-    return [*listed, *noted, *(step["node_id"] for step in plan["steps"])]
+    return [*listed, *noted, *(step.node_id for step in run.plan.steps)]
 
 
 def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     """See way_back.yml."""
-    known = {host: hostvars[host] for host in hosts}
-    notes = {host: (known[host].get("aether__former") or {}).get("note") for host in hosts}
+    run = RunState(hostvars, hosts[0])
+    notes = {host: run.of(host).rollback_note for host in hosts}
     noted = {host: Former(**plain(note)) for host, note in notes.items() if note}
-    first = known[hosts[0]]
-    stops = (first.get("aether__noted") or {}).get("journal") or map(asdict, noted.values())
+    stops = run.own.restart_journal or [asdict(former) for former in noted.values()]
     since = min((stop["at"] for stop in stops), default=0)
     down = "The cluster has been down for %.0f s." % (time.time() - since)
     found: dict[str, Any] = {
@@ -94,19 +89,18 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
         "since": since,
         "down": down if since else "The cluster is down.",
     }
-    usable = [host for host in hosts if not known[host].get("aether__back_failure")]
-    left_out = list(filter(None, (known[host].get("aether__back_failure") for host in hosts)))
-    plan = first["aether__plan"]["plan"]
+    usable = [host for host in hosts if not run.of(host).rollback_failure]
+    left_out = [run.of(host).rollback_failure for host in hosts if host not in usable]
     try:
-        steps = [step.as_data() for step in plan_rollback(noted, usable)]
-        steps = NODES[noted[steps[0]["host"]].api].once_more(steps, _used_ids(hostvars, plan))
+        steps = plan_rollback(noted, usable)
+        steps = NODES[noted[steps[0].host].api].once_more(steps, _used_ids(run))
     except AetherError as error:
         return {**found, "obstacle": " ".join([*left_out, error.message])}
-    members, formers = [step["node"] for step in steps], [noted[step["host"]] for step in steps]
+    members, formers = [step.node for step in steps], [noted[step.host] for step in steps]
     endpoints = [former.endpoint for former in formers]
-    own = [member_of(HostVariables(hostvars, step["host"]))["endpoint"] for step in steps]
-    missing = [node for node in steps[0]["peers"] if node not in members]
-    lost = [host for host in plan["everyone"] if host not in usable]
+    own = [member_of(HostVariables(hostvars, step.host))["endpoint"] for step in steps]
+    missing = [node for node in steps[0].peers if node not in members]
+    lost = [host for host in run.plan.everyone if host not in usable]
     text = "The previous Aether build (%s) and configuration are back on %s."
     text %= (", ".join(sorted({former.release for former in formers})), ", ".join(members))
     if lost:
@@ -115,8 +109,8 @@ def way_back(hostvars: Any, hosts: Sequence[str]) -> Data:
     return {
         **found,
         "obstacle": "",
-        "tries": 1 if any(step.get("node_id") for step in steps) else TRIES,  # an id starts once
-        "steps": {s["host"]: {**s, "port": noted[s["host"]].cluster_port} for s in steps},
+        "tries": 1 if any(step.node_id for step in steps) else TRIES,  # an id starts once
+        "steps": {step.host: step.as_data() for step in steps},
         # A task with endpoints of its own cannot copy JARs between the hosts.
         "connection": connection if endpoints == own else {**connection, "endpoints": endpoints},
         "msg": " ".join([text, *left_out]),

@@ -6,41 +6,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.plan import Step
 from ...module_utils.generations.nodes import NODES, api_of
-from ..inventory.variables import HostVariables
+from ..inventory.variables import HostVariables, Variables
 from ..inventory.window import window
+from ..run_state import PLAN, RunState
 
-NO_PLAN: Data = {
-    "api": "auto",
-    "change": "",
-    "members": [],
-    "notes": [],
-    "retired": None,
-    "steps": [],
-}
-LEFT = "aether__left"
 TEXT = (
     "It is outside of aether_window (%s). Left to do: %s. Run the same command when the window is"
     " open, or resume now with -e aether_window=''."
 )
 
 
-def plan_of(hostvars: Any, host: str, play: int = 1) -> tuple[Data, Data]:
-    """(the plan, the step of ``host`` in this play). Both are empty without a plan."""
-    plan = (hostvars[host].get("aether__plan") or {}).get("plan") or NO_PLAN
-    steps = (s for s in plan["steps"] if s["host"] == host and s["play"] == int(play))
-    return plan, next(steps, {})
-
-
-def needs_window(step: Mapping[str, Any], change: str) -> bool:
+def needs_window(step: Step, change: str) -> bool:
     """Whether the step may do harm. A member that is down helps when it starts at any time."""
-    if change == "full_restart" or step["action"] == "form":
+    if change == "full_restart" or step.action == "form":
         return False
-    return step["action"] != "join" or (step["new"] and change != "replace")
+    return step.action != "join" or (step.new and change != "replace")
 
 
 def pauses(hostvars: Any, host: str, play: int = 1) -> bool:
@@ -51,37 +36,45 @@ def pauses(hostvars: Any, host: str, play: int = 1) -> bool:
     pause = HostVariables(hostvars, host).get("aether_pause")
     if pause in (None, "0") or steps_left(hostvars, host, play):
         return False
-    plan, step = plan_of(hostvars, host, play)
-    return step["number"] > 1 and step["action"] != "form" and plan["change"] != "full_restart"
+    plan = RunState(hostvars, host).plan
+    step = plan.step_of(host, int(play))
+    if step is None or plan.change == "full_restart":
+        return False
+    return step.number > 1 and step.action != "form"
 
 
-def is_open(hostvars: Any, host: str) -> bool:
+def is_open(variables: Variables) -> bool:
     """Whether ``aether_window`` allows changes now."""
-    hours = HostVariables(hostvars, host).get("aether_window")
+    hours = variables.get("aether_window")
     return not hours or window(hours).is_open()
 
 
-def steps_left(hostvars: Any, host: str = "", play: int = 1) -> Data:
+def steps_left(hostvars: Any, host: str = "", play: int = 1, group: str = "") -> Data:
     """What is left of the plan if the step of ``host`` may not begin now. Empty if it may.
 
-    Without ``host``: what was left in this run.
+    Without ``host``: what was left of the newest plan, or of that for ``group``.
     """
     if not host:
-        return next((h[LEFT] for h in map(hostvars.get, hostvars) if h and h.get(LEFT)), {})
-    hours = HostVariables(hostvars, host).get("aether_window")
-    plan, step = plan_of(hostvars, host, play)
-    if is_open(hostvars, host) or not needs_window(step, plan["change"]):
+        run = RunState.of_newest_plan(hostvars, group)
+        return dict(run.steps_left) if run else {}
+    variables = HostVariables(hostvars, host)
+    plan = RunState(hostvars, host).plan
+    step = plan.step_of(host, int(play))
+    if step is None or is_open(variables) or not needs_window(step, plan.change):
         return {}
-    nodes = dict.fromkeys(s["node"] for s in plan["steps"] if s["number"] >= step["number"])
-    since = plan["since"] if plan["change"] == "restart" else ""
-    return {"members": step["running"], "since": since, "msg": TEXT % (hours, ", ".join(nodes))}
+    nodes = dict.fromkeys(later.node for later in plan.steps if later.number >= step.number)
+    return {
+        "members": list(step.running),
+        "since": plan.since if plan.change == "restart" else "",
+        "msg": TEXT % (variables["aether_window"], ", ".join(nodes)),
+    }
 
 
 def planned(
     hostvars: Any,
     which: Any = 1,
     steps: Any = None,
-    variable: str = "aether__plan",
+    variable: str = PLAN,
     anew: bool | None = None,
 ) -> list[str]:
     """``hostvars | default({}) | planned`` -> the hosts with a step in the newest plan, in order.
@@ -91,28 +84,26 @@ def planned(
     ``steps``: kinds such as ``to_add``. Only release 0.1.0 had these, and ``variable``.
     ``anew``: empty, too, unless the plan says the same about forming anew.
     """
-    plan = _newest(hostvars, variable)
-    if plan is None or anew not in (None, plan.get("anew", False)):
+    run = RunState.of_newest_plan(hostvars, variable=variable)
+    if run is None or anew not in (None, run.plan.anew):
         return []
+    plan = run.plan
     if steps:
-        nodes = [n for kind in ([steps] if isinstance(steps, str) else steps) for n in plan[kind]]
-        host_of = {step["node"]: step["host"] for step in plan["steps"]}
-        return list(dict.fromkeys(host_of[node] for node in nodes))
+        kinds = [steps] if isinstance(steps, str) else steps
+        host_of = {step.node: step.host for step in plan.steps}
+        return list(dict.fromkeys(host_of[node] for kind in kinds for node in plan.data[kind]))
     if which == "all":
-        return list(plan["everyone"])
-    # aether_window may have ended the changes.
-    is_over = which != 1 and steps_left(hostvars)
-    return [step["host"] for step in plan["steps"] if step["play"] == which and not is_over]
+        return list(plan.everyone)
+    hosts = [step.host for step in plan.steps if step.play == which]
+    if hosts and which != 1 and run.steps_left:  # aether_window has ended the changes
+        return []
+    return hosts
 
 
 def starts_at_once(hostvars: Any) -> int:
     """See starts_at_once.yml."""
-    plan = _newest(hostvars) or NO_PLAN
-    node = NODES[api_of(plan.get("generation", ""), plan["api"])]
-    actions = {step["action"] for step in plan["steps"]}
-    return len(plan["steps"]) if actions == {"form"} and not node.FORMS_IN_TURN else 1
-
-
-def _newest(hostvars: Any, variable: str = "aether__plan") -> Data | None:
-    results = [hostvars[host].get(variable) or {} for host in hostvars or ()]
-    return max((r["plan"] for r in results if "plan" in r), key=lambda p: p["at"], default=None)
+    run = RunState.of_newest_plan(hostvars)
+    if run is None or NODES[api_of(run.plan.generation, run.plan.api)].FORMS_IN_TURN:
+        return 1
+    actions = {step.action for step in run.plan.steps}
+    return len(run.plan.steps) if actions == {"form"} else 1

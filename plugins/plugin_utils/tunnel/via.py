@@ -9,7 +9,6 @@ Usually only the connections go through it (tunnel/routing.py).
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from ansible.errors import AnsibleActionFail, AnsibleError
@@ -62,10 +61,8 @@ def has_notes_there(action: Any, inventory: Inventory, host: str, arguments: Dat
         return False
 
 
-def lacks_files(name: str, arguments: Data, is_here: Callable[[str], bool]) -> bool:
-    """Whether the task reads a file that the controller does not have. The host may have it."""
+def files_in(arguments: Data) -> list[str]:
+    """List the files that the options name. The controller or the host may have them."""
     paths = [arguments.get(option) for option in FILES]
     paths += [path for option in LISTS for path in as_list(arguments.get(option) or [])]
-    if name == "state_info" or name == "state" and arguments.get("state", "restored") == "restored":
-        paths.append(arguments.get("path"))
-    return not all(is_here(str(path)) for path in paths if path)
+    return [str(path) for path in paths if path]

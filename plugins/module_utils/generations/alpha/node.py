@@ -11,8 +11,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from ...basics.errors import Data
 from ...basics.findings import Finding
+from ...cluster.plan import Step
+from ...cluster.rollback import RollbackStep
 from ...host.config_rules import authority_key, key_file_findings, port_findings, secret_findings
 from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
 from ...host.node import Membership, Setup, tls_files
@@ -84,10 +85,10 @@ class Node:
         """CORE_MAX has no effect, or a bad one."""
         return {name: value for name, value in configured.items() if name != "CORE_MAX"}
 
-    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
-        return list(step["entries"])
+    def peers(self, step: Step) -> Sequence[str]:
+        return list(step.entries)
 
-    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
         return {}
 
     def port_arguments(self, setup: Setup) -> list[str]:
@@ -126,7 +127,7 @@ class Node:
     def check_start(self, start: Facts, wanted: Facts) -> list[Finding]:
         return check_start(start, wanted)
 
-    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+    def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
         return list(steps)
 
 

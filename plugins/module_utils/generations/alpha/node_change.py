@@ -20,6 +20,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import with_defaults
 from ...basics.waiting import FIRST_PAUSE, Polled
+from ...cluster.member_step import MemberStep
 from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
@@ -47,7 +48,6 @@ from .api import v1
 from .changes import check_step
 from .eviction import Eviction
 from .missing_instances import undo_autoscaling
-from .steps import Step
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0
@@ -79,7 +79,8 @@ class NodeChange:
     """
 
     def __init__(self, params: Options, session: Session):
-        given, self.state = params["step"], params["state"]
+        given = MemberStep.from_data(params["step"])
+        self.state = params["state"]
         if session.on_host is None:
             text = "state=%s changes the node's host. Run the task there, without delegate_to."
             raise AetherError("bad_input", text % self.state)
@@ -87,9 +88,8 @@ class NodeChange:
         self.run_on_host, self.began, self.starts = session.on_host, time.monotonic(), 0
         self.had_leader = True  # any member knew one before the change
         self.not_drained = ""  # why a graceful step could not move its slices
-        action = given.get("action") or ACTIONS[self.state]
-        self.step = Step.from_data({**given, "node": self.name, "action": action})
-        self.wanted = {**(given.get("wanted") or {}), "peers": self.step.entries}
+        self.step = replace(given, node=self.name, action=given.action or ACTIONS[self.state])
+        self.wanted = {**given.wanted, "peers": self.step.entries}
         self.service = dict(params["service"])
         if self.step.release:  # the plan decides it, not the inventory
             self.service["release"] = self.wanted["release"] = self.step.release
@@ -212,10 +212,9 @@ class NodeChange:
     def check(self) -> bool:
         """Check the step again, and wait while a refusal may pass. True if the node leads."""
         session, node, step = self.session, self.name, self.step
-        lost = self.params["step"].get("lost")
-        if lost:
+        if step.lost:
             text = "%s failed or is unreachable. No further host is changed."
-            raise AetherError("lost_host", text % ", ".join(lost))
+            raise AetherError("lost_host", text % ", ".join(step.lost))
         if step.action == "form" or session.check_mode and step.number > 1:
             self.had_leader = step.action != "form"
             return False  # in check mode the earlier steps did not happen

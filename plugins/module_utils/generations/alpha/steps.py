@@ -6,37 +6,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from ...cluster import plan as plans
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.placement import wanted_numbers
+from ...cluster.plan import Step
 from ...operations.members.hosts import disk_lists
 from .runbook import runbook
 
 
-@dataclass(frozen=True)
-class Step(plans.Step):
-    """``disk_lists``: the peer list of each member before this step, for an API that shows none.
-
-    ``numbers``: wanted instances and minimum of each slice before the first step.
-
-    Role aether_step adds ``graceful``, with the ``mark`` and the ``timeout`` of a drain,
-    and ``reboot``: a step with one has two tasks, ``before`` and ``after`` it.
-    ``has_jars``: the plan has just found the JARs of all slices on this host.
-    """
-
-    disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
-    numbers: Mapping[str, list[int]] = field(default_factory=dict, hash=False)
-    graceful: Mapping[str, str] = field(default_factory=dict, hash=False)
-    reboot: str = ""
-    has_jars: bool = False
-
-
 def with_peer_lists(
-    steps: Sequence[plans.Step], look: Look, hosts: Sequence[Host], replaced: str
+    steps: Sequence[Step], look: Look, hosts: Sequence[Host], replaced: str
 ) -> Iterator[Step]:
     by_id, lists = {h.id: h for h in hosts}, disk_lists(hosts, replaced)
     for step in steps:
@@ -45,7 +27,7 @@ def with_peer_lists(
             entries = [h.socket for h in listed if h.id != step.node]
         else:
             entries = [h.peer for h in listed]
-        more = {"entries": entries, "disk_lists": dict(lists), "numbers": wanted_numbers(look)}
-        yield Step.from_data({**step.as_data(), **more})
+        numbers = wanted_numbers(look)
+        yield replace(step, entries=tuple(entries), disk_lists=dict(lists), numbers=numbers)
         if lists:
             lists[step.node] = list(step.peers)

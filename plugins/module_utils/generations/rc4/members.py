@@ -10,15 +10,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
-from ...cluster import plan as plans
 from ...cluster.host import Host
 from ...cluster.look import Look
-from ...cluster.plan import Plan, Want
+from ...cluster.plan import Plan, Step, Want
 from ...operations.applications.released import read_documents, rolled_back
 from ...operations.session import Session
 from . import drain
 from .node_change import NodeChange
-from .planner import Step, plan_members
+from .planner import plan_members
 
 
 class Members:
@@ -30,10 +29,10 @@ class Members:
         return plan_members(look, want)
 
     def with_peer_lists(
-        self, steps: Sequence[plans.Step], look: Look, hosts: Sequence[Host], replaced: str
+        self, steps: Sequence[Step], look: Look, hosts: Sequence[Host], replaced: str
     ) -> Iterator[Step]:
         sockets = {host.id: host.socket for host in hosts}
-        for step in (Step.from_data(step.as_data()) for step in steps):
+        for step in steps:
             listed = [
                 (i, sockets[name]) for i, name in zip(step.ids, step.peers) if name in sockets
             ]

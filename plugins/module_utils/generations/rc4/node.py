@@ -12,10 +12,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from ...basics.errors import AetherError, Data
+from ...basics.errors import AetherError
 from ...basics.findings import Finding
+from ...cluster.plan import Step
+from ...cluster.rollback import RollbackStep
 from ...host import startup
 from ...host.config_rules import SHORTEST_SECRET, port_findings, secret_findings
 from ...host.configuration import OWN, Configuration, Tree, configure, values
@@ -139,17 +142,17 @@ class Node:
         kept = {name: value for name, value in configured.items() if name not in SET_BY_UNIT}
         return {NAME: _cluster_name(setup), **kept}
 
-    def peers(self, step: Mapping[str, Any]) -> Sequence[str]:
+    def peers(self, step: Step) -> Sequence[str]:
         """A replacement is admitted by its role. A node in its own peer list announces none."""
-        own = "%s:" % step.get("node_id")
-        is_replacement = step.get("action") in ("join", "restart")
-        return [e for e in step["entries"] if not (is_replacement and e.startswith(own))]
+        own = "%s:" % step.node_id
+        is_replacement = step.action in ("join", "restart")
+        return [e for e in step.entries if not (is_replacement and e.startswith(own))]
 
-    def unit_fields(self, setup: Setup, step: Mapping[str, Any]) -> Mapping[str, str]:
-        addresses = dict(entry.split(":")[:2] for entry in step["entries"])
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
+        addresses = dict(entry.split(":")[:2] for entry in step.entries)
         return {
-            "address": addresses.get(step.get("node_id") or step["node"], ""),
-            "seats": str(step.get("seats") or len(addresses)),
+            "address": addresses.get(step.node_id or step.node, ""),
+            "seats": str(step.seats or len(addresses)),
             "stop_timeout": str(max(setup["stop_timeout"], STOP_TIMEOUT)),
         }
 
@@ -199,21 +202,28 @@ class Node:
         remedy = EXIT_CODES.get(start.get("exit_code") or 0, "Read its journal. " + FRESH)
         return startup.in_order(start, found, startup.ended(start, wanted["node"], CAUSES, remedy))
 
-    def once_more(self, steps: Sequence[Data], used: Iterable[str]) -> list[Data]:
+    def once_more(self, steps: Sequence[RollbackStep], used: Iterable[str]) -> list[RollbackStep]:
         """With fresh ids. All in a peer list must run, so it lacks those that cannot."""
         size = max([size for size in self.SIZES if size <= len(steps)], default=0)
         if not size:
             text = "A cluster needs %d members, and only %d can start."
             raise AetherError("no_way_back", text % (self.SIZES[0], len(steps)))
-        names = [step["node"] for step in steps[:size]]
-        sockets = dict(entry.split(":", 1) for step in steps for entry in step["entries"])
+        names = [step.node for step in steps[:size]]
+        sockets = dict(entry.split(":", 1) for step in steps for entry in step.entries)
         number = fresh_number(used, names)
         ids = [id_of(name, number) for name in names]
         entries = ["%s:%s" % (node_id, sockets[name]) for node_id, name in zip(ids, names)]
-        shared = {"peers": names, "ids": ids, "entries": entries, "count": size}
         return [
-            {**step, **shared, "node_id": i, "identity": {"node_id": i, "peers": entries}}
-            for step, i in zip(steps, ids)
+            replace(
+                step,
+                node_id=node_id,
+                peers=tuple(names),
+                ids=tuple(ids),
+                entries=tuple(entries),
+                count=size,
+                identity={"node_id": node_id, "peers": entries},
+            )
+            for step, node_id in zip(steps, ids)
         ]
 
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from ...basics.causes import explain, in_words
@@ -19,6 +20,7 @@ from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.findings import Finding
 from ...basics.times import utc
 from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
+from ...cluster.member_step import MemberStep
 from ...cluster.model import Replacement
 from ...cluster.placement import only_on
 from ...cluster.refusals import found
@@ -32,7 +34,6 @@ from ...operations.session import Session, common_result
 from ...operations.via_leader import write_through
 from .api import rc4
 from .drain import send_drain
-from .planner import Step
 from .refusals import ANEW, never_ends, refusal
 from .replacement_check import Turn, turn_of
 from .seats import DONE, KEPT_BOTH, ROLLED_BACK, Seats
@@ -57,22 +58,22 @@ class NodeChange:
     """``seats``: of the last look. ``done``: what aether_service has returned."""
 
     def __init__(self, params: Options, session: Session):
-        given, self.state = params["step"], params["state"]
+        self.state = params["state"]
         if session.on_host is None:
             text = "state=%s changes the node's host. Run the task there, without delegate_to."
             raise AetherError("bad_input", text % self.state)
         self.params, self.session, self.name = params, session, params["name"]
         self.run_on_host, self.began = session.on_host, time.monotonic()
-        self.step = Step.from_data({"action": "", **given, "node": self.name})
+        self.step = replace(MemberStep.from_data(params["step"]), node=self.name)
         self.seats, self.waited = Seats(session.last), Waited()
         self.done: Data = {"changed": False, "changed_files": []}
         self.warnings: list[str] = []
 
     def run(self) -> Data:
-        session, step, lost = self.session, self.step, self.params["step"].get("lost")
-        if lost:
+        session, step = self.session, self.step
+        if step.lost:
             text = "%s failed or is unreachable. No further host is changed."
-            raise AetherError("lost_host", text % ", ".join(lost))
+            raise AetherError("lost_host", text % ", ".join(step.lost))
         if self.state == "stopped":
             text = self.stop()
         elif not step.node_id:
@@ -129,7 +130,7 @@ class NodeChange:
         self.done = done
 
     def verify(self) -> None:
-        wanted = {**(self.params["step"].get("wanted") or {}), "peers": self.step.entries}
+        wanted = {**self.step.wanted, "peers": self.step.entries}
         wanted.update({"release": self.step.release} if self.step.release else {})
         start = self.done.get("start")
         if start is None:

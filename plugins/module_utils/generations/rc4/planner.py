@@ -13,13 +13,12 @@ the members as they were at its start: the process that started last tells who t
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from ...cluster import plan as plans
 from ...cluster.full_restart import UNFINISHED
 from ...cluster.look import Look
 from ...cluster.model import LOCKED
-from ...cluster.plan import Plan, Want
+from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import (
     FOREIGN,
     Refused,
@@ -46,19 +45,6 @@ LOST = "What entities and streams hold is lost."
 DOWNTIME = "There is a downtime: every node stops, and with them every slice. " + LOST
 # Verbs that also form a cluster of which no node runs.
 FORMING = ("start", "upgrade", "add", "remove", "full_restart")
-
-
-@dataclass(frozen=True)
-class Step(plans.Step):
-    """``ids``: of the processes in its peer list, in the order of ``peers``.
-
-    ``has_started``: an earlier run has started ``node_id``, so this step only waits for it.
-    ``seats``: how many voters the cluster has, with dead ones.
-    """
-
-    ids: tuple[str, ...] = ()
-    has_started: bool = False
-    seats: int = 0
 
 
 def plan_members(look: Look, want: Want) -> Plan:

@@ -136,7 +136,7 @@ class ScratchCluster:
     def start(self, step: Step, configured: Callable[[str], str] = str) -> Data:
         """How the node is when it has answered or ended. ``configured``: changes aether.toml."""
         node, node_id = self.nodes[step.node], step.node_id or step.node
-        peers = self.session.generation.node.peers(step.as_data())
+        peers = self.session.generation.node.peers(step)
         command = shlex.split(with_identity(shlex.join(node["command"]), node_id, peers))
         files = [
             {**f, "content": configured(f["content"])} if f["path"].endswith(".toml") else f

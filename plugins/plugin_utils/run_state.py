@@ -1,0 +1,274 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What earlier tasks of this run have registered. No other file knows these variables' names.
+
+A result that no task has registered is empty.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from ..module_utils.basics.host_state import HostState
+from ..module_utils.cluster.host import fields_in
+from ..module_utils.cluster.plan import Step
+from .ansible_compat.variables import raw_variables
+
+Result = Mapping[str, Any]
+
+PRIVATE = "aether__"  # the prefix of these variables
+PLAN = "aether__plan"
+NO_PLAN: Result = {
+    "api": "auto",
+    "change": "",
+    "members": [],
+    "notes": [],
+    "retired": None,
+    "steps": [],
+}
+
+
+@dataclass(frozen=True)
+class RegisteredPlan:
+    """The result ``plan`` of aether_plan_info, which documents the fields."""
+
+    data: Result  # all of it, for filters that hand it on
+    change: str = ""
+    api: str = "auto"
+    generation: str = ""
+    at: float = 0.0
+    since: str = ""
+    members: Sequence[str] = ()
+    baseline: Sequence[str] = ()
+    everyone: Sequence[str] = ()
+    notes: Sequence[str] = ()
+    remaining: Sequence[str] = ()
+    anew: bool = False
+    save: bool = False
+    copies_jars: bool = True
+
+    @cached_property
+    def steps(self) -> tuple[Step, ...]:
+        return tuple(Step.from_data(step) for step in self.data["steps"])
+
+    def step_of(self, host: str, play: int = 1) -> Step | None:
+        """Find the host's step in this play. A host has at most one in each."""
+        return next((step for step in self.steps if (step.host, step.play) == (host, play)), None)
+
+
+@dataclass(frozen=True)
+class HeldLock:
+    """The cluster's lock, as the filter lock_verdict has counted it."""
+
+    run: str = ""
+    at: float = 0.0
+    hosts: Mapping[str, str] = field(default_factory=dict)  # the boot of each
+
+    def on(self, host: str) -> dict[str, str]:
+        """Return what aether_service needs to renew the lock on this host."""
+        return {"run": self.run, "boot": self.hosts.get(host, "none")}
+
+
+class HostResults:
+    """The results among the variables of one host, or of a task on it."""
+
+    def __init__(self, variables: Mapping[str, Any]):
+        self._variables = variables
+
+    @classmethod
+    def of(cls, hostvars: Any, host: str) -> HostResults:
+        """Read them without rendering, which is slow. Results have no templates."""
+        return cls(raw_variables(hostvars, host))
+
+    def _result(self, name: str) -> Result:
+        return self._variables.get(name) or {}
+
+    # --- the inventory, the lock and the inspection
+
+    @property
+    def is_inventory_checked(self) -> bool:
+        return "aether__inventory" in self._variables
+
+    @property
+    def lock_answer(self) -> Result:
+        return self._result("aether__lock")
+
+    @property
+    def lock(self) -> HeldLock | None:
+        verdict = self._result("aether__lock_verdict")
+        return HeldLock(**fields_in(HeldLock, verdict)) if verdict else None
+
+    @property
+    def inspection(self) -> Result:
+        """The result of aether_host_info, also of one that has failed."""
+        return self._result("aether__host")
+
+    @cached_property
+    def state(self) -> HostState:
+        """What the inspection has found."""
+        return HostState(**fields_in(HostState, self.inspection))
+
+    @property
+    def later_inspection(self) -> Result:
+        """That after packages were installed."""
+        return self._result("aether__java_now")
+
+    # --- the preflight
+
+    @property
+    def preflight_facts(self) -> Result:
+        return self._result("aether__look")
+
+    @property
+    def any_facts(self) -> Result:
+        return self.inspection or self.preflight_facts
+
+    @property
+    def jar_download(self) -> Result:
+        return self._result("aether__download")
+
+    @property
+    def port_probes(self) -> Sequence[Result]:
+        return self._result("aether__probed").get("probes") or []
+
+    @property
+    def database_check(self) -> Result:
+        return self._result("aether__databases")
+
+    @property
+    def preflight_findings(self) -> Sequence[Result]:
+        return self._result("aether__ready").get("findings") or []
+
+    # --- the plan
+
+    @property
+    def foreign_node(self) -> Result:
+        """The result of aether_adopt_info."""
+        return self._result("aether__running")
+
+    @property
+    def adopted_nodes(self) -> Mapping[str, Result]:
+        """By host, the nodes that aether_adopt_check has accepted."""
+        return self._result("aether__adoption").get("members") or {}
+
+    @property
+    def is_rolling_reboot(self) -> bool:
+        """The play sets this, so only the variables of a task have it."""
+        return bool(self._variables.get("aether__reboots"))
+
+    @property
+    def maintenance(self) -> Result:
+        """What role aether_reboot has to do on the host."""
+        return self._result("aether__maintenance")
+
+    @property
+    def exporter_secrets(self) -> Sequence[Result]:
+        return self._result("aether__exporter_secrets").get("results") or []
+
+    def plan(self, variable: str = PLAN) -> RegisteredPlan | None:
+        data = self._result(variable).get("plan")
+        return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
+
+    # --- the steps, and the end of a change
+
+    @property
+    def steps_left(self) -> Result:
+        """What was left to do when aether_window ended the changes at this host."""
+        return self._result("aether__left")
+
+    @property
+    def application_probes(self) -> Sequence[Mapping[str, int]]:
+        return self._variables.get("aether__probes") or []
+
+    @property
+    def has_keeper_role_run(self) -> bool:
+        result = self._variables.get("aether__kept")
+        return result is not None and not result.get("skipped")
+
+    @property
+    def status(self) -> Result:
+        return self._result("aether__status")
+
+    # --- a full restart
+
+    @property
+    def interrupted_phase(self) -> str:
+        return str(self._result("aether__seen").get("phase") or "")
+
+    @property
+    def restart_journal(self) -> Sequence[Result]:
+        return self._result("aether__noted").get("journal") or []
+
+    @property
+    def rollback_note(self) -> Result:
+        return self._result("aether__former").get("note") or {}
+
+    @property
+    def rollback_failure(self) -> str:
+        return str(self._variables.get("aether__back_failure") or "")
+
+    # --- other plays
+
+    @property
+    def installed_parts(self) -> Result:
+        return self._result("aether__installed")
+
+    @property
+    def support_report(self) -> Result:
+        return self._result("aether__support")
+
+
+class RunState:
+    """The results of one cluster, as its host ``host`` has them.
+
+    A run may change several clusters. Each has its plan and its lock on its own hosts.
+    """
+
+    def __init__(self, hostvars: Any, host: str):
+        self.hostvars = hostvars
+        self.host = host
+        self._by_host: dict[str, HostResults] = {}
+        self.own = self.of(host)
+        self.plan = self.own.plan() or RegisteredPlan(NO_PLAN)
+
+    @classmethod
+    def of_newest_plan(
+        cls, hostvars: Any, group: str = "", variable: str = PLAN
+    ) -> RunState | None:
+        """Find the cluster that was planned last, or that of ``group``. None without a plan."""
+        hosts: Iterable[str] = hostvars or ()
+        if group and hosts:
+            hosts = raw_variables(hostvars, next(iter(hosts)))["groups"].get(group, ())
+        plans = {
+            host: plan for host in hosts if (plan := HostResults.of(hostvars, host).plan(variable))
+        }
+        if not plans:
+            return None
+        run = cls(hostvars, max(plans, key=lambda host: plans[host].at))
+        run.plan = plans[run.host]
+        return run
+
+    def of(self, host: str) -> HostResults:
+        if host not in self._by_host:  # each time, Ansible merges all variables of the host
+            self._by_host[host] = HostResults.of(self.hostvars, host)
+        return self._by_host[host]
+
+    @property
+    def is_planned(self) -> bool:
+        return self.plan.data is not NO_PLAN
+
+    @property
+    def inspections(self) -> dict[str, Result]:
+        """Those of all hosts that the plan has reached."""
+        return {host: self.of(host).inspection for host in self.plan.everyone}
+
+    @property
+    def steps_left(self) -> Result:
+        """What aether_window has left of the plan."""
+        noted = (self.of(step.host).steps_left for step in self.plan.steps)
+        return next(filter(None, noted), {})
