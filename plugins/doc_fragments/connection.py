@@ -94,6 +94,7 @@ notes:
     C(delegate_to). The variable C(aether_group) names the group of the cluster; the default is C(aether_nodes).
   - If the controller gets no connection to the members, the requests go through their hosts by ssh. The variable C(aether_via) names one host for that.
   - The module is sent to another host when the task has C(delegate_to) or C(async). The host then needs httpx.
+  - With C(-vvv), the task shows its requests, without headers, bodies and queries. On another host it returns them as C(request_log).
 requirements:
   - httpx >= 0.27 and < 1 where the task runs
 """

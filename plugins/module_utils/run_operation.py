@@ -17,6 +17,7 @@ from ansible.module_utils.basic import AnsibleModule, env_fallback
 from .api.client import missing_httpx
 from .api.connection import CONNECTION_SPEC, environment_names
 from .api.redaction import to_show
+from .api.request_log import VERBOSITY, showing_requests
 from .basics.brevity import brief, brief_progress
 from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
@@ -33,6 +34,18 @@ def needs_cluster(operation: Any) -> bool:
     Another one gets no session, but the class with which it may open one.
     """
     return bool(getattr(operation, "NEEDS_CLUSTER", True))
+
+
+def option_rules(operation: Any) -> Data:
+    """Return ``required_if`` and its relatives, as Ansible takes them beside the argument spec."""
+    return dict(getattr(operation, "OPTION_RULES", {}))
+
+
+def bad_options(operation: Any, errors: list[str]) -> Data:
+    """Make the result of a task whose options Ansible's validation has refused."""
+    findings = [error.rstrip(".") + "." for error in errors]
+    message = " ".join([*findings, getattr(operation, "USAGE", "")]).strip()
+    return {**failure(AetherError("bad_input", message, findings=findings)), "failed": True}
 
 
 def run_operation(
@@ -58,6 +71,24 @@ def run_operation(
 
 
 class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
+    def __init__(self, operation: Any):
+        spec = dict(operation.ARGUMENT_SPEC)
+        for name, option in CONNECTION_SPEC.items():
+            spec.setdefault(name, dict(option, fallback=(env_fallback, environment_names(name))))
+        self._operation = operation
+        self._is_validating = True
+        super().__init__(argument_spec=spec, supports_check_mode=True, **option_rules(operation))
+        self._is_validating = False
+
+    def fail_json(self, msg: str, **result: Any) -> Any:
+        """Give bad options the same code as on the controller."""
+        refusal = bad_options(self._operation, [msg]) if self._is_validating else {}
+        super().fail_json(**{"msg": msg, **result, **refusal})
+
+    @property
+    def logs_requests(self) -> bool:
+        return bool(self._verbosity >= VERBOSITY)
+
     def add_path_info(self, kwargs: Data) -> Data:
         """A keeper removes a restored state when it has saved it anew, also at this moment."""
         try:
@@ -68,14 +99,15 @@ class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
 
 def run_module(operation: Any) -> None:
     """Run ``operation`` with the module's parameters and end the process."""
-    spec = dict(operation.ARGUMENT_SPEC)
-    for name, option in CONNECTION_SPEC.items():
-        spec.setdefault(name, dict(option, fallback=(env_fallback, environment_names(name))))
-    module = Module(argument_spec=spec, supports_check_mode=True)
+    module = Module(operation)
     if needs_cluster(operation) and missing_httpx():
         module.fail_json(msg=with_code(missing_httpx(), "no_httpx"))
     end_with_reader()
-    result = run_operation(operation, module.params, module.check_mode)
+    request_log: list[str] = []  # a module cannot print, but -vvv shows its result
+    with showing_requests(request_log.append if module.logs_requests else None):
+        result = run_operation(operation, module.params, module.check_mode)
+    if request_log:
+        result["request_log"] = request_log
     (module.fail_json if result.pop("failed", False) else module.exit_json)(**result)
 
 

@@ -10,6 +10,7 @@ module: aether_blueprint
 short_description: Scale a slice, or apply or delete a blueprint, and wait until that is done
 version_added: 0.1.0
 description:
+  - Takes exactly one of O(artifact), O(id), O(src) and O(content).
   - Checks coordinates, counts and minimums by the product's rules before anything is sent, and lists everything that is wrong at once.
   - Reads first, and sends nothing without a difference. A refusal lists all reasons at once, each with the option that overrides it.
   - Waits until every member in sync shows exactly the wanted active instances and none in another state.
@@ -21,13 +22,13 @@ options:
     description: The slice to scale to O(instances), as GROUP:ARTIFACT:VERSION. Its blueprint does not change, and sets its own number when it is applied again.
     type: str
   instances:
-    description: The number of instances of O(artifact). Each needs its own node on duty.
+    description: The number of instances of O(artifact), and required with it. Each needs its own node on duty.
     type: int
   id:
     description: The id of a blueprint, as GROUP:ARTIFACT:VERSION, for O(slices) or with O(state=absent). V(GROUP:ARTIFACT) deletes any version.
     type: str
   slices:
-    description: All slices of the blueprint.
+    description: All slices of the blueprint O(id). Required with O(id), unless O(state=absent).
     type: list
     elements: dict
     suboptions:
@@ -126,7 +127,12 @@ EXAMPLES = r"""
       - artifact: org.example:reports:1.0.0
     rollback_on_failure: true
 
-- name: Scale one slice
+- name: Scale a slice up
+  pragmatica.aether.aether_blueprint:
+    artifact: org.example:reports:1.0.0
+    instances: 3
+
+- name: Scale a slice down
   pragmatica.aether.aether_blueprint:
     artifact: org.example:invoices:1.0.0
     instances: 2

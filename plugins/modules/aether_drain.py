@@ -105,6 +105,10 @@ EXAMPLES = r"""
     name: n3
     make_room: true
 
+- name: Check that the cluster survives losing n3, before aether_node stops it
+  pragmatica.aether.aether_quorum_check:
+    without: [n3]
+
 - name: Put n3 back on duty
   pragmatica.aether.aether_drain:
     name: n3

@@ -20,10 +20,11 @@ options:
   name:
     description: The id of the node. On 1.0.0-rc4 its name in the inventory, without the number of its process.
     type: str
+    required: true
   state:
     description:
-      - V(restarted), V(started) and V(stopped) change the node on the host of the task.
-      - V(present) waits until the node is a member in sync. A decommissioned node is put back on duty.
+      - V(restarted), V(started) and V(stopped) change the node on the host of the task. They need C(become).
+      - V(present) waits until the node is a member in sync. B(It can write to the cluster), to put a decommissioned node back on duty.
       - V(absent) waits until no member sees the node. At least one member must answer.
       - V(connected) waits until the node is connected to as many members as O(earlier) names, while a cluster forms.
     type: str
@@ -87,6 +88,28 @@ EXAMPLES = r"""
 - name: Wait until n4 is a member in sync
   pragmatica.aether.aether_node:
     name: n4
+
+# These three run on the node's own host. For several members, give the play "serial: 1".
+- name: Restart n2 if the cluster survives that, and wait until it is in sync
+  pragmatica.aether.aether_node:
+    name: n2
+    state: restarted
+  become: true
+  when: inventory_hostname == 'n2'
+
+- name: Stop n3 after aether_drain has moved its slices
+  pragmatica.aether.aether_node:
+    name: n3
+    state: stopped
+  become: true
+  when: inventory_hostname == 'n3'
+
+- name: Start n3 again, and wait until it is in sync
+  pragmatica.aether.aether_node:
+    name: n3
+    state: started
+  become: true
+  when: inventory_hostname == 'n3'
 
 - name: Wait until n4 is gone from every view
   pragmatica.aether.aether_node:

@@ -13,6 +13,7 @@ description:
   - Asks every member at the same time, and judges each by its own answers.
   - The majority is computed from all answers. A member counts if it is healthy, that is ready, has a quorum by its own peer list, is in sync, and follows the
     leader.
+  - The check only reads, except with O(settle_timeout).
   - Every finding has its own code and sentence in RV(ignore:quorum.reasons).
   - On Aether 1.0.0-rc4 the majority is that of the members with a seat, dead ones included, and a process without a seat does not count.
     RV(restart) is empty there.
@@ -47,7 +48,9 @@ options:
   settle_timeout:
     description:
       - When the requirement is met, wait so many seconds until every slice has all its instances. The task does not fail if one is missing.
-      - If the product does not start a missing instance any more, its blueprint is applied again.
+      - B(With this option the task can write to the cluster), except in check mode. If the product does not start a missing instance any more,
+        its blueprint is applied again. The task then reports a change, and lists the writes in RV(actions).
+      - If an instance is still missing, the task tests whether writes hang. It deletes the threshold C(aether.none), which does not exist.
     type: float
     default: 0.0
     version_added: 0.4.0
@@ -70,6 +73,11 @@ EXAMPLES = r"""
     require: complete
     timeout: 60
     stable_for: 3
+
+- name: Wait for the slices after a node was added or removed, and start missing instances
+  pragmatica.aether.aether_quorum_check:
+    require: complete
+    settle_timeout: 60
 """
 
 RETURN = r"""
@@ -141,9 +149,9 @@ actions:
   elements: dict
   sample:
     - method: POST
-      path: /api/node/activate/n2
+      path: /api/blueprint
       node: n1
-      why: n2 is decommissioned, and must be on duty
+      why: org.example:cart:1.0.0 had 2 of 3 instances.
       sent: true
 waited:
   description: How long the task waited in C(seconds), and how often it asked (C(polls)).

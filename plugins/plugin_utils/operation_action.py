@@ -15,7 +15,7 @@ from __future__ import annotations
 import importlib
 import os
 import traceback
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import closing
 from functools import partial
 from typing import Any
@@ -29,9 +29,10 @@ from ansible.utils.display import Display
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
 from ..module_utils.api.redaction import HIDDEN, replaced
+from ..module_utils.api.request_log import VERBOSITY, showing_requests
 from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.run_operation import needs_cluster, run_operation
+from ..module_utils.run_operation import bad_options, needs_cluster, option_rules, run_operation
 from .ansible_compat.connections import environment_of, runs_on_host, variables_to_connect
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
@@ -188,15 +189,14 @@ class OperationAction(ActionBase):
         if needs_cluster(operation) and missing_httpx():
             raise AnsibleActionFail(with_code(missing_httpx(), "no_httpx"))
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
-        checked = ArgumentSpecValidator(spec).validate(arguments)
+        checked = ArgumentSpecValidator(spec, **option_rules(operation)).validate(arguments)
         options = checked.validated_parameters
         # The value of a header is often an ordinary word or number, which names have, too.
         headers = map(str, (options.get("check_headers") or {}).values())
         words = {value for value in headers if len(value) < SHORTEST_SECRET}
         secrets = secrets_in(checked) - words
         if checked.error_messages:
-            text = scrubbed("; ".join(checked.error_messages), secrets)
-            raise AnsibleActionFail(with_code(text, "bad_input"))
+            return dict(scrubbed(bad_options(operation, checked.error_messages), secrets))
         for option in getattr(operation, "FILE_OPTIONS", ()):  # it may be relative to the play
             if options.get(option) and not os.path.exists(options[option]):
                 options[option] = self._find_needle("files", options[option])
@@ -214,21 +214,28 @@ class OperationAction(ActionBase):
                 return {"unreachable": True, "msg": text % str(error).strip()}
 
         try:
-            outcome = run_operation(
-                operation,
-                options,
-                check_mode=self._task.check_mode,
-                progress=self._progress,
-                on_host=on_host,
-                from_host=partial(fetch_file, RemoteHost(self, task_vars)),
-                folder=C.DEFAULT_LOCAL_TMP,
-                disks=self.disks,
-            )
+            with showing_requests(self._request_printer(secrets)):
+                outcome = run_operation(
+                    operation,
+                    options,
+                    check_mode=self._task.check_mode,
+                    progress=self._progress,
+                    on_host=on_host,
+                    from_host=partial(fetch_file, RemoteHost(self, task_vars)),
+                    folder=C.DEFAULT_LOCAL_TMP,
+                    disks=self.disks,
+                )
         except Exception as error:  # a bug: its text may have secrets, so Ansible does not get it
             text = "%s: unexpected %s: %s" % (self._task.action, type(error).__name__, error)
             outcome = {"failed": True, "msg": with_code(text, "unexpected")}
             outcome["exception"] = traceback.format_exc()
         return dict(scrubbed(outcome, secrets))
+
+    def _request_printer(self, secrets: set[str]) -> Callable[[str], None] | None:
+        """Return what prints a line of the request log, if the user has asked for one."""
+        if Display().verbosity < VERBOSITY or self._task.no_log:
+            return None
+        return lambda line: Display().vvv(scrubbed(line, secrets))
 
     def _progress(self, line: str) -> None:
         """Print one line on stderr, because some callbacks print JSON on stdout."""

@@ -116,6 +116,8 @@ def play(path, cluster, where):
     text = text.replace("~/.m2/repository", str(where)).replace("min_healthy_time: 30", "min_healthy_time: 1")
     tasks = []
     for number, task in enumerate(yaml.safe_load(text)):
+        if path.stem == "aether_node" and task.get("become"):
+            continue  # it needs systemd: tests/faults/test_node_examples.py
         task.setdefault("run_once", "pragmatica.aether.aether_host_info" not in task)
         name, register = task["name"], task.get("register", "example%d" % number)
 

@@ -30,6 +30,7 @@ PUBLIC_IMPORTS = (
 )
 # What the base classes of plugins have for their subclasses.
 INHERITED = {"_connection", "_display", "_execute_module", "_find_needle", "_task", "_templar"}
+INHERITED |= {"_verbosity"}  # of AnsibleModule
 OF_PYTHON = {"_asdict", "_exit", "_fields", "_replace"}
 WITHOUT_UNDERSCORE = {"raw_get", "exec_command", "dump_attrs", "get_variable_manager", "get_vars"}
 

@@ -203,11 +203,6 @@ def test_all_that_is_wrong_with_the_input_at_once_and_nobody_is_asked():
 
     error = refused(Nobody(), id="shop", slices=[{"artifact": "x", "instances": 0, "min_available": None}])
     assert error.kind == "bad_input" and len(error.data["findings"]) == 3
-    for options in (
-        {"artifact": CART}, {"instances": 3}, {"artifact": CART, "instances": 1, "content": ""}, {"src": "a", "content": "b"},
-        {"slices": []}, {"id": ID}, {"id": ID, "content": toml()}, {"artifact": CART, "instances": 1, "state": "absent"},
-    ):
-        assert "Give 'artifact' and 'instances' to scale one slice" in refused(Nobody(), **options).message
 
 
 def test_refusals_read_the_same_in_check_mode_and_touch_nothing(three):

@@ -300,7 +300,7 @@ def test_bad_names_and_a_place_that_cannot_be_written(lab, tmp_path):
     cluster = lab(cart=(2, 1))
     assert (
         "n9" in refused(cluster, "n9").message
-        and "must be one of the members" in refused(cluster, None).message
+        and "'name' is empty" in refused(cluster, None).message
     )
     (tmp_path / "file").write_text("", encoding="utf-8")
     error = refused(cluster, "n1", intent_path=str(tmp_path / "file"))

@@ -35,6 +35,7 @@ from ..basics.errors import AetherError, Data
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
+from .request_log import Request, log_request
 from .routing import Way, current_way
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner
@@ -302,7 +303,10 @@ class Client:
             except (httpx.TransportError, TimeoutError) as error:
                 is_late = isinstance(error, TimeoutError) or deadline.left() <= 0
                 seconds = time.monotonic() - begun
-                raise self._trouble(endpoint, path, error, is_late, seconds) from None
+                unanswered = self._trouble(endpoint, path, error, is_late, seconds)
+                self._log(endpoint, method, path, unanswered.trouble.kind, begun)
+                raise unanswered from None
+        self._log(endpoint, method, path, str(response.status_code), begun)
         if data is None:
             text = "%s answers %s with more than %d bytes. The answer is refused."
             raise EndpointTrouble("not_aether", text % (url, path, most))
@@ -313,6 +317,12 @@ class Client:
             text = self._cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
         text = text[:LONGEST_SENTENCE]
         return Answer(response.status_code, document, text, data, certificate)
+
+    def _log(self, endpoint: Endpoint, method: str, path: str, outcome: str, begun: float) -> None:
+        """Log a request without its query, which may have an application's token."""
+        shown_path = self._cleaner.text(path.partition("?")[0])
+        request = Request(endpoint.name or endpoint.url, method, shown_path, outcome)
+        log_request(request, time.monotonic() - begun)
 
     def _connection(self, url: str) -> Any:
         """httpx searches all connections of a client for each request, so each URL has its own."""

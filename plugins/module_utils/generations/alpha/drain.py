@@ -61,9 +61,6 @@ def run(params: Options, session: Session) -> Data:
     state, name, dialect = params["state"], params["name"], session.dialect
     if state == "settled":
         name = ""
-    elif not name or session.members and name not in session.members:
-        text = "Option 'name' must be one of the members (%s), not %s."
-        raise AetherError("bad_input", text % (", ".join(session.members), name))
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
         raise AetherError("cannot", CANNOT % (dialect.NAME, name))
     intents = intents_of(session, params["intent_path"], params["intents"])

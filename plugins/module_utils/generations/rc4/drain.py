@@ -15,9 +15,8 @@ from ...cluster.look import Look
 from ...cluster.model import DRAINING
 from ...cluster.placement import only_host_of
 from ...cluster.refusals import found
-from ...operations.members.quorum_check import refuse_strangers
 from ...operations.session import Session, common_result
-from ...operations.via_leader import bad_input, refused, write_through
+from ...operations.via_leader import refused, write_through
 from .api import rc4
 from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, Seats
@@ -27,13 +26,10 @@ FOR_GOOD = "A drain cannot be undone: site.yml starts %s again, under a fresh id
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``bad_input``, ``refused``, ``write_failed``, ``not_drained``."""
+    """Raises AetherError: ``refused``, ``write_failed``, ``not_drained``."""
     name = params["name"] or ""
     if params["state"] == "settled":
         return _result(session, None, name, "There is no interrupted drain.")
-    if not name:
-        raise bad_input(["Option 'name' is required unless state=settled."])
-    refuse_strangers(session, name)
     session.sought = name
     wrong = _without_meaning(params)
     if wrong:

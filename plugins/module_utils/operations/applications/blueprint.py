@@ -82,7 +82,19 @@ ARGUMENT_SPEC = {
     **options(allow_swap=False, allow_unplaceable=False, allow_starting=False),
     **options(timeout=60.0, stable_for=1.0, cli="aether-cli"),
 }
-WHOLE = ({"src"}, {"content"}, {"id", "slices"})  # options that name a blueprint
+OPTION_RULES = {
+    "mutually_exclusive": [("artifact", "id", "src", "content")],
+    "required_together": [("artifact", "instances")],
+    "required_by": {"slices": "id"},
+    "required_if": [
+        ("state", "present", ("artifact", "slices", "src", "content"), True),
+        ("state", "absent", ("id", "src", "content"), True),
+    ],
+}
+USAGE = (
+    "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
+    " or 'id' and 'slices'; or the 'id' of a blueprint with state: absent."
+)
 LAGGING = 5.0  # seconds that a member may need to show a change, before it counts as out of sync
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 RESTORE_TRIES = 3
@@ -120,13 +132,6 @@ def read_options(params: Options, session: Session) -> tuple[Blueprint | None, l
     """(the blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
     names = ("artifact", "instances", "id", "slices", "src", "content")
     given = {name for name in names if params[name] is not None}
-    other = {"id"} if params["state"] == "absent" else {"artifact", "instances"}
-    if given not in (other, *WHOLE):
-        text = (
-            "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
-            " or 'id' and 'slices'; or the 'id' of a blueprint with state: absent."
-        )
-        raise bad_input([text])
     blueprint, remarks = None, list[str]()
     if "artifact" in given:
         found = coordinate_findings(params["artifact"], "artifact")

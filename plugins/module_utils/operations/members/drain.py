@@ -10,6 +10,7 @@ from ...basics.errors import Data, Options
 from ...basics.options import options
 from ...cluster.drain_plan import ALLOWABLE
 from ..session import Session
+from .quorum_check import refuse_empty_name, refuse_strangers
 
 ARGUMENT_SPEC = {
     "allow": {"type": "list", "elements": "str", "choices": list(ALLOWABLE), "default": []},
@@ -18,7 +19,11 @@ ARGUMENT_SPEC = {
     **options("path", intent_path=str),
     **options("dict", intents=[]),
 }
+OPTION_RULES = {"required_if": [("state", "drained", ["name"]), ("state", "active", ["name"])]}
 
 
 def run(params: Options, session: Session) -> Data:
+    if params["state"] != "settled":
+        refuse_empty_name(params["name"])
+        refuse_strangers(session, params["name"])
     return session.generation.members.drain(params, session)

@@ -10,7 +10,7 @@ It may be a member in sync, connected to others, or gone.
 from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
-from ...basics.options import options
+from ...basics.options import options, required
 from ..history import with_history
 from ..session import Session, common_result
 from .arrival import (
@@ -22,7 +22,7 @@ from .arrival import (
     wait_for_sync,
     wait_until_gone,
 )
-from .quorum_check import refuse_strangers
+from .quorum_check import refuse_empty_name, refuse_strangers
 from .traffic import with_traffic
 from .trial import after_trial
 
@@ -30,7 +30,8 @@ STATES = ("present", "absent", "connected", "started", "restarted", "stopped")
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
     "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
-    **options(name=str, state=STATES, timeout=float, check_path=str, attempts=8),
+    **required(name="str"),
+    **options(state=STATES, timeout=float, check_path=str, attempts=8),
     **options(step={}, service={}, artifacts={}, trial_seconds=0.0),
 }
 
@@ -43,7 +44,8 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``not_present``, ``out_of_sync``, ``still_present``, ``not_connected``,
     ``refused``, ``bad_start``, ``worse``, ``not_changed``, ``not_serving``.
     """
-    node, state = params["name"] or "", params["state"]
+    node, state = params["name"], params["state"]
+    refuse_empty_name(node)
     refuse_strangers(session, node, *params["earlier"])
     session.sought = node
     if state not in TIMEOUTS:

@@ -137,6 +137,12 @@ def oldest_if_writes_hang(session: Session) -> list[str]:
     return []
 
 
+def refuse_empty_name(name: str) -> None:
+    """Raise AetherError (``bad_input``) for an empty text, which Ansible's validation accepts."""
+    if not name:
+        raise AetherError("bad_input", "Option 'name' is empty. Give the id of a member.")
+
+
 def refuse_strangers(session: Session, *nodes: str) -> None:
     """Raise AetherError (``bad_input``) if an option of the task names a node that is no member."""
     strangers = [node for node in nodes if node not in session.members]
