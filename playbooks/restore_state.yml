@@ -52,7 +52,7 @@
 
     - name: Show the outcome
       ansible.builtin.debug:
-        msg: "{{ [aether__restored.msg] + aether__restored.table }}"
+        msg: "{{ aether__restored.msg.splitlines() + [''] + aether__restored.table }}"
       run_once: true
 
     - name: Return the cluster's lock

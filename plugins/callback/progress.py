@@ -27,6 +27,7 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 import sys
 import time
 from collections.abc import Mapping
+from textwrap import indent
 from typing import Any, TextIO
 
 import yaml
@@ -121,7 +122,7 @@ class CallbackModule(Default):
         if isinstance(text, Mapping):
             text = yaml.safe_dump(plain(text), sort_keys=False, allow_unicode=True).splitlines()
         for line in text if isinstance(text, (list, tuple)) else [text]:
-            self._screen.display(fitted("  %s" % line), color=color, screen_only=True)
+            self._screen.display(fitted(indent(str(line), "  ")), color=color, screen_only=True)
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         super().v2_playbook_on_play_start(play)

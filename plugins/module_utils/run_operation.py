@@ -18,7 +18,7 @@ from .api.client import missing_httpx
 from .api.connection import CONNECTION_SPEC, environment_names
 from .api.redaction import to_show
 from .api.request_log import VERBOSITY, showing_requests
-from .basics.brevity import brief, brief_progress
+from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
 from .operations.ending import end_with_reader
@@ -59,7 +59,7 @@ def run_operation(
 
     ``more``: for the session.
     """
-    show = brief_progress(progress and (lambda line: progress(to_show(line))))
+    show = BriefProgress(lambda line: progress(to_show(line))) if progress else None
     try:
         if not needs_cluster(operation):
             return dict(operation.run(params, Session))

@@ -143,9 +143,9 @@ def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
 
 
 def test_a_terminal_gets_whole_words_and_a_line_for_each_reason():
-    line = "      5 s  n1 does not answer on its management-port. [down] n2 hangs. [hanging]"
+    line = "        5. n1 does not answer on its management-port. [down] n2 hangs. [hanging]"
     assert fitted(line, 48).splitlines() == [
-        "      5 s  n1 does not answer on its",
+        "        5. n1 does not answer on its",
         "           management-port. [down]",
         "           n2 hangs. [hanging]",
     ]

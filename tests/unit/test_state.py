@@ -313,6 +313,9 @@ def test_what_was_saved_is_back_after_a_full_restart(full, tmp_path):
     assert full.get("n1", "/api/blueprints") == {} and not any(a["sent"] for a in planned["actions"])
     back = restore(full, tmp_path / "s", since=1.0)
     assert back["changed"] and back["downtime_seconds"] > 1 and "Every slice is active" in back["msg"]
+    listed = [line for line in back["msg"].splitlines() if line.startswith("- ")]
+    assert listed[0].startswith("- blueprints: ") and "- JARs: 1" in listed
+    assert max(map(len, listed)) < 100 and "blueprints: 2, slices: 2" in back["table"][1]
     assert run(state_info, full, path=str(tmp_path / "s"))["equal"]
     assert {s["artifact"]: s["targetInstances"] for s in full.get("n3", "/api/slices")["slices"]} == {CART: 3, GREETER: 1}
     assert full.get("n2", "/api/thresholds") == {"cpu.usage": {"warning": 0.6, "critical": 0.8}} and full.get("n3", "/api/logging/levels") == {"org.example": "DEBUG"}

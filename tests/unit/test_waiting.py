@@ -79,12 +79,18 @@ def test_a_first_look_that_is_slow_does_not_count_against_what_is_stable():
 def test_progress_does_not_follow_each_flicker():
     said, words = [], itertools.cycle(["9 run", "11 run"])
     wait(Clock(), lambda: (False, next(words)), 21, progress=said.append)
-    assert 6 <= len(said) <= 10
+    assert said == ["9 run", "11 run"]
 
 
-def test_progress_says_every_change_and_something_every_five_seconds():
-    lines, said = [], []
-    waited(lambda t: False, 21, progress=lines.append)
-    assert len(lines) >= 4
-    wait(Clock(), lambda: (False, "same"), 21, progress=said.append)
-    assert 4 <= len(said) <= 6 and all("same" in s for s in said)
+def test_progress_reminds_of_a_long_wait_with_its_duration():
+    said = []
+    wait(Clock(), lambda: (False, "same"), 45, progress=said.append)
+    assert said in (["same", "same (30 s)"], ["same", "same (31 s)"])
+
+
+def test_progress_is_shorter_than_the_sentence_for_an_error():
+    said = []
+    sentence = "org.example:cart:1.0.0 is on n1:host:8090 in the view of n1, n2.example, n3."
+    result = wait(Clock(), lambda: (False, sentence), 1, progress=said.append)
+    assert said == ["cart:1.0.0 is on n1:host:8090."]
+    assert result.last == sentence

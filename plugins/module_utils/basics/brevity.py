@@ -9,11 +9,14 @@ Data that plays use stays whole.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any, Callable
 
 LONGEST = 1000  # characters of a sentence
 MOST = 6000  # characters of a message; twice as many of a list of sentences
+GROUP_OF_ARTIFACT = re.compile(r"(?<![\w.:-])[a-z][\w.-]*:(?=[A-Za-z][\w.-]*:\d+\.\d)")
+SEVERAL_VIEWS = re.compile(r" in the view of [\w.-]+(, [\w.-]*\w)+")
 
 
 def cut(text: str, most: int = LONGEST) -> str:
@@ -39,5 +42,19 @@ def brief(result: Mapping[str, Any]) -> dict[str, Any]:
     return short
 
 
-def brief_progress(show: Callable[[str], None] | None) -> Callable[[str], None] | None:
-    return show and (lambda line: show(cut(line)))
+def at_a_glance(sentence: str) -> str:
+    """Leaves out what only an error needs: groups of artifacts, and lists of members that agree."""
+    return SEVERAL_VIEWS.sub("", GROUP_OF_ARTIFACT.sub("", cut(sentence)))
+
+
+class BriefProgress:
+    """Shows lines of progress, cut short. Skips empty ones, and one that repeats the last."""
+
+    def __init__(self, show: Callable[[str], None]):
+        self._show = show
+        self._last = ""
+
+    def __call__(self, line: str) -> None:
+        if line and line != self._last:
+            self._show(cut(line))
+            self._last = line

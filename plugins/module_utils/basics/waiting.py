@@ -13,11 +13,14 @@ import time
 from dataclasses import dataclass
 from typing import Callable
 
+from .brevity import at_a_glance
+
 FIRST_PAUSE = 0.2
 LONGEST_PAUSE = 1.0
 SOON = 0.5  # the longest pause where the end must be noticed within a second
 GROWTH = 1.4
-SAY_EVERY = 5.0
+SAY_EVERY = 30.0
+LONG_WAIT = 5.0  # from then on, a line of progress says how long the wait has lasted
 
 
 Polled = tuple[bool, str]  # whether a condition is met, and a sentence about now
@@ -64,7 +67,7 @@ def wait_until(
 
     ``poll`` returns (met, sentence about now). It is called at least once. The time for
     ``stable_for`` comes on top of ``timeout``: a condition met just in time may still prove itself.
-    ``progress`` gets what is not met yet: one line per change and at least one in five seconds.
+    ``progress`` gets what is not met yet: one line per change and a reminder after ``SAY_EVERY``.
     No line comes again earlier: what is asked may go back and forth.
     """
     start, pause, waited = time.monotonic(), min(FIRST_PAUSE, longest_pause), Waited()
@@ -83,10 +86,11 @@ def wait_until(
         if left <= 0:
             waited.met = met
             return waited
-        is_new = waited.last not in said_at or now - said_at[waited.last] >= SAY_EVERY
-        if progress and not met and waited.last and is_new:
-            progress("%3.0f s  %s" % (waited.seconds, waited.last))
-            said_at[waited.last] = now
+        if progress and not met and waited.last:
+            line = at_a_glance(waited.last)
+            if line not in said_at or now - said_at[line] >= SAY_EVERY:
+                progress(line if waited.seconds < LONG_WAIT else f"{line} ({waited.seconds:.0f} s)")
+                said_at[line] = now
         # What must hold for a while is looked at again when that while is over, not a pause later.
         time.sleep(min(pause, max(0.01, left), stable_for or pause))
         pause = min(longest_pause, pause * GROWTH)

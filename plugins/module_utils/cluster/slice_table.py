@@ -8,12 +8,13 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from string import ascii_uppercase
 from textwrap import wrap
 
 from .look import NO_VIEW, Look
 from .model import ACTIVE
 from .report import WIDTH, columns
+
+HEAD = ("SLICE", "ACTIVE", "WANTED", "MINIMUM")
 
 
 def imbalance(look: Look) -> tuple[dict[str, int], list[str]]:
@@ -37,7 +38,7 @@ def slice_table(look: Look) -> list[str]:
     nodes = [*dict.fromkeys([*look.ids, *strangers])]
     groups = Counter(artifact.partition(":")[0] for artifact in sorted(seen.hosts))
     group = max(groups, key=groups.__getitem__) if len(seen.hosts) > 1 else ""
-    rows = [["SLICE", "ACTIVE", "WANTED", "MINIMUM", *nodes]]
+    rows = [[*HEAD, *nodes]]
     for artifact, placed in sorted(seen.hosts.items()):
         active, wanted = seen.active(artifact), seen.targets.get(artifact, "-")
         is_well = wanted in ("-", len(active)) and len(active) == len(placed)
@@ -50,18 +51,25 @@ def slice_table(look: Look) -> list[str]:
     loads = {node: "%d%s" % (n, " !" if node in heavy else "") for node, n in counts.items()}
     total = str(sum(counts.values()))
     rows.append(["instances", total, "", "", *(loads.get(node, "off duty") for node in nodes)])
-    return [*_narrow(rows, nodes), *(["The group is %s." % group] if group else [])]
+    lines = columns(rows)
+    if max(map(len, lines)) > WIDTH:
+        lines = _with_nodes_below(rows, nodes)
+    return [*lines, *(["The group is %s." % group] if group else [])]
 
 
-def _narrow(rows: list[list[str]], nodes: Sequence[str]) -> list[str]:
-    """In a table that is too wide, nodes get a number and states a letter, explained below."""
-    if max(map(len, columns(rows))) <= WIDTH:
-        return columns(rows)
-    first = len(rows[0]) - len(nodes)
-    numbers = {node: str(number) for number, node in enumerate(nodes, 1)}
-    words = sorted({cell for row in rows[1:] for cell in row[first:] if len(cell) > len("99 !")})
-    letters = dict(zip(words, ascii_uppercase))
-    head = [*rows[0][:first], *numbers.values()]
-    body = [[*row[:first], *(letters.get(cell, cell) for cell in row[first:])] for row in rows[1:]]
-    legend = ", ".join("%s=%s" % (sign, name) for name, sign in {**numbers, **letters}.items())
-    return [*columns([head, *body]), *wrap(legend, WIDTH, break_on_hyphens=False)]
+def _with_nodes_below(rows: list[list[str]], nodes: Sequence[str]) -> list[str]:
+    """Names the nodes below each row, where there is no room for a column each."""
+    head, *counts = columns([row[: len(HEAD)] for row in rows])
+    lines = [head]
+    for line, row in zip(counts, rows[1:]):
+        places = [
+            node if cell == "x" else f"{node} ({cell})"
+            for node, cell in zip(nodes, row[len(HEAD) :])
+            if cell != "-"
+        ]
+        text = "every member" if places == list(nodes) else ", ".join(places)
+        lines.append(line)
+        lines += wrap(
+            text, WIDTH, initial_indent="  on ", subsequent_indent="     ", break_on_hyphens=False
+        )
+    return lines

@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Callable, NamedTuple
 
+from ..cluster.report import short
 from .state import Kept, State, Thresholds, dormant, is_same, is_version_of
 
 SALT = os.urandom(16)
@@ -44,6 +46,17 @@ KINDS: dict[str, tuple[str, Callable[[Any], str]]] = {
     "blueprint": ("blueprint", slices_of),
     "count": ("instances of", str),
 }
+OVERVIEW_TITLES = {
+    "blueprint": "blueprints",
+    "no_blueprint": "removed blueprints",
+    "count": "instances",
+    "artifact": "JARs",
+    "threshold": "thresholds",
+    "level": "logging levels",
+    "override": "configuration overrides",
+}
+MOST_NAMES = 10  # in a line of the overview; the result "restored" has them all
+DEPLOYMENT_NOTE = re.compile(r"aether-(blueprint|former)\.[0-9a-f]{16}")
 
 
 class Step(NamedTuple):
@@ -114,6 +127,27 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
             found.add(kind, name, was, there, name in there and not is_default)
     _blueprints(found, saved, now, left_out)
     return found
+
+
+def overview(steps: Collection[Step]) -> list[str]:
+    """Lists what these steps restore, in one line for each kind."""
+    lines = []
+    for kind, title in OVERVIEW_TITLES.items():
+        names = dict.fromkeys(_short_name(step) for step in steps if step.kind == kind)
+        if names:
+            is_counted = kind == "artifact" or len(names) > MOST_NAMES
+            lines.append(f"- {title}: {len(names) if is_counted else ', '.join(names)}")
+    return lines
+
+
+def _short_name(step: Step) -> str:
+    if step.kind == "count":
+        return f"{short(step.name)} {step.value}"
+    if step.kind == "override" and DEPLOYMENT_NOTE.fullmatch(step.name):
+        return "the collection's notes on deployments"
+    if step.kind == "threshold" and step.value is None:
+        return f"{step.name} (removed)"
+    return step.name
 
 
 def absent(saved: State, now: State) -> list[str]:

@@ -159,8 +159,8 @@ def digest(state: State) -> str:
     return hashlib.sha256(json.dumps(data, sort_keys=True).encode()).hexdigest()
 
 
-def summary(state: State) -> str:
-    """The sizes of the parts of the state."""
+def summary(state: State, parts: tuple[str, ...] = ()) -> str:
+    """The sizes of these parts of the state, by default of all."""
     sizes = {
         "blueprints": len(state.blueprints),
         "slices": "hidden" if state.counts is None else len(state.counts),
@@ -169,4 +169,4 @@ def summary(state: State) -> str:
         "configuration overrides": len(state.overrides),
         "artifacts": len(state.artifacts),
     }
-    return ", ".join("%s: %s" % size for size in sizes.items())
+    return ", ".join(f"{part}: {sizes[part]}" for part in parts or sizes)

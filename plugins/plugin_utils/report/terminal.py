@@ -13,7 +13,7 @@ import textwrap
 # Read at the import: the process of a task has no terminal.
 COLUMNS = os.get_terminal_size(1).columns if os.isatty(1) else 0
 NARROWEST = 40
-MARGIN = re.compile(r" *(- |\d+\. |\d+ s  )?")  # of a list, a plan or a wait
+MARGIN = re.compile(r" *(- |\d+\. )?")  # of a list or a plan
 AFTER_CODE = re.compile(r"(?<=[.?)] )(\[[a-z_]+\]) ")
 # Commands are copied, and rows of tables have their own layout.
 WHOLE = re.compile(r"^(ansible-playbook |\w+ -e )|\S  +\S")

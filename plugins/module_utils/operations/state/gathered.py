@@ -40,6 +40,7 @@ from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
+SHOWN_PARTS = ("blueprints", "slices", "thresholds")  # the lines below the table have the others
 # The codes of what a saved state may lack if the user allows it.
 ALLOWABLE = ("blueprint", "counts", "override", "artifact", "orphan", "dormant", "nothing")
 
@@ -284,9 +285,9 @@ class Gathered:
             return node, "-", "cannot be read" if member.answers else "does not answer", ""
         quorum = "yes" if member.has_quorum else "no"
         if node in self.agreed.members:
-            return node, quorum, "agreed", "see below"
+            return node, quorum, "agreed", summary(state, SHOWN_PARTS)
         word = "another" if state.anything(self.defaults) else "nothing"
-        return node, quorum, word, summary(state)
+        return node, quorum, word, summary(state, SHOWN_PARTS)
 
 
 def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:

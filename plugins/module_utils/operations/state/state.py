@@ -12,7 +12,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -32,7 +32,7 @@ from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
-from ...saving.difference import Difference, Step, absent, slices_of
+from ...saving.difference import Difference, Step, absent, overview, slices_of
 from ...saving.state import summary
 from ..applications.configured import has_backup
 from ..applications.follow import TryAgain, with_retries
@@ -178,7 +178,7 @@ class Restore:
         self.of_nodes = sorted(lost_overrides(found.state, session.dialect))
         self.saved = replace(found, left_out=(*lost, *self.of_nodes))
         self.replaces = not params["keep_newer"]
-        self.done: list[str] = []
+        self.done: dict[str, Step] = {}  # by its reason
         self.applied: set[str] = set()  # slices
         self.lacking: list[str] = []  # what the slices lack beyond their minimums
         self.downtime: float | None = None
@@ -194,9 +194,9 @@ class Restore:
         self.wait_for_backup()
         steps, path = self.plan(), self.saved.path
         self.put_back(steps)
-        done = "; ".join(self.done)
         if self.session.check_mode:
-            return "Would be restored: %s." % done if steps else "Nothing differs from %s." % path
+            head = "Would be restored:" if steps else f"Nothing differs from {path}."
+            return "\n".join([head, *overview(self.done.values())])
         left = self.compare(self.session.last)
         # The product may carry out a blueprint once more, after the numbers (docs/product.md 6).
         if {step.kind for step in left.steps(self.replaces)} == {"count"} and self.applied:
@@ -208,26 +208,39 @@ class Restore:
             text = "Everything was sent, but the cluster still differs from %s: %s."
             text = text % (path, "; ".join(differs))
             raise AetherError("differs", text, difference=differs)
-        text = "Nothing differs from what was saved in %s." % path
-        if done:
-            text = "Restored from %s: %s." % (path, done)
-        short = " Warning: each slice has its minimum, but %s. status shows what is left."
-        text += short % "; ".join(self.lacking) if self.lacking else " Every slice is active."
+        return "\n".join([*self._outcome(), *self._left_over(left)])
+
+    def _outcome(self) -> Iterator[str]:
+        """Says what was restored, and how the slices are."""
+        if self.done:
+            yield f"Restored from {self.saved.path}:"
+            yield from overview(self.done.values())
+        else:
+            yield f"Nothing differs from what was saved in {self.saved.path}."
+        if self.lacking:
+            lacks = "; ".join(self.lacking)
+            yield f"Warning: each slice has its minimum, but {lacks}. status shows what is left."
+        else:
+            yield "Every slice is active."
         if self.downtime:
             end = "the restore ended" if self.lacking else "every slice was active"
-            down = " The cluster was down for %s s, from the first stop until %s."
-            text += down % (self.downtime, end)
+            yield f"The cluster was down for {self.downtime} s, from the first stop until {end}."
+
+    def _left_over(self, left: Difference) -> Iterator[str]:
+        """Says what is not as it was at the save."""
         if left.newer:
-            text += " The cluster also has newer state: %s." % "; ".join(s.why for s in left.newer)
+            yield "The cluster also has newer state:"
+            yield from (f"- {step.why}" for step in left.newer)
         # The first release also named notes of the product, which it writes again by itself.
         lost = [name for name in self.saved.left_out if not name.startswith(OWN_NOTE)]
         lost = [name for name in lost if name not in self.of_nodes]
         if lost:
-            text += " Not restored, because it was not saved: %s." % ", ".join(lost)
+            yield f"Not restored, because it was not saved: {', '.join(lost)}."
         if self.of_nodes:
-            own = " Not restored, because it is for one node: %s. Put it into its aether_config."
-            text += own % ", ".join(self.of_nodes)
-        return text
+            yield (
+                f"Not restored, because it is for one node: {', '.join(self.of_nodes)}."
+                " Put it into its aether_config."
+            )
 
     def put_back(self, steps: Sequence[Step]) -> None:
         """Send the steps and wait. A blueprint whose slice loses a race is applied again.
@@ -289,7 +302,7 @@ class Restore:
             text,
             waited=self.waited,
             path=self.saved.path,
-            restored=self.done,
+            restored=list(self.done),
             saved={"summary": summary(self.saved.state), "at": self.saved.version.at},
             downtime_seconds=self.downtime,
         )
@@ -363,8 +376,7 @@ class Restore:
                 return  # a slice that the cluster adds has its number already
         why = "as it was saved; %s" % step.why
         write_through(self.session, self._request(step), why, took_effect)
-        if step.why not in self.done:
-            self.done.append(step.why)
+        self.done[step.why] = step
         if step.kind == "blueprint":
             self.applied |= step.value.own
             if any(map(self._calls_others, step.value.own)):
