@@ -4,7 +4,7 @@
 
 """A pytest plugin: with AETHER_RETRY=1, a failed test with the mark ``retry(reason)`` runs again.
 
-A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED_CLASSES``.
+A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED``.
 ``pytest --collect-only -q -m retry`` lists the marked tests.
 """
 
@@ -22,10 +22,14 @@ import pytest
 TESTS = str(Path(__file__).resolve().parents[1])
 ACCELERATED = "an accelerated simulated cluster can miss its moment on a busy machine"
 ON_HOSTS = "sandbox hosts share the processors, and their nodes have short timeouts"
-TIMED_CLASSES = {
+REAL_CLOCK = "it waits or measures by the real clock, which runs on while the machine is busy"
+TIMED = {
     "simnode.testing.SimCluster": ACCELERATED,
     "simrc4.testing.Cluster": ACCELERATED,
     "hosts.Pool": ON_HOSTS,
+    "simnode.testing.free_ports": "it listens on real ports, and waits for answers there",
+    "time.monotonic": REAL_CLOCK,
+    "time.sleep": REAL_CLOCK,
 }
 
 
@@ -44,7 +48,9 @@ def is_test_code(value: object) -> bool:
 
 @functools.cache
 def used_by(definition) -> list:
-    """The functions and classes of the test suite that a function or a class names."""
+    """The functions and classes that a function or a class names: ours, and built-in ones."""
+    if inspect.isbuiltin(definition):
+        return []
     if inspect.isclass(definition):
         used = [*definition.__bases__, *vars(definition).values()]
     else:
@@ -53,11 +59,11 @@ def used_by(definition) -> list:
         used = [function.__globals__.get(name) for name in names]
         modules = list(filter(inspect.ismodule, used))
         used += [vars(module).get(name) for module in modules for name in names]
-    return list(filter(is_test_code, used))
+    return [value for value in used if is_test_code(value) or inspect.isbuiltin(value)]
 
 
 def reason_to_retry(item: pytest.Function) -> str | None:
-    """Follows what a test uses until it meets a class that depends on timing."""
+    """Follows what a test uses and returns the first reason of ``TIMED`` that applies."""
     fixtures = item._fixtureinfo.name2fixturedefs.values()
     functions = [item.function, *(each.func for overrides in fixtures for each in overrides)]
     pending = [getattr(function, "__func__", function) for function in functions]
@@ -65,12 +71,11 @@ def reason_to_retry(item: pytest.Function) -> str | None:
     seen = set()
     while pending:
         definition = pending.pop()
-        if reason := TIMED_CLASSES.get(f"{definition.__module__}.{definition.__name__}"):
-            return reason
         if definition not in seen:
             seen.add(definition)
             pending.extend(used_by(definition))
-    return None
+    names = {f"{definition.__module__}.{definition.__name__}" for definition in seen}
+    return next((reason for name, reason in TIMED.items() if name in names), None)
 
 
 def pytest_configure(config: pytest.Config) -> None:

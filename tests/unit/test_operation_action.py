@@ -22,6 +22,7 @@ from unittest import mock
 import pytest
 import yaml
 from ansible.errors import AnsibleActionFail
+from ansible.module_utils.common.parameters import PASS_VARS
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
@@ -63,9 +64,13 @@ def nothing_in_the_environment(monkeypatch):
         monkeypatch.delenv(name, raising=False)
 
 
+# Before ansible-core 2.21, every result has the module's arguments.
+WITH_INVOCATION = {"_ansible_inject_invocation": True} if "inject_invocation" in PASS_VARS else {}
+
+
 def module(name, /, check_mode=False, environ=None, stub=None, **options):
     """(exit code, answer) of a module that runs as a program of its own, its options as JSON; ``stub``: a folder that its imports come from first."""
-    given = json.dumps({"ANSIBLE_MODULE_ARGS": dict(options, _ansible_check_mode=check_mode, _ansible_inject_invocation=True)})
+    given = json.dumps({"ANSIBLE_MODULE_ARGS": dict(options, _ansible_check_mode=check_mode, **WITH_INVOCATION)})
     path = [str(stub)] if stub else []
     done = subprocess.run(
         [sys.executable, "-m", PLUGINS + "modules." + name], input=given, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
@@ -83,7 +88,7 @@ def as_shown(answer):
 def shipped(name, /, environ=None, **options):
     """The same as ``module``, without a program of its own."""
     with mock.patch.dict(os.environ, environ or {}):
-        code, answer = call(name, _ansible_inject_invocation=True, **options)
+        code, answer = call(name, **WITH_INVOCATION, **options)
     return code, as_shown(answer)
 
 
@@ -210,7 +215,7 @@ def test_a_module_takes_its_connection_from_the_environment_and_an_option_goes_b
     _code, answer = module("aether_quorum_check", environ=ENVIRONMENT)
     taken = answer["invocation"]["module_args"]
     for name, (_text, value) in FROM_THE_ENVIRONMENT.items():
-        assert taken[name] == (HIDDEN if CONNECTION_SPEC[name].get("no_log") else value), name
+        assert taken[name] in ([HIDDEN, "VALUE_SPECIFIED_IN_NO_LOG_PARAMETER"] if CONNECTION_SPEC[name].get("no_log") else [value]), name
     assert answer["failure"]["codes"] == ["down", "lost_majority"] and "127.0.0.1:1" in answer["msg"]
     _code, answer = shipped("aether_quorum_check", environ=ENVIRONMENT, endpoints=["n1=http://127.0.0.1:3"], members=["n1"])
     assert [m["endpoint"] for m in answer["cluster"]["members"]] == ["http://127.0.0.1:3"]

@@ -286,5 +286,5 @@ def test_security_overrides_are_named_because_the_product_forgets_them():
 
 def test_a_table_without_room_for_the_members_names_them_below_each_slice(monkeypatch):
     monkeypatch.setattr(slice_table, "WIDTH", 44)
-    table = slice_table.slice_table(deployed(cart=(2, 1), checkout=(3, 1)))
+    table = slice_table.slice_table(deployed(cart=(2, 1), shop=(3, 1)))
     assert table[2:7:2] == ["  on n1, n2", "  on every member", "  on n1 (2), n2 (2), n3 (1)"]
