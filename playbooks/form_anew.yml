@@ -193,7 +193,7 @@
 
         - name: Show the outcome
           ansible.builtin.debug:
-            msg: "{{ aether__served.msg }}"
+            msg: "{{ aether__served.msg.splitlines() }}"
           run_once: true
           when: aether__unserved | length == 0
 

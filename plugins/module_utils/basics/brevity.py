@@ -15,7 +15,7 @@ from typing import Any, Callable
 
 LONGEST = 1000  # characters of a sentence
 MOST = 6000  # characters of a message; twice as many of a list of sentences
-GROUP_OF_ARTIFACT = re.compile(r"(?<![\w.:-])[a-z][\w.-]*:(?=[A-Za-z][\w.-]*:\d+\.\d)")
+GROUP_OF_ARTIFACT = re.compile(r"(?<![\w.:/-])[a-z][\w.-]*:(?=[A-Za-z][\w.-]*:\d+\.\d)")
 SEVERAL_VIEWS = re.compile(r" in the view of [\w.-]+(, [\w.-]*\w)+")
 
 
@@ -44,7 +44,7 @@ def brief(result: Mapping[str, Any]) -> dict[str, Any]:
 
 def at_a_glance(sentence: str) -> str:
     """Leaves out what only an error needs: groups of artifacts, and lists of members that agree."""
-    return SEVERAL_VIEWS.sub("", GROUP_OF_ARTIFACT.sub("", cut(sentence)))
+    return SEVERAL_VIEWS.sub("", GROUP_OF_ARTIFACT.sub("", sentence))
 
 
 class BriefProgress:

@@ -24,4 +24,4 @@
 
     - name: Show the outcome
       ansible.builtin.debug:
-        msg: "{{ aether__on_hosts.host }}: {{ aether__restored.msg }}"
+        msg: "{{ (aether__on_hosts.host ~ ': ' ~ aether__restored.msg).splitlines() }}"
