@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
 
@@ -219,7 +220,7 @@ def test_three_hosts_that_share_a_value_are_one_mistake(same):
         ("new/release.json", "has no folder"),
         ("link.json", "has no folder"),
         ("file/release.json", "is no folder"),
-        ("/dev/null", "is no ordinary file"),
+        ("pipe", "is no ordinary file"),
         ("x" * 300, "too long"),
         ("out/release.json", ""),
         ("file", ""),
@@ -230,6 +231,7 @@ def test_a_file_that_the_play_could_not_write(tmp_path, monkeypatch, play, path,
     monkeypatch.chdir(tmp_path)
     (tmp_path / "out").mkdir()
     (tmp_path / "file").touch()
+    os.mkfifo(tmp_path / "pipe")
     (tmp_path / "link.json").symlink_to("gone/release.json")
     inventory = inventory_of({"aether_release_file": path, "aether_capacity_file": path})
     found = list(wrong_files(inventory, [play], {}.get))
