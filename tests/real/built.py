@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import copy
 import re
 import shutil
 import subprocess
@@ -13,6 +14,8 @@ import tomllib
 import zipfile
 from dataclasses import dataclass, replace
 from pathlib import Path
+
+from client import Ask
 
 BLUEPRINT = "META-INF/blueprint.toml"
 MARKET = Path(__file__).with_name("market")
@@ -23,14 +26,18 @@ CANNOT_START = "Factory.class"  # the class that makes the instances of a slice
 class Application:
     """``file``: its blueprint, or the JAR of that. ``folders``: of its slices and libraries.
 
-    ``route``: a path that answers a plain GET; empty if it has none. ``post``: the path and the
-    JSON body of a request that makes its slices call each other, if that is another one.
+    ``route``: a path that answers a plain GET; empty if it has none. ``asks``: what clients send
+    instead, best a request for each slice.
     """
 
     file: Path
     folders: tuple[Path, ...]
     route: str
-    post: tuple[str, ...] = ()
+    asks: tuple[Ask, ...] = ()
+
+    @property
+    def requests(self) -> tuple[Ask, ...]:
+        return self.asks or (Ask(self.route),)
 
     @property
     def blueprint(self) -> dict:
@@ -74,7 +81,8 @@ class Application:
                     if entry.endswith("MANIFEST.MF"):
                         data = data.replace(b"\r\n ", b"")  # long lines are folded
                     if not (is_broken and entry.endswith(CANNOT_START)):
-                        new.writestr(entry, renewed(data))
+                        # With the old date, the same version is the same file each time.
+                        new.writestr(copy.copy(old.getinfo(entry)), renewed(data))
 
         for artifact in self.slices:
             _group, name, version = renewed(artifact.encode()).decode().split(":")

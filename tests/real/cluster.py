@@ -11,6 +11,7 @@ import json
 import re
 import time
 import zipfile
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable, Dict, Iterable, List, Mapping, Optional, Sequence
@@ -82,6 +83,9 @@ class Settings:
     report: Callable[[dict], None]
     application: Optional[Application] = None
     config: Optional[dict] = None  # the variables in play_options that the application needs
+    linger: float = 60  # seconds for which the client goes on after a play
+    minutes: float = 30  # of random plays
+    seed: int = 1
 
 
 class Cluster:
@@ -94,6 +98,8 @@ class Cluster:
         self.lab, self.slice, self.settings, self.database = lab, slice_, settings, database
         self.members: Dict[str, str] = {}
         self.has_state = False
+        self.deployed: Optional[Application] = None  # the version that serving.py has deployed
+        self.turns: Counter = Counter()  # for scenarios that do something else each time
         self.blueprint = lab.folder / "blueprint.toml"
         self.blueprint.write_text(BLUEPRINT % slice_.artifact, encoding="utf-8")
 
@@ -117,6 +123,7 @@ class Cluster:
     def wipe(self) -> None:
         self.lab.empty()
         self.members, self.has_state = {}, False
+        self.deployed = None
 
     def play_first(self, name: str, members: Mapping[str, str], *arguments: str) -> None:
         result = self.play(name, members, *arguments)
@@ -125,10 +132,10 @@ class Cluster:
             message = "%s, which had to come first, failed: %s"
             raise ScenarioFailed(message % (name, judge.reason(result.output)))
 
-    def play(self, name: str, members: Mapping[str, str], *arguments: str) -> Result:
+    def play(self, name: str, members: Mapping[str, str], *arguments: str, others: Sequence[str] = ()) -> Result:
         node_ids = {host: node for node, host in members.items()}
         options = [*self.settings.play_options, *arguments]
-        result = self.lab.play(name, list(node_ids), *options, ok=None, ids=node_ids, **SMALL)
+        result = self.lab.play(name, list(node_ids), *options, ok=None, ids=node_ids, others=others, **SMALL)
         self.settings.folder.mkdir(parents=True, exist_ok=True)
         last = self.settings.folder / ("last-%s.txt" % Path(name).name)
         last.write_text(result.output, encoding="utf-8")
@@ -204,6 +211,8 @@ class Cluster:
                 management = self.addresses(running, self.lab.port)
                 writes = watching.enter_context(Writes(management, self.settings.write_every))
             result = self.play(play, inventory or after, *arguments)
+            if requests:
+                time.sleep(self.settings.linger)
         faults = self.faults(after)
         # Instances beyond the minimum may stay away, if the play says so.
         warned = [fault for fault in faults if " instances (" in fault and WARNING in result.output]
@@ -293,16 +302,20 @@ class Cluster:
         on_disk = self.lab.pool.exec(host, "test", "-e", path, check=False).returncode == 0
         return on_disk or failure(address, "GET", self.slice.repository_path) is None
 
-    def keep(self, what: str, output: str, *seen: object) -> None:
-        """Write files to find a cause in; they replace those of the same name."""
+    def folder_for(self, what: str) -> Path:
         folder = self.settings.folder / re.sub(r"\W+", "-", what).strip("-")
         folder.mkdir(parents=True, exist_ok=True)
+        return folder
+
+    def keep(self, what: str, output: str, *seen: object) -> None:
+        """Write files to find a cause in; they replace those of the same name."""
+        folder = self.folder_for(what)
         (folder / "play.txt").write_text(output, encoding="utf-8")
         text = "".join("%s\n" % (s if isinstance(s, str) else json.dumps(s)) for s in seen)
         (folder / "seen.txt").write_text(text, encoding="utf-8")
         for host in filter(self.lab.pool.powered, self.lab.hosts):
             journal = self.lab.pool.exec(
-                host, "journalctl", "--unit=aether", "--unit=aether-keeper", "--output=cat", check=False
+                host, "journalctl", "--unit=aether", "--unit=aether-keeper", "--output=short", check=False
             )
             (folder / ("journal-%s.txt" % host)).write_text(journal.stdout, encoding="utf-8")
 

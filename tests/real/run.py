@@ -14,8 +14,9 @@ import sys
 import tempfile
 import time
 import tomllib
+import traceback
 from pathlib import Path
-from typing import List
+from typing import Iterator, List
 
 ROOT = Path(__file__).resolve().parents[2]
 for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node", ".dev/collections"):
@@ -25,6 +26,7 @@ import large  # noqa: E402
 import rc4  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
 from built import Application  # noqa: E402
+from client import Ask  # noqa: E402
 from cluster import Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
@@ -38,8 +40,22 @@ OF_RC4 = (
 )
 
 
+def read_requests(path: str) -> tuple[Ask, ...]:
+    try:
+        entries = tomllib.loads(Path(path).read_text(encoding="utf-8"))["request"]
+        return tuple(Ask(**entry) for entry in entries)
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        raise argparse.ArgumentTypeError(f"{path} must be TOML with [[request]] tables of path, body and expect ({error})") from error
+
+
+def repeated(word: str) -> List[str]:
+    """Turn NAME:3 into three times NAME."""
+    name, _, times = word.partition(":")
+    return [name] * int(times) if times.isdecimal() and int(times) else [word]
+
+
 def parse(arguments: List[str]) -> argparse.Namespace:
-    listed = "\n".join("  %-21s %s" % (name, run.__doc__) for name, run in SCENARIOS.items())
+    listed = "\n".join("  %-26s %s" % (name, run.__doc__) for name, run in SCENARIOS.items())
     parser = argparse.ArgumentParser(
         prog="bin/test real",
         description=__doc__,
@@ -47,7 +63,8 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     add = parser.add_argument
-    add("scenarios", nargs="*", metavar="SCENARIO", help="by default all")
+    add("scenarios", nargs="*", metavar="SCENARIO", help="by default all; NAME:3 runs one three times in a row")
+    add("--in-order", action="store_true", help="run the scenarios in the order in which they are given")
     add("--jar", type=Path, metavar="PATH", help="a real aether-node.jar")
     add("--slice", type=Path, metavar="PATH", help="the JAR of a slice that the node can run")
     add(
@@ -81,6 +98,17 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         metavar=("PATH", "JSON"),
         help="what clients POST to it in the scenarios 'graceful-...'; by default they GET its route",
     )
+    add(
+        "--application-requests",
+        type=read_requests,
+        default=(),
+        metavar="PATH",
+        help="TOML with a [[request]] for each of its slices, which clients send in turn: path, body"
+        " (makes it a POST) and expect (a part of the right answer; else any 2xx is right)",
+    )
+    add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
+    add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
+    add("--seed", type=int, default=Settings.seed, help="of random-plays; default %(default)s")
     add("--config", type=Path, metavar="PATH", help="TOML with sections that it needs, such as topics")
     add("--runs", type=int, default=1, help="how many times to run the scenarios")
     add(
@@ -100,7 +128,8 @@ def parse(arguments: List[str]) -> argparse.Namespace:
     )
     add("--table", type=Path, default=ROOT / "docs" / "real.md", help="default docs/real.md")
     add("--pool", default="real", help="name of the sandbox hosts' pool; default %(default)s")
-    options = parser.parse_args(arguments)
+    options = parser.parse_intermixed_args(arguments)
+    options.scenarios = [name for word in options.scenarios for name in repeated(word)]
     unknown = [name for name in options.scenarios if name not in SCENARIOS]
     if unknown:
         parser.error("unknown scenario %s; see bin/test real --help" % ", ".join(unknown))
@@ -117,6 +146,8 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         options.scenarios = options.scenarios or rc4.SCENARIOS
         if options.write_every or not set(options.scenarios) <= set(rc4.SCENARIOS):
             parser.error("this JAR has no --write-every, and only the scenarios %s" % ", ".join(rc4.SCENARIOS))
+    if not (options.in_order and options.scenarios):
+        options.scenarios = sorted(options.scenarios or SCENARIOS, key=list(SCENARIOS).index)
     return options
 
 
@@ -125,12 +156,13 @@ def application_of(options: argparse.Namespace) -> Application | None:
         return None
     file = options.application.resolve()
     folders = tuple(folder.resolve() for folder in options.application_jars or [file.parent])
-    return Application(file, folders, options.application_route, tuple(options.application_post))
+    post = (Ask(*options.application_post),) if options.application_post else ()
+    return Application(file, folders, options.application_route, options.application_requests + post)
 
 
-def main(arguments: List[str]) -> int:
-    options = parse(arguments)
-    chosen = [name for name in SCENARIOS if name in options.scenarios or not options.scenarios]
+@contextlib.contextmanager
+def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
+    """Provide empty hosts, and the database if there is a schema."""
     results = Results(FOLDER / "results.jsonl", options.table)
     writes = ["a write every %g s" % options.write_every] if options.write_every else []
     with_database = ["with a database"] if options.schema else []
@@ -146,10 +178,9 @@ def main(arguments: List[str]) -> int:
         print("    " + ", ".join("%s: %s" % pair for pair in known.items()), flush=True)
 
     play_options = [word for variable in options.variables for word in ("-e", variable)]
-    failed = 0
     with contextlib.ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        is_large = any(SCENARIOS[name] in large.SCENARIOS for name in chosen)
+        is_large = any(SCENARIOS[name] in large.SCENARIOS for name in options.scenarios)
         hosts = ids(max(large.SIZES) if is_large else 7)
         lab = stack.enter_context(Lab(options.pool, hosts, folder))
         lab.jar = options.jar.resolve()
@@ -160,20 +191,35 @@ def main(arguments: List[str]) -> int:
         config.update(database.section if database else {})
         if config:
             play_options += ["-e", json.dumps({"aether_config": config})]
-        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), {"aether_config": config})
+        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), {"aether_config": config}, options.linger, options.minutes, options.seed)
         kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
-        cluster = kind(lab, Slice.read(options.slice, options.route), settings, database)
-        for run in range(1, options.runs + 1):
-            for name in chosen:
-                print("\n=== run %d of %d: %s" % (run, options.runs, name), flush=True)
-                try:
-                    SCENARIOS[name](cluster)
-                except AssertionError as failure:
-                    failed += 1
-                    if not isinstance(failure, TargetMissed):
-                        cluster.members = {}
-                    print("    FAILED: %s" % failure, flush=True)
-    count = options.runs * len(chosen)
+        yield kind(lab, Slice.read(options.slice, options.route), settings, database)
+
+
+def succeeds(name: str, cluster: Cluster) -> bool:
+    """Run a scenario. After a failure that may have damaged the cluster, the next one forms a new one."""
+    try:
+        SCENARIOS[name](cluster)
+    except (AssertionError, OSError) as failure:
+        if isinstance(failure, OSError):
+            traceback.print_exc()
+        if not isinstance(failure, TargetMissed):
+            cluster.members = {}
+        print(f"    FAILED: {failure}", flush=True)
+        return False
+    return True
+
+
+def main(arguments: List[str]) -> int:
+    options = parse(arguments)
+    names = options.scenarios * options.runs
+    count = len(names)
+    failed = 0
+    with hosts_for(options) as cluster:
+        for number, name in enumerate(names, start=1):
+            print(f"\n=== {time.strftime('%T')} {number} of {count}: {name}", flush=True)
+            if not succeeds(name, cluster):
+                failed += 1
     print("\n%d of %d scenarios succeeded; see %s" % (count - failed, count, options.table))
     return 1 if failed else 0
 

@@ -20,12 +20,14 @@ import graceful
 import judge
 import large
 import several_slices
+import unloading
 from adopt import adopt
 from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
 from habits import habits, keeps
 from jump_host import behind_a_jump_host
+from random_plays import random_plays
 from release import release
 from upgrade import upgrade
 
@@ -336,6 +338,8 @@ SCENARIOS = {
         *applications.SCENARIOS,
         *several_slices.SCENARIOS,
         *graceful.SCENARIOS,
+        *unloading.SCENARIOS,
+        random_plays,
         *large.SCENARIOS,
     )
 }

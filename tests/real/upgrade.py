@@ -73,6 +73,8 @@ def build(jar: Path, path: Path, main: str = "") -> Path:
     classes = path.parent / "classes"
     with zipfile.ZipFile(jar) as old, zipfile.ZipFile(path, "w") as new:
         for entry in old.infolist():
+            if entry.filename == "build.txt":
+                continue
             data = old.read(entry)
             if main and entry.filename == MANIFEST:
                 data = data.replace(b"org.pragmatica.aether.Main", main.encode())

@@ -18,6 +18,7 @@ from pathlib import Path
 
 CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
 KEEPER_PORT = 9186
+SERVER_HEADER = "X-Server"  # tells a client the address of the member that got its request
 FIRST_CHECKS = 1.5  # seconds; until its first check, a server counts as up
 
 
@@ -40,6 +41,7 @@ def has_keeper(member: str) -> bool:
 def haproxy(members: Sequence[str]) -> Iterator[str]:
     """Yields its HOST:PORT. Without keepers it checks what the nodes offer themselves."""
     text = re.sub(r"    server .*\n", "", CONFIG.read_text(encoding="utf-8"))
+    text += f"    http-after-response set-header {SERVER_HEADER} %si\n"
     text += "".join("    server s%d %s\n" % entry for entry in enumerate(members))
     if not any(map(has_keeper, members)):
         text = text.replace("/ready", "/health/ready").replace(str(KEEPER_PORT), "8080")

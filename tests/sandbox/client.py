@@ -12,13 +12,15 @@ from __future__ import annotations
 import http.client
 import itertools
 import json
+import random
 import threading
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from dataclasses import dataclass
 
-from balancer import haproxy
+from balancer import SERVER_HEADER, haproxy
 
 WRITE_TIMEOUT = (
     1.0  # seconds that one member gets; it answers within milliseconds when it can write at all
@@ -28,20 +30,62 @@ REQUESTS_PER_SECOND = 10
 THRESHOLD = {"metric": "real.writes", "warning": 0.5, "critical": 0.9}
 
 
-def failure(
+@dataclass(frozen=True)
+class Answer:
+    """What a request got. Without an answer, ``status`` is 0 and ``text`` the kind of error."""
+
+    status: int
+    text: str
+    server: str = ""
+
+    @property
+    def is_success(self) -> bool:
+        return 200 <= self.status < 300
+
+    def __str__(self) -> str:
+        return f"{self.status} {self.text[:250]}" if self.status else self.text
+
+
+def send(
     member: str, method: str, path: str, body: str = "", timeout: float = REQUEST_TIMEOUT
-) -> str | None:
-    """Ask HOST:PORT over a new connection. None for 2xx, else the answer or the kind of error."""
+) -> Answer:
+    """Ask HOST:PORT once, over a new connection."""
     connection = http.client.HTTPConnection(member, timeout=timeout)
     try:
         connection.request(method, path, body or None, {"Content-Type": "application/json"})
-        answer = connection.getresponse()
-        text = answer.read().decode(errors="replace")
-        return None if 200 <= answer.status < 300 else "%d %s" % (answer.status, text[:250])
+        response = connection.getresponse()
+        text = response.read().decode(errors="replace")
+        return Answer(response.status, text, response.getheader(SERVER_HEADER, ""))
     except (OSError, http.client.HTTPException) as error:
-        return type(error).__name__
+        return Answer(0, type(error).__name__)
     finally:
         connection.close()
+
+
+def failure(
+    member: str, method: str, path: str, body: str = "", timeout: float = REQUEST_TIMEOUT
+) -> str | None:
+    """Ask HOST:PORT. Return None for 2xx, else the answer or the kind of error."""
+    answer = send(member, method, path, body, timeout)
+    return None if answer.is_success else str(answer)
+
+
+@dataclass(frozen=True)
+class Ask:
+    """A request to a slice: a POST if it has a body, else a GET.
+
+    The right answer contains ``expect``, whatever its status. Without that, any 2xx is right.
+    """
+
+    path: str
+    body: str = ""
+    expect: str = ""
+
+    def send(self, member: str) -> Answer:
+        return send(member, "POST" if self.body else "GET", self.path, self.body)
+
+    def accepts(self, answer: Answer) -> bool:
+        return self.expect in answer.text if self.expect else answer.is_success
 
 
 class Repeated:
@@ -98,20 +142,29 @@ class Writes(Repeated):
 
 
 class Requests(Repeated):
-    """Requests at a fixed rate through HAProxy, without retries. With a ``body`` they are POSTs.
+    """Requests at a fixed rate through HAProxy, without retries.
 
+    It sends one request, given by ``path`` and ``body``, or each of ``asks`` equally often.
     ``failures``: (seconds since the start, why) of each that failed.
     """
 
-    def __init__(self, members: Sequence[str], path: str, body: str = ""):
+    def __init__(
+        self, members: Sequence[str], path: str = "", body: str = "", asks: Sequence[Ask] = ()
+    ):
         super().__init__(members, 1 / REQUESTS_PER_SECOND)
-        self.path, self.body, self.sent = path, body, 0
+        self.asks = list(asks) or [Ask(path, body)]
+        self.sent = 0
+        self._round: list[Ask] = []
         self.failures: list[tuple[float, str]] = []
         self._stack = ExitStack()
 
     @property
     def failed(self) -> int:
         return len(self.failures)
+
+    @property
+    def elapsed(self) -> float:
+        return time.monotonic() - self._began
 
     def __enter__(self):
         self._balancer = self._stack.enter_context(haproxy(self.members))
@@ -125,11 +178,15 @@ class Requests(Repeated):
         self._stack.close()
 
     def once(self) -> None:
+        # In a fixed order, the balancer's own turns could keep a route from a member.
+        if not self._round:
+            self._round = random.sample(self.asks, len(self.asks))
         self.sent += 1
-        self._workers.submit(self._request)
+        self._workers.submit(self._request, self._round.pop())
 
-    def _request(self) -> None:
-        began, clock = round(time.monotonic() - self._began, 2), time.strftime("%H:%M:%S")
-        reason = failure(self._balancer, "POST" if self.body else "GET", self.path, self.body)
-        if reason:
-            self.failures.append((began, "%s %s" % (clock, reason)))
+    def _request(self, ask: Ask) -> None:
+        began = round(self.elapsed, 2)
+        clock = time.strftime("%H:%M:%S")
+        answer = ask.send(self._balancer)
+        if not ask.accepts(answer):
+            self.failures.append((began, f"{clock} {answer.server or '-'} {ask.path} {answer}"))

@@ -1,0 +1,170 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Every route stays reachable while instances are unloaded, on five members behind HAProxy.
+
+The application has fewer instances than members. The second application is the slice of --slice.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections import Counter
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+from built import Application
+from cluster import Cluster, ScenarioFailed
+from serving import (
+    MOST_FAILED,
+    Run,
+    attention,
+    counts,
+    deploy_options,
+    extra_vars,
+    measured,
+    serving,
+    unanswered,
+)
+from several_slices import chosen, loaded_slices
+from slice_versions import next_version
+
+MEMBERS = 5
+FEWEST = 2  # instances
+SECOND = "org.example:second:1.0.0"
+LONGEST_GAP = 5  # seconds with failed requests, while another application is unloaded
+REPAIRED_WITHIN = 30  # seconds
+BALANCER_RISES = 3  # seconds until HAProxy uses a member that is ready again
+
+
+def routes_scale(cluster: Cluster) -> None:
+    """two slices in turn go to five instances, then to two; other ones in each run"""
+    what = "`scale_slices`: two slices in turn to 5 instances, then to 2"
+    with serving(cluster, MEMBERS), measured(cluster, what) as run:
+        slices = sorted(cluster.deployed.slices)
+        starts_before = starts(cluster)
+        for _slice in range(2):
+            cluster.turns["scaled"] += 1
+            artifact = slices[cluster.turns["scaled"] % len(slices)]
+            scale(run, artifact, MEMBERS)
+            scale(run, artifact, FEWEST)
+        restarts = starts(cluster) - starts_before
+        run.most_failed = 2 * (MEMBERS - FEWEST) + MOST_FAILED * restarts
+
+
+def routes_second_application(cluster: Cluster) -> None:
+    """a second application on every member is deployed in a new version, then removed"""
+    with serving(cluster, MEMBERS), second_application(cluster):
+        try:
+            with measured(cluster, "`deploy`: a new version of a second application") as run:
+                run.most_seconds = LONGEST_GAP
+                run.play("deploy", *deploy_options(next_of_second(cluster)))
+        finally:
+            with measured(cluster, "`undeploy`: a second application") as run:
+                run.most_seconds = LONGEST_GAP
+                run.play("undeploy", *extra_vars(aether_blueprint=SECOND))
+
+
+def routes_new_version(cluster: Cluster) -> None:
+    """all slices get a new version; no request fails after the play"""
+    what = "`deploy`: a new version of all slices"
+    with serving(cluster, MEMBERS), measured(cluster, what) as run:
+        deploy_next_version(run)
+
+
+def routes_lost(cluster: Cluster) -> None:
+    """a direct API call erases routes; status names them, and the keepers repair them"""
+    what = "no play: an API call erases routes; until the keepers have repaired them"
+    with serving(cluster, MEMBERS), second_application(cluster), measured(cluster, what) as run:
+        with ThreadPoolExecutor() as background, run.disturbed():
+            cluster.lab.request("DELETE", cluster.members["n1"], f"/api/blueprint/{SECOND}")
+            cluster.lab.wait(lambda: any(unanswered(cluster)), "a route to be lost", 20)
+            status = background.submit(attention, cluster)
+            seconds = seconds_until_repaired(cluster)
+            time.sleep(BALANCER_RISES)
+        print(f"    repaired after {seconds:.0f} s; status: {status.result()}", flush=True)
+        if "404" not in status.result():
+            run.faults.append("status did not name the lost routes")
+        if seconds > REPAIRED_WITHIN:
+            run.faults.append(f"repaired after {seconds:.0f} s")
+
+
+def seconds_until_repaired(cluster: Cluster) -> float:
+    """Wait longer than it may take, so that the table tells by how much it was late."""
+    began = time.monotonic()
+    while (seconds := time.monotonic() - began) < 3 * REPAIRED_WITHIN:
+        if not any(unanswered(cluster)):
+            return seconds
+        time.sleep(1)
+    raise ScenarioFailed(f"not repaired within {seconds:.0f} s")
+
+
+def scale(run: Run, artifact: str, instances: int) -> None:
+    """Scale a slice. It must then run exactly so often, and the others as often as before."""
+    cluster = run.cluster
+    expected = {**counts(cluster), artifact: instances}
+    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    run.play("scale_slices", *extra_vars(aether_artifact=artifact, aether_instances=instances))
+    wanted = counts(cluster)
+    loaded = Counter(loaded_slices(cluster))
+    for name, count in expected.items():
+        if wanted.get(name) == loaded[name] == count:
+            continue
+        fault = f"{name.split(':')[1]} runs {loaded[name]} of {wanted.get(name)}, not {count}"
+        if name != artifact and name in autoscaled(cluster, since):
+            print(f"    by the autoscaler, {fault}", flush=True)
+        else:
+            run.faults.append(fault)
+
+
+def autoscaled(cluster: Cluster, since: str) -> Iterator[str]:
+    """Yield the slices whose count the product has changed by itself (docs/product.md 6)."""
+    for host in cluster.members.values():
+        for event in cluster.lab.get(host, f"/api/events?since={since}"):
+            if event["type"] in ("SCALE_UP", "SCALE_DOWN") and "trigger" not in event["details"]:
+                yield event["details"]["artifact"]
+
+
+def starts(cluster: Cluster) -> int:
+    return sum(map(cluster.lab.starts, cluster.members.values()))
+
+
+def deploy_next_version(run: Run) -> None:
+    cluster = run.cluster
+    major = 2 + cluster.turns["version"] % 8  # it has to be one digit
+    cluster.turns["version"] += 1
+    version = chosen(cluster).version(major, cluster.lab.folder)
+    run.play("deploy", *deploy_options(version))
+    cluster.deployed = version
+    if not set(version.slices) <= set(loaded_slices(cluster)):
+        run.faults.append("the new version does not run")
+
+
+def next_of_second(cluster: Cluster) -> Application:
+    """Write a version of the second application that the cluster has never seen."""
+    cluster.turns["second"] += 1
+    folder = cluster.lab.folder / f"second-{cluster.turns['second']}"
+    folder.mkdir()
+    version = next_version(cluster.slice, folder / "slice.jar", later=cluster.turns["second"])
+    _group, name, number = version.artifact.split(":")
+    version.jar.rename(folder / f"{name}-{number}.jar")
+    blueprint = folder / "blueprint.toml"
+    text = f'id = "{SECOND}"\n[[slices]]\nartifact = "{version.artifact}"\ninstances = {MEMBERS}\n'
+    blueprint.write_text(text, encoding="utf-8")
+    return Application(blueprint, (folder,), version.route)
+
+
+@contextlib.contextmanager
+def second_application(cluster: Cluster) -> Iterator[None]:
+    """Deploy it for the block, and remove it if the block has not."""
+    cluster.play_first("deploy", cluster.members, *deploy_options(next_of_second(cluster)))
+    try:
+        yield
+    finally:
+        if SECOND in cluster.lab.request("GET", cluster.members["n1"], "/api/blueprints"):
+            cluster.play("undeploy", cluster.members, *extra_vars(aether_blueprint=SECOND))
+
+
+SCENARIOS = (routes_scale, routes_second_application, routes_new_version, routes_lost)
