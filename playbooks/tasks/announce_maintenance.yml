@@ -12,11 +12,19 @@
 - name: Check the maintenance before any node stops
   when: aether__maintains
   block:
-    - name: Check the package manager
+    # The plan decides about a host that is unreachable.
+    - name: Connect to the host
+      ansible.builtin.ping:
+      ignore_unreachable: true
+      register: aether__pinged
+
+    - name: Check the host, and download its updates
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_reboot
-        tasks_from: system.yml
-      when: aether_upgrade_packages | default(false) | bool or aether_reboot == 'if_required'
+        tasks_from: "{{ item }}"
+        apply: {become: true}
+      loop: [plan.yml, prepare.yml]
+      when: aether__pinged is reachable
 
     - name: Load the tasks of aether_maintenance_tasks
       ansible.builtin.include_tasks:

@@ -112,7 +112,8 @@ def test_only_hosts_that_ask_for_it_reboot(shop):
     plan = shop.play("rolling_reboot", THREE, "--check", aether_reboot="if_required").text
     assert "1. n3: stop, reboot, start." in plan and "n2: stop" not in plan
     assert starts(shop) == before
-    patches = {"aether_reboot": "if_required", "aether_upgrade_packages": True}
+    own_tasks = tasks(shop, {"ping": {}})
+    patches = {"aether_reboot": "if_required", "aether_maintenance_tasks": own_tasks}
     shop.play("rolling_reboot", THREE, "--limit", "n2,n3", **patches)
     assert (differ(before, starts(shop)), differ(booted, boots(shop))) == (["n2", "n3"], ["n3"])
 

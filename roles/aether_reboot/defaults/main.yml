@@ -6,4 +6,5 @@
 aether_reboot: always
 aether_reboot_timeout: 600
 aether_upgrade_packages: false
+aether_dnf_releasever: ""
 aether_maintenance_tasks: ""

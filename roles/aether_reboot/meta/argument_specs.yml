@@ -15,7 +15,8 @@ argument_specs:
         choices: [always, if_required, never]
         default: always
         description: >-
-          When a host reboots. V(if_required) asks the system: C(/run/reboot-required), or C(dnf needs-restarting).
+          When a host reboots. V(if_required) asks the system: C(/run/reboot-required), a kernel that was
+          installed since the boot, or C(dnf needs-restarting).
       aether_reboot_timeout:
         type: int
         default: 600
@@ -24,6 +25,12 @@ argument_specs:
         type: bool
         default: false
         description: Upgrade all packages with apt or dnf before the reboot.
+      aether_dnf_releasever:
+        type: str
+        default: ""
+        version_added: 0.7.0
+        description: >-
+          The release to which dnf upgrades, such as V(latest). Amazon Linux 2023 gets no updates without it.
       aether_maintenance_tasks:
         type: path
         default: ""

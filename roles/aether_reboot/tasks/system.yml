@@ -9,7 +9,7 @@
 
 - name: Refuse a host without apt or dnf
   ansible.builtin.assert:
-    that: ansible_facts.pkg_mgr == 'apt' or aether__uses_dnf
+    that: aether__package_manager in ['apt', 'dnf']
     fail_msg: >-
       {{ inventory_hostname }} has neither apt nor dnf. Upgrade its packages in aether_maintenance_tasks,
       and set aether_reboot to always or never. [bad_input]

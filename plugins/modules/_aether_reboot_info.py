@@ -1,0 +1,79 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_reboot_info
+short_description: Private - find out whether a host needs a reboot, and runs the controller
+version_added: 0.7.0
+description:
+  - The role C(aether_reboot) uses it. Any version may change it.
+options:
+  manager:
+    description: The host's package manager. Without it, the system is not asked.
+    type: str
+    choices: [apt, dnf]
+  controller:
+    description: Set by the action plugin.
+    type: str
+    default: ""
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Ask the system whether a reboot is required
+  pragmatica.aether._aether_reboot_info:
+    manager: apt
+"""
+
+RETURN = r"""
+is_required:
+  description: Whether the system needs a reboot.
+  returned: success
+  type: bool
+runs_controller:
+  description: Whether this play runs on the host, or in a container there.
+  returned: success
+  type: bool
+"""
+
+from ansible.module_utils.basic import AnsibleModule
+
+from ..module_utils.basics.errors import AetherError, with_code
+from ..module_utils.basics.options import options
+from ..module_utils.host.packages import Dnf
+from ..module_utils.host.rebooting import contains, debian_requires_reboot
+
+ARGUMENT_SPEC = {"manager": {"choices": ["apt", "dnf"]}, **options(controller="")}
+
+
+def is_required(module: AnsibleModule) -> bool:
+    if module.params["manager"] == "dnf":
+        return Dnf(module.run_command).requires_reboot()
+    return module.params["manager"] == "apt" and debian_requires_reboot()
+
+
+def main() -> None:
+    module = AnsibleModule(argument_spec=ARGUMENT_SPEC, supports_check_mode=True)
+    try:
+        module.exit_json(
+            changed=False,
+            is_required=is_required(module),
+            runs_controller=contains(module.params["controller"]),
+        )
+    except AetherError as error:
+        module.fail_json(msg=with_code(error.message, error.kind))
+
+
+if __name__ == "__main__":
+    main()
