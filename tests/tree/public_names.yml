@@ -218,6 +218,7 @@ metric:  # with its labels
   {aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],
    aether_certificate_renewal: [node, file, state], aether_cluster_can_lose_members: [],
    aether_cluster_complete: [], aether_cluster_finding: [code, node],
+   aether_cluster_halted: [], aether_member_ended: [node],
    aether_cluster_healthy_members: [], aether_cluster_leaderless_since_timestamp_seconds: [],
    aether_cluster_members: [], aether_cluster_needed_members: [],
    aether_cluster_on_duty_members: [], aether_cluster_quorum: [], aether_cluster_sound_members: [],
@@ -359,25 +360,29 @@ default_of_option:
   aether_threshold:
     {allow_starting: false, state: present, timeout: 30.0}
 options:  # of modules; in brackets the values that an option may have
+  aether_adopt:
+    any: [config_dir, data_dir, group, install_dir, java, service, user]
+  aether_adopt_info:
+    any: [config_dir, data_dir, group, install_dir, java, service, user]
   aether_application:
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, members, read_timeout, retired, retry, timeout, use_proxy, validate_certs, version,
-       voters]
-    api: [auto, runbook, v1]
+       endpoints, members, read_timeout, retired, retry, timeout, use_proxy, validate_certs,
+       version, voters]
+    api: [auto, rc4, runbook, v1]
   aether_artifact:
     any:
       [allow_starting, api_key, artifact, ca_path, client_cert, client_key, cluster_secret,
        connect_timeout, endpoints, members, overwrite, read_timeout, retired, src, timeout,
        use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
   aether_blueprint:
     any:
       [allow_downtime, allow_starting, allow_swap, allow_unplaceable, api_key, artifact, ca_path,
        cli, client_cert, client_key, cluster_secret, connect_timeout, content, endpoints, id,
        instances, members, prune, read_timeout, retired, rollback_on_failure, slices, src,
        stable_for, timeout, use_proxy, validate_certs, validate_only, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     state: [absent, present]
   aether_blueprint.slices:
     any: [artifact, instances, minAvailable, min_available]
@@ -385,8 +390,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hosts,
        machines, members, read_timeout, retired, use_proxy, validate_certs, voters, window]
-    api: [auto, runbook, v1]
-    fail_on: [critical, "none", warning]
+    api: [auto, rc4, runbook, v1]
+    fail_on: [critical, none, warning]
     profile: [development, large, medium, small]
   aether_capacity_info.machines:
     any: [available_mb, cores, disk_mb, load, memory_mb, node]
@@ -396,7 +401,7 @@ options:  # of modules; in brackets the values that an option may have
        cluster_secret, connect_timeout, content, endpoints, environment, gc, heap, leaving,
        management_port, members, node_id, own_ca, peers, read_timeout, retired, running_lists,
        socket, tls, tls_files, tls_key, use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
   aether_config_check.api_keys:
     any: [app_roles, key, name, role]
   aether_database_info:
@@ -407,19 +412,21 @@ options:  # of modules; in brackets the values that an option may have
           user_connections, username]
   aether_deploy:
     any:
-      [allow, allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key,
-       auto_revert, ca_path, check_headers, check_path, client_cert, client_key, cluster_secret,
-       connect_timeout, endpoints, healthy_deadline, jars, members, migration_timeout,
-       min_healthy_time, prune, read_timeout, retired, revert_after, src, stand_in, use_proxy,
-       validate_certs, voters]
-    api: [auto, runbook, v1]
+      [allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key, auto_revert,
+       ca_path, check_headers, check_path, client_cert, client_key, cluster_secret, connect_timeout,
+       endpoints, healthy_deadline, jars, members, migration_timeout, min_healthy_time, prune,
+       read_timeout, retired, revert_after, src, stand_in, use_proxy, validate_certs, voters]
+    allow:
+      [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
+       no_jar, no_section, no_subscriber, open_route, values]
+    api: [auto, rc4, runbook, v1]
   aether_drain:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hold,
        intent_path, intents, make_room, members, name, read_timeout, retired, timeout, use_proxy,
        validate_certs, voters]
     allow: [deployment, majority, no_room, only_instance, unhealthy, unsettled, unsound]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     state: [active, drained, settled]
   aether_host_info:
     any:
@@ -430,7 +437,7 @@ options:  # of modules; in brackets the values that an option may have
       [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
        endpoints, hosts, keeper_port, members, moved, query, read_timeout, retired, settle_timeout,
        timeout, use_proxy, validate_certs, voters, wait_for]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     gather:
       [alerts, all, blueprints, certificate, deployments, events, lifecycle, members, metrics,
        slices, thresholds]
@@ -445,7 +452,7 @@ options:  # of modules; in brackets the values that an option may have
        client_key, cluster_secret, connect_timeout, earlier, endpoints, members, must_have_state,
        name, peers, read_timeout, retired, service, settle, step, timeout, trial_seconds, use_proxy,
        validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     on_stateless: [fail, report]
     state: [absent, connected, present, restarted, started, stopped]
   aether_plan_info:
@@ -456,8 +463,8 @@ options:  # of modules; in brackets the values that an option may have
        recover, remove, remove_dead, removing, repeated_replacements, replace, replacing, restarted,
        retired, roll_lists, since, stale, state_dir, stopped, to_fence, trial_seconds, use_proxy,
        validate_certs, voters, window]
-    api: [auto, runbook, v1]
-    change: [add, full_restart, remove, replace, restart, start, upgrade]
+    api: [auto, rc4, runbook, v1]
+    change: [add, adopt, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
     on_refusal: [fail, report]
     operation: [bootstrap, grow, restart, roll, shrink]
@@ -469,7 +476,7 @@ options:  # of modules; in brackets the values that an option may have
       [accept, allow_even, api_key, ca_path, client_cert, client_key, cluster_secret,
        connect_timeout, endpoints, hosts, leaving, members, read_timeout, retired, use_proxy,
        validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     key_role: [ADMIN, OPERATOR, VIEWER]
     on_errors: [fail, report]
   aether_preflight_info:
@@ -481,10 +488,9 @@ options:  # of modules; in brackets the values that an option may have
   aether_quorum_check:
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, members, read_timeout, retired, stable_for, timeout, use_proxy, validate_certs,
-       voters, without,
-       settle_timeout]
-    api: [auto, runbook, v1]
+       endpoints, members, read_timeout, retired, settle_timeout, stable_for, timeout, use_proxy,
+       validate_certs, voters, without]
+    api: [auto, rc4, runbook, v1]
     require: [complete, majority]
   aether_reach_info:
     any: [me, nonce, seconds, targets]
@@ -493,6 +499,14 @@ options:  # of modules; in brackets the values that an option may have
     any: [address, host, name, nonce, port]
     method: [connect, listener, quic]
     protocol: [tcp, udp]
+  aether_rehearsal:
+    any: [api, api_key, cluster_secret, directory, folder, jar, nodes]
+  aether_scratch:
+    any: [nodes, service, settle, step, timeout]
+  aether_scratch.nodes:
+    any: [command, files, folders, group, name, port, probe_path, properties, tls, user]
+  aether_scratch.nodes.files:
+    any: [content, group, mode, owner, path, secret_content, shared]
   aether_service:
     any:
       [absent, cluster_port, enabled, files, former, identity, install_dir, lock, management_port,
@@ -501,31 +515,39 @@ options:  # of modules; in brackets the values that an option may have
     state: [restarted, started, stopped]
   aether_service.files:
     any: [archive, content, directory, group, mode, owner, path, secret_content, shared]
+  aether_service.identity:
+    any: [node_id, peers]
   aether_service.lock:
     any: [boot, not_after, path, run, seconds]
+  aether_service.snapshot:
+    any: [file, id, note, paths]
   aether_settings:
     any:
       [allow_starting, api_key, ca_path, client_cert, client_key, cluster_secret, config,
        connect_timeout, endpoints, logging, members, node, read_timeout, retired, timeout,
        use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
+  aether_slice_jars:
+    any:
+      [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints,
+       members, read_timeout, retired, use_proxy, validate_certs, voters]
+    api: [auto, rc4, runbook, v1]
   aether_start_check:
     any:
       [api_key, banner, ca_path, client_cert, client_key, cluster_port, cluster_secret,
        connect_timeout, endpoints, keys_configured, members, name, peers, read_timeout, release,
        retired, start, timeout, tls, use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
   aether_start_info:
     any: [cluster_port, management_port, service, settle, timeout]
   aether_state:
     any:
       [allow_starting, api_key, blueprint_files, ca_path, client_cert, client_key, cluster,
        cluster_secret, connect_timeout, copy, endpoints, keep_newer, members, overrides, overwrite,
-       packed, path, read_timeout, retired, source, stable_for, timeout, use_proxy, validate_certs,
-       voters,
-       since]
+       packed, path, read_timeout, retired, since, source, stable_for, timeout, use_proxy,
+       validate_certs, voters]
     allow: [artifact, blueprint, counts, dormant, nothing, orphan, override]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     phase: [formed, restored, saved, stopped, stopping]
     state: [fetched, noted, restored, saved]
   aether_state_info:
@@ -533,13 +555,13 @@ options:  # of modules; in brackets the values that an option may have
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
        directory, endpoints, hosts, members, path, read_timeout, refuse_newer, refuse_unfit,
        retired, source, temporary, use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
   aether_support_bundle:
     any:
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
        directory, endpoints, hosts, members, read_timeout, remove, replace, retired, stopped,
        use_proxy, validate_certs, voters]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
   aether_support_info:
     any:
       [cluster_port, config_dir, data_dir, install_dir, lines, lock_path, management_port, node_id,
@@ -549,8 +571,15 @@ options:  # of modules; in brackets the values that an option may have
       [allow_starting, api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
        critical, endpoints, members, metric, read_timeout, retired, timeout, use_proxy,
        validate_certs, voters, warning]
-    api: [auto, runbook, v1]
+    api: [auto, rc4, runbook, v1]
     state: [absent, present]
+  aether_uninstall:
+    any:
+      [cluster_name, config_dir, data_dir, group, install_dir, java, keeper_service_name, lock_path,
+       monitoring_config_dir, monitoring_config_path, monitoring_dir, monitoring_prometheus_service,
+       monitoring_rules_path, monitoring_scrape_path, monitoring_service_name, monitoring_user,
+       remove_states, service, state_dir, user]
+    parts: [exporter, keeper, node]
 results:
   aether_application:
     [actions, api, application_table, applications, cluster, database_table, databases, endpoints,

@@ -57,8 +57,8 @@ def options_of(name):
     options, _results = documentation(resolved(module))
     if option in OPTIONS.get(module, {}):
         return None
-    if option:
-        options = options[option]["suboptions"]
+    for level in filter(None, option.split(".")):
+        options = options[level]["suboptions"]
     found = {name: set(map(str, o.get("choices", ()))) for name, o in options.items()}
     found.update({alias: found[n] for n, o in options.items() for alias in o.get("aliases", ())})
     found.update(dict.fromkeys(OPTIONS.get(module, {}), set()) | found)
@@ -175,6 +175,18 @@ def test_the_names_of_a_release_are_listed():
     modules = stems("plugins/modules/aether_*.py")
     lacking = {m: documentation(m)[1] - set(RELEASED["results"].get(m, ())) for m in modules}
     assert not any(lacking.values()), lacking
+
+
+@pytest.mark.skipif(FRAGMENTS, reason="the next release is not made yet")
+def test_the_options_and_metrics_of_a_release_are_listed(metrics):
+    lacking = sorted(set(metrics) - set(RELEASED["metric"]))
+    for module in sorted(stems("plugins/modules/aether_*.py")):
+        listed = RELEASED["options"].get(module, {})
+        for name, option in documentation(module)[0].items():
+            choices = set(option.get("choices", ())) - set(listed.get(name, ()))
+            if choices or name not in [*listed, *listed.get("any", ())]:
+                lacking.append((module, name, *sorted(choices)))
+    assert not lacking, lacking
 
 
 def test_no_option_is_gone():
