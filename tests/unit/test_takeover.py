@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import os
 import shutil
 import subprocess
@@ -136,3 +137,19 @@ def test_a_file_that_the_new_user_cannot_read_is_a_problem(host):
     for mode, is_said in ((0o644, False), (0o600, True)):
         (host.folder / "log.xml").chmod(mode)
         assert ("new user nobody cannot read" in str(read(host)["problems"])) is is_said
+
+
+def test_a_folder_for_heap_dumps_is_a_problem_until_a_drop_in_opens_it(host):
+    node = foreign_node.find_node(host.module).node
+    node.options.append("-XX:HeapDumpPath=/var/log")
+    assert "/var/log" in [problem["name"] for problem in node.problems()]
+    node.unit = foreign_node.ForeignUnit("shop", {"a.conf": "[Service]\nReadWritePaths=/var\n"})
+    assert "/var/log" not in [problem["name"] for problem in node.problems()]
+
+
+def test_older_files_with_names_of_the_collection_are_noted_once(host):
+    dump = host.folder / "data/java_pid7.hprof"
+    dump.touch()
+    prepare(host)
+    prepare(host)
+    assert json.loads((host.folder / "copies-shop/older.json").read_text())["paths"] == [str(dump)]

@@ -326,3 +326,32 @@ def test_a_monitoring_host_loses_only_an_exporter_of_this_cluster():
 def test_names_that_end_with_a_number_stay_whole():
     peers = [*PEERS, "ams-4:10.0.0.4:8090", "ams-5:10.0.0.5:8090", "n1-2:10.0.0.6:8090"]
     assert "aether_confirm_dead=ams-4,ams-5,n1-2." in planned(n1=seen("n1", peers))["msg"]
+
+
+def test_storage_stays_where_no_node_has_used_it(host):
+    host.install()
+    (host.root / "lib/aether/used-ids").unlink()
+    host.write("lib/aether/storage/invoices/1.pdf")
+    removal.remove(host.module, host.node())
+    assert host.files() == ["lib/aether/storage/invoices/1.pdf"]
+
+
+def test_what_is_older_than_adopt_stays_whatever_its_name(host):
+    host.install(api="rc4")
+    older = ["lib/aether/java_pid7.hprof", "lib/aether/storage/invoices/1.pdf"]
+    for path in [*older, "lib/aether/java_pid8.hprof", "lib/aether/storage/ids/n1-1/state"]:
+        host.write(path)
+    host.write("aether-before-adopt/older.json", json.dumps({"paths": [str(host.root / older[0])]}))
+    removal.remove(host.module, host.node())
+    assert host.files() == ["aether-before-adopt/older.json", *older]
+
+
+def test_nothing_in_a_folder_that_goes_is_said_to_stay(host):
+    host.install()
+    link = host.root / "lib/aether/.m2/repository"
+    link.parent.mkdir()
+    link.symlink_to(host.root / "lib/aether/repository")
+    host.write("aether-before-adopt/node.json", json.dumps({"repository": str(link)}))
+    part = host.node()
+    assert str(link.parent) in part.files
+    assert str(link) not in part.stays

@@ -16,6 +16,7 @@ import re
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
+from pathlib import Path
 from typing import Any, NamedTuple
 
 from ..basics.errors import Data
@@ -26,6 +27,7 @@ from .machine import read_text
 from .node_jar import of_jar
 from .notes import RECORD
 from .obstacles import is_seen, may
+from .output_folders import output_folders
 from .ownership import name_of
 from .process import SHELLS, Process, config_in, jar_in, nodes
 from .running import digest
@@ -247,7 +249,7 @@ class ForeignNode:
             yield problem(text % self.config, self.config)
 
     def _problems_of_files(self) -> Iterator[Data]:
-        for path in map(self.absolute, self.named_files()):
+        for path in [*map(self.absolute, self.named_files()), *sorted(self._output_folders())]:
             if not is_seen(path, self.service):
                 text = (
                     "The node uses %s, and the collection's unit hides that folder. Add a drop-in"
@@ -260,18 +262,37 @@ class ForeignNode:
             if path != self.config and not may(os.R_OK, path, user, group):
                 text = "The node uses %s, which its new user %s cannot read. Let that user read it."
                 yield problem(text % (path, user), path)
-        writable = (*TEMPORARY, self.given["data_dir"] + "/")
-        for path in [] if self.unit.opens_folders() else sorted(set(self.process.written_files())):
-            if not path.startswith(writable):
-                text = (
-                    "The node writes to %s, which the collection's unit forbids. Add a drop-in with"
-                    " ReadWritePaths=%s."
-                )
-                yield problem(text % (path, os.path.dirname(path)), path)
+        yield from self._problems_of_output()
         link = self.given["install_dir"] + "/current"
         if os.path.exists(link) and not os.path.islink(link):
             text = "The collection needs %s for a link. Set aether_install_dir to another folder."
             yield problem(text % link)
+
+    def _problems_of_output(self) -> Iterator[Data]:
+        """Name the places to which the node could no longer write."""
+        allowed = [*TEMPORARY, self.given["data_dir"], *self.unit.opened_folders()]
+        writable = [Path(folder).resolve() for folder in allowed]
+        folder_by_path = {path: os.path.dirname(path) for path in self.process.written_files()}
+        for folder in self._output_folders().difference(folder_by_path.values()):
+            folder_by_path[folder] = folder
+        for path, folder in sorted(folder_by_path.items()):
+            if not any(map(Path(path).resolve().is_relative_to, writable)):
+                verb = "may write" if path == folder else "writes"
+                yield problem(
+                    f"The node {verb} to {path}, which the collection's unit forbids. Add a drop-in"
+                    f" with ReadWritePaths={folder}.",
+                    path,
+                )
+
+    def _output_folders(self) -> set[str]:
+        variables = [
+            f"{name}={value}"
+            for name, value in self.environment().items()
+            if not value.startswith("-")  # options, which Java has got one by one
+        ]
+        lines = read_text(self.config).splitlines()
+        settings = [*self.more_options(), *self.options, *variables, *lines]
+        return output_folders(settings, self.process.owner[0])
 
 
 def jars_in(folder: str) -> Iterator[str]:

@@ -34,6 +34,14 @@ REPLACED = {
     "Standard(Output|Error)": "journal|syslog|inherit",
     "LimitNOFILE": r"\d{1,4}|[1-5]\d{4}|6[0-4]\d{3}|65[0-4]\d\d|655[0-2]\d|6553[0-6]",
 }
+WRITABLE_BELOW = {
+    "ReadWritePaths": "/",
+    "LogsDirectory": "/var/log",
+    "StateDirectory": "/var/lib",
+    "CacheDirectory": "/var/cache",
+    "RuntimeDirectory": "/run",
+}
+WORD = re.compile(r'"[^"]*"|\S+')
 
 
 def is_replaced(line: Line) -> bool:
@@ -75,7 +83,13 @@ class ForeignUnit(UnitFiles):
         """Lines that stay, and with which the collection's command would not run."""
         return [line for line in self.lines if self.stays(line) and line.key == "ExecStart"]
 
-    def opens_folders(self) -> bool:
-        """Whether a drop-in that stays lets the service write outside of its own folder."""
-        keys = ("ProtectSystem", "ReadWritePaths", "LogsDirectory")
-        return any(self.stays(line) and line.key in keys for line in self.lines)
+    def opened_folders(self) -> list[str]:
+        """The folders that drop-ins which stay make writable for the service."""
+        folders = []
+        for line in filter(self.stays, self.lines):
+            if line.key == "ProtectSystem" and line.value != "strict":
+                folders.append("/")
+            elif line.key in WRITABLE_BELOW:
+                names = (word.strip('"').lstrip("-+") for word in WORD.findall(line.value))
+                folders += [os.path.join(WRITABLE_BELOW[line.key], name) for name in names]
+        return folders

@@ -24,10 +24,11 @@ from ..basics.errors import Data
 from ..basics.files import read_json
 from .belonging import has_fresh_ids, node_id_of, peers_of
 from .machine import read_text
-from .notes import COPIES, IN_MEMORY, RECORD
+from .notes import COPIES, IN_MEMORY, OLDER, RECORD
 from .ownership import (
     CERTIFICATES,
     FOLDERS,
+    IN_STORAGE,
     PROGRAMS,
     RELEASE,
     entries,
@@ -98,7 +99,7 @@ class Installation:
         releases = inside(install, "releases/" + RELEASE)
         if not_ours or not (part.has_unit or releases or not os.path.lexists(data)):
             return Part(service, has_unit=False, facts=part.facts)
-        own = set(files_of_node(data)).difference(_before_adopt(service))
+        own = _own_data(data, service)
         if os.path.exists(COPIES % service):  # the user is older than the collection's files
             part.stays += [COPIES % service, "the user " + named["user"]]
             part.files += filter(os.path.exists, [RECORD % service])
@@ -121,7 +122,9 @@ class Installation:
             if entries(os.path.dirname(path)) == [path]:  # needrestart is not installed
                 part.folders += map(str, list(Path(path).parents)[:2])
         going = {*part.files, *part.programs, UNIT % service}
-        part.stays += [path for path in _before_adopt(service) if path not in going]
+        for path in _before_adopt(service):
+            if not any(map(Path(path).is_relative_to, going)):
+                part.stays.append(path)
         return part
 
     def keeper(self, service: str) -> Part:
@@ -221,6 +224,20 @@ def _certificates(folder: str, unit: str) -> list[str]:
         stat.S_IMODE(os.lstat(key).st_mode) == stat.S_IRUSR
     )
     return inside(folder, *CERTIFICATES) if is_written else []
+
+
+def _own_data(folder: str, service: str) -> set[str]:
+    """The node's files in its data folder, without what may be older than ``adopt``."""
+    own = set(files_of_node(folder))
+    copies = COPIES % service
+    storage = os.path.join(folder, "storage")
+    if storage in own and os.path.exists(copies):
+        in_storage = inside(folder, *IN_STORAGE)
+        if in_storage != entries(storage):
+            own.remove(storage)
+            own.update(in_storage)
+    older = read_json(f"{copies}/{OLDER}").get("paths", ())
+    return own.difference(older, _before_adopt(service))
 
 
 def _before_adopt(service: str) -> list[str]:

@@ -26,3 +26,4 @@ SOON = "/run/%s.soon"  # for booting.py
 IN_MEMORY = (FORMER, "/run/%s.former", SOON)
 COPIES = "/var/backups/%s-before-adopt"
 RECORD = COPIES + "/node.json"  # what adopt has read, for a run that finds the node stopped
+OLDER = "older.json"  # among the copies: what adopt found under names that the collection uses

@@ -25,7 +25,8 @@ FOLDERS = ("data_dir", "config_dir", "install_dir")
 PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance")  # beside the releases
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
-OF_NODE = (*STORES, *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
+IN_STORAGE = ("storage/ids", "storage/stream-segments")
+OF_NODE = ("repository", *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
 CERTIFICATES = ("ca.pem", "node.pem", "node.key")
 OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
 
@@ -41,12 +42,16 @@ def entries(folder: str) -> list[str]:
 
 
 def files_of_node(folder: str) -> list[str]:
-    """In its data folder. ``.m2`` counts if it has only the link that jar_folder.py makes."""
+    """In its data folder. ``.m2`` counts if it has only the link that jar_folder.py makes.
+
+    Only nodes with fresh ids write to ``storage``.
+    """
+    storage = ["storage"] if inside(folder, notes.USED_IDS) else []
     maven = os.path.join(folder, ".m2")
     link = Path(maven, "repository")
     is_linked = os.path.islink(link) and link.readlink() == Path(folder, "repository")
     is_ours = is_linked and len(entries(maven)) == 1
-    return inside(folder, *OF_NODE) + ([maven] if is_ours else [])
+    return inside(folder, *OF_NODE, *storage) + ([maven] if is_ours else [])
 
 
 def known(lookup: Callable[[Any], Any], key: Any) -> Any:
@@ -79,7 +84,7 @@ def files_of_others(folder: str, given: Mapping[str, Any]) -> list[str]:
 
     In a dedicated folder, files of root and of the folder's owner were put there for the node.
     """
-    own = {*files_of_node(folder), *inside(folder, *OWN, "lost+found")}
+    own = {*files_of_node(folder), *inside(folder, *OWN, *STORES, "lost+found")}
     if not os.path.exists(UNIT % given["service"]):
         own -= set(inside(folder, *STORES))
     places = [Path(given[name]) for name in (*FOLDERS, "state_dir") if name in given]

@@ -20,8 +20,8 @@ from ..basics.files import replacing
 from .file_access import as_ids
 from .foreign_node import ForeignNode, jars_in
 from .machine import free_mb
-from .notes import COPIES, RECORD
-from .ownership import change_owner
+from .notes import COPIES, OLDER, RECORD
+from .ownership import change_owner, files_of_node
 from .running import ENVIRONMENT_FILES
 from .systemd import arguments, environment_lines
 from .unit import UNIT
@@ -60,6 +60,9 @@ class Takeover:
         """Returns ``changed``. Raises NoRoom, OSError or ValueError."""
         if self.is_real:
             os.makedirs(self.copies, mode=0o700, exist_ok=True)
+        if not os.path.exists(RECORD % self.node.service):
+            older = {"paths": files_of_node(self.given["data_dir"])}
+            self.write(f"{self.copies}/{OLDER}", json.dumps(older), 0o600)
         for path in self.replaced_files():
             self.keep_copy(path)
         self.copy_release()
