@@ -39,6 +39,11 @@ options:
       - If omitted, the service is not changed.
     type: str
     choices: [started, restarted, stopped]
+  restart_on_change:
+    description: With O(state=started), restart a running service if this task changes its files.
+    type: bool
+    default: false
+    version_added: 0.7.0
   enabled:
     description: Whether the service starts at boot. If omitted, this is not changed.
     type: bool
@@ -316,7 +321,7 @@ FILES = {
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {
     "state": {"choices": list(COMMANDS)},
-    **options(enabled=bool, replace_foreign=False),
+    **options(enabled=bool, replace_foreign=False, restart_on_change=False),
     "files": {"type": "list", "elements": "dict", "default": [], "options": FILES},
     "snapshot": {"type": "dict", "options": SNAPSHOT},
     "identity": {"type": "dict", "options": {**required(node_id="str"), **options(peers=[])}},
@@ -337,12 +342,13 @@ def systemctl(module: Any, command: str, *words: str) -> None:
         module.fail_json(msg=with_code(text, "systemctl"))
 
 
-def change_service(module: Any, unit_changed: bool) -> bool:
+def change_service(module: Any, state: str | None, unit_changed: bool) -> bool:
     """Bring the service to the wanted state. Returns whether that changes anything."""
-    service, state, enabled = (module.params[name] for name in ("service", "state", "enabled"))
+    service = module.params["service"]
+    enabled = module.params["enabled"]
     unit = properties(module)
     # While systemd waits before it restarts a crashed service, that is neither active nor inactive.
-    done = {"started": ["active"], "stopped": ["inactive", "failed"]}.get(state, [])
+    done = {"started": ["active"], "stopped": ["inactive", "failed"]}.get(state or "", [])
     acts = state is not None and unit["ActiveState"] not in done
     switches = enabled is not None and (unit["UnitFileState"] == "enabled") != enabled
     if module.check_mode:
@@ -351,7 +357,7 @@ def change_service(module: Any, unit_changed: bool) -> bool:
         systemctl(module, "enable" if enabled else "disable", "--quiet", "--no-reload", service)
     if switches or unit_changed or unit["NeedDaemonReload"] != "no":
         systemctl(module, "daemon-reload")
-    if acts:
+    if state and acts:
         systemctl(module, COMMANDS[state], service)
     return acts or switches
 
@@ -397,9 +403,12 @@ def main() -> None:
         soon.unlink(missing_ok=True)
         if given["soon"]:
             soon.touch()
+    if state == "started" and given["restart_on_change"] and files.changed:
+        state = "restarted"
     acted = False
     if state or given["enabled"] is not None:
-        acted = change_service(module, any(p.startswith("/etc/systemd/") for p in files.changed))
+        unit_changed = any(path.startswith("/etc/systemd/") for path in files.changed)
+        acted = change_service(module, state, unit_changed)
     if state == "stopped" and given["absent"]:
         files.remove_all()
         files.keep({})  # nothing of them can come back

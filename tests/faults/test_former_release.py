@@ -109,3 +109,29 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
         lab.judge(witness)
         assert lab.lists() == dict.fromkeys(four, four) and lab.serves(four)
         lab.wait(partial(saves, lab, "n4"), "the new keeper to save the state")
+
+
+def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
+    with Rc4Lab("t-0-6-0", THREE, tmp_path, 0.2) as lab:
+        lab.jar = lab.april
+        lab.variables["aether_cluster_secret"] = ""
+        state = {"aether_state_path": str(tmp_path / "saved")}
+        lab.more = former_release(tmp_path / "collections", "b70381b4")
+        lab.more["ANSIBLE_PYTHON_INTERPRETER"] = "/usr/bin/python3"  # that release needs it
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        lab.play("save_state", THREE, given=state)
+        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+        before = [lab.started(host) for host in THREE]
+
+        lab.more = {}
+        for play in ("status", "site"):
+            shown = lab.play(play, THREE).text
+            assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
+            assert "Needs attention" not in shown, shown
+        assert "updated the keepers of n1, n2, n3" in shown
+        lab.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0")
+        lab.wait(lambda: lab.active("n1") == 0, "the application to stop")
+        lab.play("restore_state", THREE, given=state)
+        assert lab.serves(THREE)
+        assert [lab.started(host) for host in THREE] == before

@@ -350,3 +350,12 @@ def test_no_file_is_written_if_one_of_them_cannot_be(machine):
     answer, asked = machine.run(fails=True, files=files, state="restarted")
     assert answer["msg"].endswith("No file was written. [path]") and asked == []
     assert not (machine.folder / "first").exists()
+
+
+def test_a_running_service_restarts_only_for_changed_files(machine):
+    machine.systemd(ActiveState="active")
+    files = [machine.file("keeper.py", "new")]
+    options = {"state": "started", "restart_on_change": True, "files": files, "report": False}
+    assert machine.run(check_mode=True, **options)[1] == []
+    assert machine.run(**options)[1] == ["restart aether"]
+    assert machine.run(**options)[1] == []

@@ -16,6 +16,7 @@
   pragmatica.aether.aether_service:
     service: "{{ aether_keeper_service_name }}"
     state: "{{ 'started' if aether__keeper_wanted else 'stopped' }}"
+    restart_on_change: true  # by itself it would restart later, while the play asks it
     enabled: "{{ aether__keeper_wanted }}"
     files: "{{ aether__keeper_files if aether__keeper_wanted else [] }}"
     absent: "{{ [aether__stale_mark] if aether__keeper_wanted and aether__earlier.is_planned else [] }}"

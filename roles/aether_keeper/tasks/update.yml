@@ -7,20 +7,11 @@
   when: aether__keeper_wanted and aether__earlier.may_have_keeper
   vars:
     aether__keeper_ids: "{{ aether__keeper_all | map(attribute='id') | reject('in', aether__earlier.plan.new) }}"
-  block:
-    - name: Write the files of the keeper
-      pragmatica.aether.aether_service:
-        service: "{{ aether_keeper_service_name }}"
-        files: "{{ aether__keeper_files }}"
-        report: false
-      register: aether__keeper_written
-
-    # It would restart by itself, but maybe after the first member has stopped.
-    - name: Restart the keeper  # noqa: no-handler
-      pragmatica.aether.aether_service:
-        service: "{{ aether_keeper_service_name }}"
-        state: restarted
-        management_port: "{{ aether_keeper_port }}"
-        timeout: 10
-        settle: 0
-      when: aether__keeper_written is changed
+  pragmatica.aether.aether_service:
+    service: "{{ aether_keeper_service_name }}"
+    files: "{{ aether__keeper_files }}"
+    state: started
+    restart_on_change: true  # by itself it may restart only after the first member has stopped
+    management_port: "{{ aether_keeper_port }}"
+    timeout: 10
+    settle: 0
