@@ -4,6 +4,7 @@
 
 """What runs on a host, compared with the inventory: in status, in a plan, and before a restart."""
 
+import json
 import shlex
 from dataclasses import replace
 from pathlib import Path
@@ -15,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.relocation import MOVED
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
@@ -393,3 +395,31 @@ def test_a_variable_that_cannot_be_used_does_not_end_status():
     hosts = {"n1": {"aether__host": seen}, "n2": {"aether__host": seen, "aether_gc": "none"}}
     good, bad = for_status(inventory(hosts))
     assert Host.from_data(good).is_compared and "cannot be used" in bad["not_seen"]
+
+
+def test_jars_in_the_previous_data_folder_are_not_said_to_be_nowhere(shop):
+    shop.lose_jar()
+    for name in shop.hosts:
+        shop.seen(name)["left_behind"] = [MOVED % ("data_dir", "the JARs", "/old", "/new")]
+    (refusal,) = shop.plan("restart")["refusals"]
+    assert "n1, n2, n3: aether_data_dir changes, and the JARs stay in /old" in str(refusal)
+    assert "neither" not in f"{refusal} {shop.attention()}"
+
+
+@pytest.mark.parametrize(
+    ("lowered_to", "hold", "is_named"), [(3, False, True), (3, True, False), (2, False, False)]
+)
+def test_status_names_counts_that_a_drain_has_left(shop, monkeypatch, lowered_to, hold, is_named):
+    note = {
+        "node": "n1",
+        "endpoints": [],
+        "phase": "drained",
+        "hold": hold,
+        "restore": {NAME: {"from": 4, "to": lowered_to}},
+        "since": "2026-01-31T12:00:00Z",
+        "written": 1,
+    }
+    monkeypatch.setattr(type(shop.disks.folders["n1"]), "read_drains", lambda _: [json.dumps(note)])
+    shop.seen("n1")["has_drains"] = True
+    plays = [play for sentence, play in shop.attention() if "from 4 to" in sentence]
+    assert plays == (["site"] if is_named else [])

@@ -49,6 +49,9 @@ class Members(Protocol):
     def start_missing(self, session: Session, look: Look) -> list[str]:
         """Start instances that the product has given up. Returns a sentence for each slice."""
 
+    def lowered_counts(self, session: Session) -> list[str]:
+        """A sentence for each slice whose number of instances a drain has left lowered."""
+
     def downgraded(self, session: Session) -> dict[str, str]:
         """Slices in whose place the product has started a former version -> a sentence."""
 

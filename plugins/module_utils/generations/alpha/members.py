@@ -17,6 +17,7 @@ from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
 from .lost_majority import oldest_without_leader
+from .lowered_counts import lowered_counts
 from .node_change import NodeChange
 from .steps import with_peer_lists
 
@@ -47,6 +48,9 @@ class Members:
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return missing_instances.start_missing(session, look)
+
+    def lowered_counts(self, session: Session) -> list[str]:
+        return lowered_counts(session)
 
     def downgraded(self, session: Session) -> dict[str, str]:
         return missing_instances.downgraded(session)

@@ -52,5 +52,8 @@ class Members:
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return []
 
+    def lowered_counts(self, session: Session) -> list[str]:
+        return []
+
     def downgraded(self, session: Session) -> dict[str, str]:
         return rolled_back(read_documents(session)) if session.last.reliable else {}

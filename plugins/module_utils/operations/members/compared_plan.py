@@ -71,8 +71,6 @@ def drift(
     notes = [_note(session, finding) for finding in merged(left)]
     if at_stake:
         refusals += found.lost_jars
-        if found.lost_jars:  # they may be in the previous folder
-            refusals += merged(finding for finding in left if finding.code == "left_behind")
     else:
         notes += [_note(session, finding) for finding in found.lost_jars]
     is_moved = any(finding.code.startswith("former_address") for finding in left)

@@ -76,7 +76,18 @@ def compare(
         nodes |= {h.id for h in hosts if not h.in_play and h.id in look.reliable_ids}
         places = ours[0].wanted.repositories
         stock = stock_of(session, look, [h for h in hosts if h.id in nodes], restarting, places)
-    return Comparison([*strange, *of_jars(stock), *found], stock.refusals, moved)
+    lost_jars = [_explained(refusal, found) for refusal in stock.refusals]
+    return Comparison([*strange, *of_jars(stock), *found], lost_jars, moved)
+
+
+def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
+    """Name the cause if JARs are missing because they were looked for in a new data folder."""
+    moves = [one for one in findings if one.sentence.startswith("aether_data_dir changes")]
+    if refusal.code != "no_artifact" or not moves:
+        return refusal
+    cause = " ".join(move.sentence for move in merged(moves))
+    advice = "Running slices need the folder repository there; 'cp -a' keeps its owner."
+    return replace(refusal, sentence=f"{cause} {advice}")
 
 
 def play_for(session: Session, play: str) -> str:

@@ -136,6 +136,16 @@ def _held(session: Session) -> list[ToFix]:
     return [ToFix(finding.sentence, "migrations") for finding in holding(told or {})]
 
 
+def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
+    """What an interrupted play has left lowered. Only the notes on the hosts show it."""
+    if not any(host.state.has_drains for host in hosts):
+        return []
+    try:
+        return [ToFix(text, "site") for text in session.generation.members.lowered_counts(session)]
+    except AetherError as error:
+        return [ToFix(error.message)]
+
+
 def _result(
     params: Options,
     session: Session,
@@ -171,6 +181,7 @@ def _result(
     members = advice.of_members(look, sorted(workers), hosts_up)
     to_fix = needs_attention(look, members, slices, certificates, keepers)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    to_fix += _lowered(session, hosts)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
     left_out = not_compared(hosts, bool(session.disks)) if params["compare"] else []
     release = _release(session, look, hosts)
