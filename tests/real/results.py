@@ -2,52 +2,81 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The measurements: one JSON line for each play that ran, and a table for people with one line for each kind of play."""
+"""The measurements: one JSON line for each play that ran, and docs/real.md for people."""
 
 from __future__ import annotations
 
 import json
+import re
 import statistics
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Dict, List, Mapping, Sequence, Tuple
+from typing import NamedTuple
 
-from client import REQUESTS_PER_SECOND
+HEAD = """# Results on real nodes
 
-KEY = ("release", "what", "conditions")  # records that agree in these are runs of the same kind
-HEAD = """# The plays on the real product
+`bin/test real` runs the plays on sandbox hosts with a real `aether-node.jar`, and writes this page.
+Each play has one row under each question: its latest series. All hosts share two cores, so the
+seconds are an upper limit.
 
-Written by `bin/test real`, which runs the collection's plays on sandbox hosts with a real
-`aether-node.jar`. All hosts share two cores, so the seconds are an upper limit. A series replaces
-the one before it, for the same Aether version, play and conditions.
+**No play has run on a real node of 1.0.0-rc4.** The play `rehearse` tries its JAR in minutes.
 
-**1.0.0-rc4 has no line: its plays are built from its sources, not yet run on a real node.**
-The play `rehearse` tries its JAR in minutes.
-
-* *Aether version*: as the JAR shows it. *date*: of the series, and so of the collection that ran.
-* *at a company*: with keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.
-* *succeeded*: the play ended without an error. Every member has the right peer list, the blueprint, the
-  threshold and the artifact that were there before, and runs the slices that it shows.
-* *seconds*: of the play. Without a play, those until the cluster is whole again.
-* *failed requests*: of all runs together. A client sent 10 requests a second through
-  [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. To the product's example
-  `pricing-engine`, whose slices call each other, they are POSTs.
-* Rows whose play ends in *pricing-engine* are the scenarios `graceful-...`. They have keepers, and
-  `aether_graceful: true` unless their conditions say otherwise. Then a run with more than 2 failed
-  requests for each member that stops has not succeeded.
-* *with retries*: these rows had a client that sent 20 requests a second and tried every member.
-  **It hides most failures.** In brackets: requests that one member failed and another one answered.
-* *outage*: the failed requests of an average run, as seconds. A dash: no client asked.
-
-`.dev/real/results.jsonl` has each run, also with its starts out of sync and its longest gap in writes.
-
-| Aether version | play | conditions | succeeded | seconds: median, slowest | outage | failed requests | date |
-|---|---|---|---|---|---|---|---|
+* *succeeded*: the play ended without an error, and met the limits above its table. Every member has
+  the right peer list and the state from before, and runs the slices that it shows.
+* *seconds*: the median and the slowest run. Without a play, until the cluster is whole again.
+* *failed requests*: of all runs together. A client sends 10 requests a second through
+  [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. With `ecommerce`, it
+  asked four slices and went on for a minute after the play. A dash: not measured in this way.
+* `ecommerce` and `pricing-engine` are examples of the product, with several slices and PostgreSQL.
+"""
+COLUMNS = """\
+| play | Aether version | conditions | succeeded | seconds | failed requests | date |
+|---|---|---|---|---|---|---|
 """
 
 
+class Question(NamedTuple):
+    """A section of the page. A row is in the first one whose pattern finds its labels."""
+
+    title: str
+    pattern: str
+    text: str = ""
+
+
+QUESTIONS = (
+    Question("What do clients see of a switchover?", "switchover"),
+    Question(
+        "Does every route stay reachable?",
+        "two slices in turn|second application|of all slices|erases routes|random plays",
+        "Five members with keepers and `aether_graceful`, and 3 instances of each slice. No\n"
+        "request may fail after a play. Scaling must reach the exact counts, with at most 1\n"
+        "failed request for each removed instance and 2 for each restart. A second application\n"
+        "may disturb the first for 5 s. `status` must name lost routes, and the keepers must\n"
+        "repair them within 30 s.",
+    ),
+    Question(
+        "What do clients see of a graceful change?",
+        "with keepers(?!.*aether_graceful=false)|`/ready`",
+        "With `aether_graceful: true`. At most 2 requests may fail for each member that stops.",
+    ),
+    Question("What do they see without `aether_graceful`?", "aether_graceful=false"),
+    Question("Do large clusters and large JARs work?", r"(: |-> )(9|1\d)\b| MB"),
+    Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
+    Question("Are bad versions rolled back?", "never|cannot start|undone|a release that"),
+    Question("Do the plays work through a bastion?", "bastion"),
+    Question(
+        "Do they work on hardened hosts?",
+        "at a company",
+        "With keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.",
+    ),
+    Question("Do they work on 1.0.0-alpha?", r"1\.0\.0-alpha"),
+    Question("Do the other plays work?", ""),
+)
+
+
 class Results:
-    """``lines``: a JSON lines file; ``table``: a Markdown file, in which the lines of other runs stay as they are."""
+    """Keeps each run in the JSON lines file ``lines``, and renews its row in the page ``table``."""
 
     def __init__(self, lines: Path, table: Path):
         self.lines, self.table = lines, table
@@ -55,35 +84,57 @@ class Results:
 
     def add(self, record: Mapping[str, object]) -> None:
         """Keep a record. The first one of a kind replaces those of earlier runs."""
-        key = key_of(record)
+        key = key_of(labels(record))
         text = self.lines.read_text(encoding="utf-8") if self.lines.exists() else ""
         records = [json.loads(line) for line in text.splitlines()]
         if key not in self._renewed:
-            records = [former for former in records if key_of(former) != key]
+            records = [former for former in records if key_of(labels(former)) != key]
             self._renewed.add(key)
         records.append(dict(record))
         self.lines.parent.mkdir(parents=True, exist_ok=True)
         self.lines.write_text("".join(json.dumps(r) + "\n" for r in records), encoding="utf-8")
         rows = rows_of(self.table)
-        rows[key] = row([r for r in records if key_of(r) == key])
-        lines = ["| %s |\n" % " | ".join((*key, *cells)) for key, cells in rows.items()]
-        self.table.write_text(HEAD + "".join(lines), encoding="utf-8")
+        rows[key] = row([r for r in records if key_of(labels(r)) == key])
+        self.table.write_text(page(rows), encoding="utf-8")
 
 
-def key_of(record: Mapping[str, object]) -> Tuple[str, ...]:
-    return tuple(str(record[name]) for name in KEY)
+def labels(record: Mapping[str, object]) -> list[str]:
+    """Return the first three cells of a record's row."""
+    conditions = str(record["conditions"])
+    if "application" in record:
+        conditions = f"{record['application']}, with keepers, {conditions}".removesuffix(", -")
+    return [str(record["what"]), str(record["release"]), conditions]
 
 
-def rows_of(table: Path) -> Dict[Tuple[str, ...], Sequence[str]]:
-    """{key: the other cells} of a table that was written before."""
-    text = table.read_text(encoding="utf-8").partition("|---|\n")[2] if table.exists() else ""
-    cells = [line[2:-2].split(" | ") for line in text.splitlines()]
-    return {tuple(c[: len(KEY)]): c[len(KEY) :] for c in cells}
+def key_of(cells: Sequence[str]) -> tuple[Question, str, str]:
+    """Return what a row answers: the question, for a play and an Aether version."""
+    question = next(q for q in QUESTIONS if re.search(q.pattern, " ".join(cells[:3])))
+    return question, cells[0], cells[1]
 
 
-def row(records: Sequence[Mapping[str, object]]) -> List[str]:
-    """The cells after the key, for all runs of one kind."""
+def rows_of(table: Path) -> dict[tuple, list[str]]:
+    """Read the rows of a page that was written before."""
+    text = table.read_text(encoding="utf-8") if table.exists() else ""
+    lines = [line for line in text.replace(COLUMNS, "").splitlines() if line.startswith("| ")]
+    rows = [line[2:-2].split(" | ") for line in lines]
+    return {key_of(cells): cells for cells in rows}
 
+
+def page(rows: Mapping[tuple, Sequence[str]]) -> str:
+    parts = [HEAD]
+    for question in QUESTIONS:
+        lines = [f"| {' | '.join(cells)} |\n" for key, cells in rows.items() if key[0] == question]
+        if not lines:
+            continue
+        parts.append(f"## {question.title}\n")
+        if question.text:
+            parts.append(f"{question.text}\n")
+        parts.append(COLUMNS + "".join(lines))
+    return "\n".join(parts)
+
+
+def row(records: Sequence[Mapping[str, object]]) -> list[str]:
+    """Sum up the runs of a series."""
     ends = Counter(str(record["ended"]).replace("|", "/") for record in records)
     ended = ["%d of %d" % (ends.pop("well", 0), len(records))]
     ended += ["%d x %s" % (count, reason) for reason, count in ends.items()]
@@ -92,13 +143,12 @@ def row(records: Sequence[Mapping[str, object]]) -> List[str]:
     seconds = [record["seconds"] for record in records]
     asked = [record for record in records if record["failed_requests"] is not None]
     failed, sent = (
-        sum(record[name] for record in asked)
-        for name in ("failed_requests", "requests")
+        sum(record[name] for record in asked) for name in ("failed_requests", "requests")
     )
     return [
+        *labels(records[-1]),
         "; ".join(ended),
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
-        "%.0f" % (failed / REQUESTS_PER_SECOND / len(asked)) if asked else "-",
         "%d of %d" % (failed, sent) if asked else "-",
         str(records[-1]["at"]).partition("T")[0],
     ]
