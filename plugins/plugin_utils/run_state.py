@@ -191,6 +191,10 @@ class HostResults:
         return result is not None and not result.get("skipped")
 
     @property
+    def is_keeper_updated(self) -> bool:
+        return bool(self._result("aether__kept").get("changed_files"))
+
+    @property
     def status(self) -> Result:
         return self._result("aether__status")
 

@@ -12,7 +12,7 @@ from lab import Lab, playbook
 
 THREE = ["n1", "n2", "n3"]
 PATCHES = {"aether_reboot": "if_required", "aether_upgrade_packages": True}
-SAVE_HERE = "aether_state_dir=saved"
+SAVE_HERE = "aether_state_dir=saved aether_state_allow=blueprint"
 OWN_MIRROR = """
 rm -f /etc/apt/sources.list.d/*; mkdir -p /srv/mirror; touch /srv/mirror/Packages
 echo 'deb [trusted=yes] copy:/srv/mirror ./' > /etc/apt/sources.list
@@ -98,11 +98,16 @@ def test_the_controller_is_not_rebooted(lab):
     assert [lab.started(host) for host in THREE] == starts
 
 
-def test_a_user_without_a_home_saves_the_state(lab):
+def test_a_user_without_a_home_saves_the_state_and_uploads_jars(lab):
     for host in THREE:
         shell(lab, host, "rm -rf ~ansible/.ansible; chown root: ~ansible; chmod 755 ~ansible")
     lab.play("save_state", THREE, "-e", "ansible_user=ansible", "-e", SAVE_HERE)
     assert any(lab.folder.glob("saved/**/*.jar"))
+    jars = "find /var/lib/aether/repository -name '*.jar'"
+    shell(lab, "n2", f"{jars} -delete")
+    copy_jars = lab.play_of([{"pragmatica.aether.aether_slice_jars": {}}], "n1")
+    lab.play(copy_jars, THREE, "-e", "ansible_user=ansible")
+    assert shell(lab, "n2", jars)
 
 
 def test_a_full_restart_installs_what_it_has_downloaded_before(lab):

@@ -105,6 +105,17 @@ def test_a_change_ends_with_what_changed_and_the_exact_version():
     assert ending(steps, "new")[-1] == "Aether version: 1.0.0-alpha; the April candidate."
 
 
+def test_a_run_that_only_updates_keepers_says_so():
+    results = {
+        "aether__plan": {"plan": {"steps": [], "everyone": ["n1", "n2"]}},
+        "aether__status": {"table": ["MEMBER"], "release": ""},
+        "aether__kept": {"changed_files": ["/opt/aether-keeper/aether_keeper.py"]},
+    }
+    run = RunState({"n1": results, "n2": {}}, "n1")
+    assert closing_table(run, {}, False) == ["Changed: updated the keepers of n1.", "MEMBER"]
+    assert closing_table(run, {"ansible_check_mode": True}, False) == ["MEMBER"]
+
+
 def test_steps_that_did_not_run_are_not_reported():
     steps = [("n1", "restart")]
     dry_run = ending(steps, "new", ansible_check_mode=True)

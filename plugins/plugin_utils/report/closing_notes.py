@@ -30,6 +30,12 @@ def changed_members(steps: Sequence[Step], members: Sequence[str]) -> list[str]:
     return ["Changed: %s." % "; ".join(parts)] if parts else []
 
 
+def updated_keepers(run: RunState) -> list[str]:
+    """Name the hosts whose keepers have got new files, in one line."""
+    hosts = [host for host in run.plan.everyone if run.of(host).is_keeper_updated]
+    return [f"Changed: updated the keepers of {', '.join(hosts)}."] if hosts else []
+
+
 def installed_versions(run: RunState, steps: Sequence[Step]) -> str:
     """Which Aether the JARs of the members are after the steps. Empty if one is unknown."""
     seen = run.inspections
@@ -65,7 +71,10 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     is_named = bool(named) and all(text.endswith(" %s." % version) for text in named)
     instead = {VERSION_LINE % shown: [] if is_named else [VERSION_LINE % version]}
     table = [new for line in status["table"] for new in instead.get(line, [line])]
-    return [*changed_members(steps, run.plan.members), *table]
+    if variables.get("ansible_check_mode"):
+        return table
+    changes = changed_members(steps, run.plan.members) or updated_keepers(run)
+    return [*changes, *table]
 
 
 def failed_probes(probes: Sequence[Mapping[str, int]], path: str) -> list[str]:
