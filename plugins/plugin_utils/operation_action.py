@@ -96,7 +96,7 @@ class OperationAction(ActionBase):
         if unsupported:
             raise AnsibleActionFail(unsupported)
         module, task_vars = module_of(self._task), task_vars or {}
-        name = module.partition("_")[2]
+        name = module.partition("aether_")[2]
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)
         inventory = Inventory(task_vars, self._templar.template)
         arguments, notes = with_present_options(module, plain(self._task.args))

@@ -54,6 +54,8 @@ class Host:
     installed: bool = False  # aether_release: the host must have that JAR already
     graceful: bool = False
     has_keeper: bool = False
+    keeper_port: int = 0
+    has_hooks: bool = False
     maintenance: str | None = None  # what rolling_reboot does here
     errors: Sequence[str] = ()  # about wrong variables
     lockout: str = ""  # why the new API keys would lock somebody out

@@ -23,11 +23,11 @@ from ..saving import saved, stored
 from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
 from .installation import Installation, Part
 from .jar_folder import path_of
-from .notes import COPIED, FULL_RESTART, OF_JOBS, RESTART_NODE
+from .notes import BALANCERS, COPIED, FULL_RESTART, OF_JOBS, RESTART_NODE
 from .ownership import inside
 from .slice_jar import UnfitJar, read_slice
 
-OF_KEEPER = (CONFIRMED, COPIED, RESTART_NODE, FULL_RESTART + "/former.json")
+OF_KEEPER = (BALANCERS, CONFIRMED, COPIED, RESTART_NODE, FULL_RESTART + "/former.json")
 
 
 def add_states(found: Installation, part: Part, folder: str, cluster: str, remove: bool) -> None:

@@ -4,7 +4,8 @@
 
 """The mark that takes a member out of the load balancer: an empty file, which a play touches.
 
-It expires, so that a play that has died keeps no traffic away.
+It expires, so that a play that has died keeps no traffic away. One that lives renews it
+(plugin_utils/hosts/mark_renewal.py).
 """
 
 from __future__ import annotations

@@ -15,6 +15,7 @@ ROLLING, RESTARTED = ".rolling", ".restarted"  # only release 0.1.0 wrote these
 OF_NODE = (DRAINS, RESTART_SINCE, RUNNING, USED_IDS, ROLLING, RESTARTED)
 
 # In the keeper's folder.
+BALANCERS = "balancers.json"  # those that the health check has turned away
 COPIED = "copied"
 RESTART_NODE = "restart-node"  # if it exists when the keeper ends, the node is restarted
 FULL_RESTART = "full-restart"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What do the keepers on the members' hosts say about the state that they have saved?"""
+"""What do the keepers on the members' hosts say about saved states and load balancers?"""
 
 from __future__ import annotations
 
@@ -12,11 +12,12 @@ from typing import Any
 
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
+from ..cluster.balancers import Balancer, Records
 from . import stored
 from .versions import Keepers, Report, mark, version_from
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 1.0, 2.0
-MOST = 100  # versions that one keeper can tell
+MOST = 100  # versions or balancers that one keeper can tell
 FORM = {
     "cluster": str,
     "versions": ([{}],),
@@ -26,6 +27,14 @@ FORM = {
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
     "short_interval": (bool,),
+}
+BALANCER_FORM = {
+    "name": str,
+    "interval": float,
+    "silent_for": float,
+    "passed": bool,
+    "in_a_row": int,
+    "state": str,
 }
 
 
@@ -39,20 +48,39 @@ def ask_keepers(members: Sequence[Endpoint], port: int) -> dict[str, Report]:
 
     ``members``: the endpoints of the nodes. The API key is for these, so keepers do not get it.
     """
+    reports = {member: report_from(data) for member, data in _read(members, port, "/").items()}
+    return {member: report for member, report in reports.items() if report}
+
+
+def ask_for_balancers(members: Sequence[Endpoint], port: int) -> Records:
+    """The load balancers that each keeper has seen. Keepers before 0.7.0 do not tell."""
+    return {
+        member: {entry["name"]: _balancer_from(entry) for entry in data["balancers"][:MOST]}
+        for member, data in _read(members, port, "/balancers").items()
+        if stored.fits(data, {"balancers": [BALANCER_FORM]})
+    }
+
+
+def _balancer_from(entry: Mapping[str, Any]) -> Balancer:
+    return Balancer(**{name: entry[name] for name in BALANCER_FORM})
+
+
+def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:
+    """Member -> the document of its keeper, or None."""
     endpoints = keepers_of(members, port)
     if not endpoints:
         return {}
     client = Client(endpoints, connect_timeout=CONNECT_TIMEOUT, read_timeout=READ_TIMEOUT)
 
-    def ask(endpoint: Endpoint) -> Report | None:
+    def ask(endpoint: Endpoint) -> Any:
         try:
-            return report_from(client.read(endpoint, "/", retries=0).document)
+            return client.read(endpoint, path, retries=0).document
         except EndpointTrouble:
             return None
 
     with closing(client):
         answers = zip(endpoints, client.ask_all(ask))
-    return {str(endpoint.name): report for endpoint, report in answers if report}
+    return {str(endpoint.name): document for endpoint, document in answers}
 
 
 def report_from(data: Any) -> Report | None:

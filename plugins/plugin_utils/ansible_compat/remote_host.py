@@ -9,6 +9,7 @@ An operation decides while it runs which hosts it visits, so ordinary tasks cann
 
 from __future__ import annotations
 
+import shlex
 import threading
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -94,6 +95,10 @@ class RemoteHost:
             if arguments.startswith("-C "):
                 connection.set_option("ssh_args", arguments.removeprefix("-C "))
                 connection.set_option("control_path", path + "u")
+
+    def touch_existing(self, path: str) -> None:
+        """Set the time of a file, if it exists. It needs no Python, which a patch may replace."""
+        self._action._low_level_execute_command(f"touch -c {shlex.quote(path)}")
 
     def put(self, here: Path, there: str) -> None:
         self._action._connection.put_file(str(here.absolute()), there)

@@ -6,6 +6,7 @@
 aether_config_dir: /etc/aether
 aether_graceful: false
 aether_balancer_delay: 4
+aether_balancer_checks: 5
 aether_before_member: ""
 aether_after_member: ""
 aether_drain: never

@@ -130,6 +130,13 @@ argument_specs:
         type: int
         default: 4
         description: Seconds that the load balancer needs to notice a failing health check, and that its open requests need to end.
+      aether_balancer_checks:
+        version_added: 0.7.0
+        type: int
+        default: 5
+        description: >-
+          How many health checks in a row must succeed until the load balancer uses a member again. HAProxy with C(http-check send-state)
+          tells that itself. With V(0), plays do not watch the health checks.
       aether_before_member:
         version_added: 0.6.0
         type: path

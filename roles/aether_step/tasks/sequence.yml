@@ -5,7 +5,11 @@
 - name: Change the member while out of service
   block:
     - name: Take the member out of the load balancer
-      ansible.builtin.import_tasks: mark.yml
+      pragmatica.aether._aether_balancer:
+        name: "{{ member_step.node }}"
+        state: out
+        graceful: "{{ aether__graceful }}"
+      when: aether__marks
 
     # With the name from the inventory instead of a loop, ansible-core 2.18 fails at an import_tasks in the file.
     - name: Run the tasks of aether_before_member
@@ -15,6 +19,11 @@
       loop_control: {loop_var: aether__task_file}
       vars: {aether_hook: before}
       when: aether__has_before_hook
+
+    - name: Wait for a load balancer that the hook has told
+      ansible.builtin.wait_for:
+        timeout: "{{ aether_balancer_delay }}"
+      when: aether__marks and aether__has_before_hook
 
     # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
     - name: Drain the member
@@ -33,11 +42,6 @@
         msg: "{{ aether__drained.msg }} The member restarts without a drain."
       when: aether__drains and aether__drained.failure is defined
 
-    # The mark may have expired meanwhile, and a balancer that a hook has told needs time, too.
-    - name: Keep the member out of the load balancer
-      ansible.builtin.import_tasks: mark.yml
-      when: aether__has_before_hook or aether__drains
-
     - name: Change the member
       ansible.builtin.import_tasks: change.yml
       when: aether_action != 'reboot'
@@ -54,6 +58,14 @@
       vars: {aether_hook: after}
       when: aether__has_after_hook
 
+    - name: Put the member back into the load balancer
+      pragmatica.aether._aether_balancer:
+        name: "{{ member_step.node }}"
+        state: in
+        graceful: "{{ aether__graceful }}"
+        wait: "{{ aether__marks and aether_action != 'stop' }}"
+      when: aether__is_graceful
+
     - name: Note that the step has succeeded
       ansible.builtin.set_fact:
         aether__finished: "{{ aether__step_id }}"
@@ -65,11 +77,13 @@
       failed_when: false  # the first error counts, and the next play tries again
       when: aether__is_graceful and aether__finished | default('') != aether__step_id
 
-    - name: Put the member back into the load balancer
-      ansible.builtin.file:
-        path: "{{ aether__mark }}"
-        state: absent
-      when: aether__is_graceful
+    - name: End the maintenance of a member whose change has failed
+      pragmatica.aether._aether_balancer:
+        name: "{{ member_step.node }}"
+        state: in
+        graceful: "{{ aether__graceful }}"
+        wait: false
+      when: aether__is_graceful and aether__finished | default('') != aether__step_id
 
 - name: Remove the note that a restart goes on with this member
   ansible.builtin.file:

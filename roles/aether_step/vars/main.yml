@@ -38,7 +38,13 @@ aether__mark: "{{ aether_install_dir }}/maintenance"
 aether__marks: "{{ aether__is_graceful and member_step.node in member_step.running }}"
 aether__step_id: "step {{ member_step.number }} of {{ aether__earlier.plan.at }}"
 aether__state: "{{ {'join': 'started', 'stop': 'stopped'}[member_step.action] | default('restarted') }}"
-aether__graceful: {mark: "{{ aether__mark }}", timeout: "{{ aether_drain_timeout | default(0, true) }}"}
+aether__graceful:
+  mark: "{{ aether__mark }}"
+  timeout: "{{ aether_drain_timeout | default(0, true) }}"
+  keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
+  delay: "{{ aether_balancer_delay }}"
+  checks: "{{ aether_balancer_checks }}"
+  has_after_hook: "{{ aether__has_after_hook }}"
 aether__how:
   lost: "{{ ansible_play_hosts_all | difference(ansible_play_hosts) }}"
   graceful: "{{ aether__graceful if aether__is_graceful else {} }}"

@@ -22,7 +22,6 @@ from ...cluster.drain_plan import GONE, Counts
 from ...cluster.model import ACTIVE, DECOMMISSIONED, ON_DUTY, View
 from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
-from ...operations.members.traffic import Mark
 from ...operations.session import Session
 from ...operations.via_leader import ask, ask_members, write_through
 from .api import v1
@@ -58,8 +57,8 @@ class Eviction:
     ``lowered``: the counts that this run has lowered so far, also in earlier steps.
     """
 
-    def __init__(self, session: Session, node: str, mark: Mark, room: int, timeout: float):
-        self.session, self.node, self.mark = session, node, mark
+    def __init__(self, session: Session, node: str, room: int, timeout: float):
+        self.session, self.node = session, node
         self.room, self.timeout = room, timeout
         self.intents = intents_of(session)
         notes = sorted(self.intents.all(), key=lambda intent: intent["since"])
@@ -231,7 +230,6 @@ class Eviction:
     # --- asking and writing
 
     def _view(self) -> View:
-        self.mark.renew()
         view: View = ask(self.session, v1.read_view)
         return view
 

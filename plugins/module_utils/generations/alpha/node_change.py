@@ -39,8 +39,7 @@ from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
 from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
 from ...operations.members.start import verify_start
-from ...operations.members.traffic import Mark
-from ...operations.members.trial import application_of, try_out
+from ...operations.members.trial import Canary
 from ...operations.session import Session, common_result
 from ...operations.via_leader import write_through
 from . import drain
@@ -184,8 +183,7 @@ class NodeChange:
         session, step = self.session, self.step
         if not (step.graceful and session.dialect.CAN_APPLY) or session.check_mode:
             return None
-        mark, timeout = Mark(session, step.graceful["mark"]), float(step.graceful["timeout"])
-        return Eviction(session, self.name, mark, len(step.peers), timeout)
+        return Eviction(session, self.name, len(step.peers), float(step.graceful["timeout"]))
 
     def prepare(self) -> None:
         """Provide the JARs, and start instances that the product has given up.
@@ -320,12 +318,26 @@ class NodeChange:
             if arrival.look and arrival.succeeded:  # else no member has a leader
                 upload_again(session, self.name)
             if seconds and self.step.action == "restart":
-                if self.eviction and self.eviction.lowered:  # on trial it has to run its slices
-                    drain.run(with_defaults(DRAIN_OPTIONS, state="settled"), session)
-                try_out(session, self.name, seconds, *application_of(self.params))
+                self.try_out(seconds, can_roll_back=bool(done["changed_files"]))
             return arrival
         except AetherError as error:
             raise self.undone(done, error) from error
+
+    def try_out(self, seconds: float, can_roll_back: bool) -> None:
+        """Watch the member as a canary. If it fails, take it out of service for its rollback."""
+        if self.eviction and self.eviction.lowered:  # on trial it has to run its slices
+            drain.run(with_defaults(DRAIN_OPTIONS, state="settled"), self.session)
+            del self.eviction  # its counts are no longer lowered
+        canary = Canary(self.params, self.session)
+        try:
+            canary.watch(seconds)
+        except AetherError:
+            if can_roll_back:
+                canary.leave_balancer()
+                not_drained = self.eviction.run() if self.eviction and self.step.drain else ""
+                if not_drained:
+                    self.session.say(NOT_DRAINED % (self.name, not_drained))
+            raise
 
     def keep_numbers(self, numbers: Numbers) -> None:
         """Restore numbers of instances that the autoscaler has changed because of this change."""

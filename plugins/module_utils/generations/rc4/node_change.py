@@ -29,7 +29,7 @@ from ...operations.ending import finished_first
 from ...operations.members.arrival import node_result
 from ...operations.members.plan_checks import migrating
 from ...operations.members.start import verify_start
-from ...operations.members.trial import application_of, try_out
+from ...operations.members.trial import Canary
 from ...operations.session import Session, common_result
 from ...operations.via_leader import write_through
 from .api import rc4
@@ -381,7 +381,7 @@ class NodeChange:
 
     def try_out(self, seconds: float) -> None:
         try:
-            try_out(self.session, self.name, seconds, *application_of(self.params))
+            Canary(self.params, self.session).watch(seconds)
         except AetherError as error:
             text = " %s keeps its configuration. Correct the inventory, and run the play again."
             error.message += text % self.name

@@ -122,7 +122,7 @@ def run(params: Options, session: Session) -> Data:
         anew=order.anew,
     )
     data = {
-        **_as_data(want, plan, look, hosts, began or utc()),
+        **_as_data(session, want, plan, look, hosts, began or utc()),
         "generation": generation.name,
         "remaining": remaining,
         "copies_jars": bool(drifted.copies),
@@ -188,9 +188,11 @@ def _is_down(view: View) -> bool:
     return view.trouble is not None and view.trouble.kind == "down"
 
 
-def _as_data(want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: str) -> Data:
+def _as_data(
+    session: Session, want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: str
+) -> Data:
     """The plan as roles and filters read it."""
-    summary = plan.summary() + effect_on_clients(plan, hosts)
+    summary = plan.summary() + effect_on_clients(session, plan, hosts)
     if plan.steps and want.change == "restart":
         text = (
             "This restart began at %s, and members that have started since then are left out. If"

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The clients' side of a member's step: its place in the load balancer, and probes."""
+"""The clients' side of a member's step: what the plan says about it, and probes."""
 
 from __future__ import annotations
 
@@ -13,10 +13,11 @@ from ...api.application import Requests
 from ...basics.errors import AetherError, Data, Options
 from ...basics.waiting import SOON, Polled
 from ...cluster.answers import measure
+from ...cluster.balancers import checking
 from ...cluster.host import Host
 from ...cluster.plan import Plan
-from ...host.maintenance import EXPIRES_AFTER
 from ..session import Session
+from .health_checks import HealthChecks
 from .serving import why_not_serving
 from .trial import application_of, applications
 
@@ -24,19 +25,7 @@ UNKNOWN = "its routes cannot be read"
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
-class Mark:
-    """The maintenance mark on the host of the task, which role aether_step has just touched."""
-
-    def __init__(self, session: Session, path: str):
-        self._session, self._path, self._touched = session, path, time.monotonic()
-
-    def renew(self) -> None:
-        if self._session.on_host and time.monotonic() - self._touched > EXPIRES_AFTER / 3:
-            self._session.on_host("ansible.builtin.file", {"path": self._path, "state": "touch"})
-            self._touched = time.monotonic()
-
-
-def effect_on_clients(plan: Plan, hosts: Sequence[Host]) -> list[str]:
+def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> list[str]:
     """Lines for a plan in which members stop one at a time."""
     stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
     stopping = [host for host in hosts if host.id in stops]
@@ -45,11 +34,33 @@ def effect_on_clients(plan: Plan, hosts: Sequence[Host]) -> list[str]:
     if not all(host.graceful for host in stopping):
         return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
     if all(host.has_keeper for host in stopping):
-        return ["Each member leaves the load balancer and is drained before it stops."]
+        return [
+            "Each member leaves the load balancer and is drained before it stops.",
+            *_about_health_checks(session, stopping),
+        ]
     return [
         "Each member is drained before it stops.",
         "Without keepers there is no /ready for load balancers. Use keepers, or hooks.",
     ]
+
+
+def _about_health_checks(session: Session, stopping: Sequence[Host]) -> list[str]:
+    """Lines that name the load balancers, and the members that none of them checks."""
+    port = stopping[0].keeper_port
+    records = HealthChecks(session, port).read([host.id for host in stopping])
+    unchecked = [
+        host.id
+        for host in stopping
+        if host.id in records and not (host.has_hooks or checking({host.id: records[host.id]}))
+    ]
+    names = sorted(checking(records))
+    lines = [f"Health checks come from {', '.join(names)}."] if names else []
+    if unchecked:
+        lines.append(
+            f"No load balancer is seen to check GET /ready on port {port} of"
+            f" {', '.join(unchecked)}, and no hook is set. Requests to a stopped member fail."
+        )
+    return lines
 
 
 def with_traffic(params: Options, session: Session, change: Callable[[], Data]) -> Data:

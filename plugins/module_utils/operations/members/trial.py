@@ -27,6 +27,7 @@ from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
 from ..via_leader import able
+from .balancer import PlaceInBalancer, Settings
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.
@@ -39,6 +40,34 @@ def application_of(params: Options) -> tuple[str, dict[str, str]]:
     """(path, headers) that the task gives for a trial. Raises AetherError (``bad_input``)."""
     path = params["check_path"] or ""
     return path, checked_headers(path, params["check_headers"] or {})
+
+
+class Canary:
+    """The trial of the member that a task of aether_node has just restarted."""
+
+    def __init__(self, params: Options, session: Session):
+        self._session = session
+        self._member = params["name"]
+        self._application = application_of(params)
+        self._graceful = params["step"].get("graceful") or {}
+        self._place: PlaceInBalancer | None = None  # once it is back in the balancer
+
+    def watch(self, seconds: float) -> None:
+        """Watch it under traffic. Raises AetherError: ``worse``, ``not_in_balancer``."""
+        if self._graceful.get("has_after_hook"):
+            self._session.say(f"{self._member} gets traffic only after its trial and after-hook.")
+        elif self._graceful:
+            # Clients must not meet a fault that probes can find.
+            try_out(self._session, self._member, 0.0, *self._application)
+            settings = Settings.from_data(self._graceful)
+            self._place = PlaceInBalancer(self._session, self._member, settings)
+            self._place.remove_mark()
+            self._place.wait_for_traffic()
+        try_out(self._session, self._member, seconds, *self._application)
+
+    def leave_balancer(self) -> None:
+        if self._place:
+            self._place.leave()
 
 
 def try_out(

@@ -31,6 +31,8 @@ from aether.saving.keepers import ask_keepers
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
 
+from .check_record import CheckRecord
+
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
 
@@ -49,6 +51,7 @@ class Host:
         self.config, self.me = config, config.member
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
         self.has_trouble = self.cannot_copy = self.restarts = False
+        self.checks = CheckRecord(config.folder)
         self._upkeeps = Upkeeps(self)
         self._upkeep: Upkeep | None = None
         self.ignored = self.generation = self._said = ""

@@ -14,8 +14,8 @@ from __future__ import annotations
 import os
 import sys
 
-# What may be in a folder that no keeper has used yet.
-HARMLESS = {"full-restart", "lost+found", "of-jobs", "uninstalled"}
+# What may be in a folder in which no keeper has saved a state yet.
+HARMLESS = {"balancers.json", "full-restart", "lost+found", "of-jobs", "uninstalled"}
 MARK = "confirmed.json"  # each keeper writes it
 
 

@@ -7,12 +7,15 @@
 from __future__ import annotations
 
 import json
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from dataclasses import asdict
+from http.server import BaseHTTPRequestHandler
 from typing import Any
+from urllib.parse import urlsplit
 
 from aether.host.machine import read_text
 from aether.saving.keepers import MOST
 
+from .bounded_server import BoundedServer
 from .host import Host
 from .listener import listen
 from .readiness import Readiness
@@ -37,15 +40,11 @@ def report(host: Host) -> dict[str, Any]:
     }
 
 
-class Server(ThreadingHTTPServer):
+class Server(BoundedServer):
     def __init__(self, host: Host):
-        super().__init__(("", 0), Handler, bind_and_activate=False)
-        self.socket.close()
-        self.socket = listen(host.config.listen, host.config.port)
-        self.host, self.readiness = host, Readiness(host)
-
-    def handle_error(self, request: Any, client_address: Any) -> None:
-        """Ignore clients that close the connection."""
+        super().__init__(listen(host.config.listen, host.config.port), Handler)
+        self.host = host
+        self.readiness = Readiness(host)
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -53,13 +52,25 @@ class Handler(BaseHTTPRequestHandler):
     timeout = 10  # seconds that a client may take to ask
 
     def do_GET(self) -> None:
-        if self.path.partition("?")[0].rstrip("/") == "/ready":
-            why = self.server.readiness.why_not()
-            self._answer(503 if why else 200, {"ready": not why, "reason": why})
+        path = urlsplit(self.path).path.rstrip("/")
+        host = self.server.host
+        if path == "/ready":
+            self._answer_health_check()
+        elif path == "/balancers":
+            self._answer(200, {"balancers": [asdict(each) for each in host.checks.balancers()]})
+        elif not path:
+            self._answer(200, report(host))
         else:
-            self._answer(200, report(self.server.host))
+            self._answer(404, {"error": "Unknown path. The health check is GET /ready."})
 
     do_HEAD = do_OPTIONS = do_GET  # the default methods of some health checks
+
+    def _answer_health_check(self) -> None:
+        why = self.server.readiness.why_not()
+        agent = self.headers.get("User-Agent", "")
+        state = self.headers.get("X-Haproxy-Server-State", "")
+        self.server.host.checks.note(self.client_address[0], agent, state, passed=not why)
+        self._answer(503 if why else 200, {"ready": not why, "reason": why})
 
     def _answer(self, status: int, document: dict[str, Any]) -> None:
         text = json.dumps(document).encode()

@@ -1,0 +1,173 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Module _aether_balancer: takes a member out of its load balancers, and puts it back."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping
+from dataclasses import asdict, dataclass, fields
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from ...basics.errors import AetherError, Data, Options
+from ...basics.files import read_json
+from ...basics.options import options, required
+from ...cluster.balancers import CHECKS_TO_RISE, Balancer, Records, expected_on
+from ...saving import stored
+from ..session import Session
+from .health_checks import HealthChecks
+
+ARGUMENT_SPEC = {
+    **required(name="str", graceful="dict"),
+    **options(state=("out", "in"), wait=True),
+}
+OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
+
+
+@dataclass(frozen=True)
+class Settings:
+    """What a graceful step has to know about the load balancers."""
+
+    mark: str  # the path of the maintenance mark
+    keeper_port: int = 0  # 0 without a keeper
+    delay: int = 0  # aether_balancer_delay
+    checks: int = CHECKS_TO_RISE  # aether_balancer_checks
+
+    @classmethod
+    def from_data(cls, graceful: Mapping[str, Any]) -> Settings:
+        numbers = {field.name for field in fields(cls)} - {"mark"}
+        return cls(graceful["mark"], **{n: int(graceful[n]) for n in numbers & graceful.keys()})
+
+
+def run(params: Options, session: Session) -> Data:
+    """Raises AetherError: ``last_in_balancer``, ``not_in_balancer``, ``not_changed``."""
+    place = PlaceInBalancer(session, params["name"], Settings.from_data(params["graceful"]))
+    if session.check_mode:
+        return {"changed": False}
+    if params["state"] == "out":
+        place.wait_for_other_members()
+        place.leave()
+        return {"changed": True}
+    changed = place.remove_mark()
+    if params["wait"]:
+        place.wait_for_traffic()
+    return {"changed": changed}
+
+
+class PlaceInBalancer:
+    """The member on the host of the task, as the load balancers see it."""
+
+    def __init__(self, session: Session, member: str, settings: Settings):
+        self._session = session
+        self._member = member
+        self._settings = settings
+        port = settings.keeper_port if settings.checks > 0 else 0
+        self._health_checks = HealthChecks(session, port, settings.checks)
+        # A later task of the run needs to know who has checked, also if the keeper is gone then.
+        name = f"balancers-{quote(member, safe='')}.json"
+        self._note = Path(session.folder, name) if session.folder else None
+
+    def wait_for_other_members(self) -> None:
+        """Wait for members that a balancer is about to use again.
+
+        Raises AetherError (``last_in_balancer``) if it has only this member left.
+        """
+        others = dict(self._health_checks.read())
+        names = [name for name, own in others.pop(self._member, {}).items() if own.is_passing]
+        for name in names:
+            known = {member: each[name] for member, each in others.items() if name in each}
+            passing = {member: [seen] for member, seen in known.items() if seen.is_passing}
+            if passing:
+                self._require_traffic(passing, f"{self._member} is not changed.")
+            elif known or self._has_only_keeper():  # else it is meant for this member alone
+                message = (
+                    f"{self._member} is not changed: it is the only member that is seen to pass the"
+                    f" health checks of {name}. Check GET /ready on port"
+                    f" {self._settings.keeper_port} of the others, from there. {OVERRIDE}"
+                )
+                raise AetherError("last_in_balancer", message, node=self._member)
+
+    def leave(self) -> None:
+        """Make the health check fail, and wait until the balancers have acted on that."""
+        before = self._read_own()
+        self._change_mark(state="touch", mode="0644")
+        if self._settings.delay > 0:
+            self._session.say(f"{self._member} leaves the load balancer.")
+            time.sleep(self._settings.delay)
+        if before:
+            self._wait_until_out()
+        self._note_balancers(before, self._read_own())
+
+    def _wait_until_out(self) -> None:
+        waited = self._health_checks.wait_until_out([self._member])
+        if not waited.met:
+            self._session.say(f"{waited.last} Some requests may fail.")
+        elif waited.polls > 1:  # the delay was over too early to let open requests end
+            time.sleep(self._settings.delay)
+
+    def remove_mark(self) -> bool:
+        """Let the health check succeed again. Returns whether the member was marked."""
+        return self._change_mark(state="absent")
+
+    def wait_for_traffic(self) -> None:
+        """Wait until the balancers use the member. Raises AetherError (``not_in_balancer``)."""
+        expected = self._expected()
+        if expected:
+            outcome = "No further member is changed."
+            self._require_traffic({self._member: list(expected.values())}, outcome)
+            self._session.say(f"{self._member} is back in the load balancer.")
+
+    def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> None:
+        waited = self._health_checks.wait_until_admitted(expected)
+        if not waited.met:
+            message = (
+                f"A member is not back in the load balancer after {waited.seconds:.0f} s."
+                f" {waited.last} {outcome} Check that host's firewall and keeper, and the"
+                f" balancer. Then run the play again. {OVERRIDE}"
+            )
+            raise AetherError("not_in_balancer", message, node=self._member)
+
+    def _has_only_keeper(self) -> bool:
+        has_peers = len(self._session.endpoints) > 1
+        return has_peers and self._health_checks.answering_keepers() == {self._member}
+
+    def _expected(self) -> dict[str, Balancer]:
+        """The balancers that have to use the member again."""
+        records = self._health_checks.read()
+        has_left_in_this_run = self._note is not None and self._note.exists()
+        if self._member in records or has_left_in_this_run:
+            return {**self._noted(), **expected_on(records, self._member)}
+        # Neither this run nor its keeper can tell, so it is like the other members.
+        balancers = [balancer for each in records.values() for balancer in each.values()]
+        return {balancer.name: balancer for balancer in balancers if balancer.is_checking}
+
+    def _read_own(self) -> Records:
+        return self._health_checks.read([self._member])
+
+    def _note_balancers(self, before: Records, after: Records) -> None:
+        """Note the balancers that the mark has turned away."""
+        recent = {*expected_on(before, self._member), *expected_on(after, self._member)}
+        balancers = self._noted()
+        for name, balancer in after.get(self._member, {}).items():
+            if name in recent and not balancer.passed:
+                balancers[name] = balancer
+        if self._note:
+            stored.write(self._note, {name: asdict(each) for name, each in balancers.items()})
+
+    def _noted(self) -> dict[str, Balancer]:
+        noted = read_json(str(self._note)) if self._note else {}
+        return {name: Balancer(**data) for name, data in noted.items()}
+
+    def _change_mark(self, **arguments: str) -> bool:
+        if self._session.on_host is None:
+            raise AetherError("bad_input", "Run this task on the member's host, without async.")
+        path = self._settings.mark
+        result = self._session.on_host("ansible.builtin.file", {"path": path, **arguments})
+        if result.get("failed") or result.get("unreachable"):
+            message = f"{self._member}: {path} cannot be changed: {result.get('msg')}"
+            raise AetherError("not_changed", message, node=self._member)
+        return bool(result.get("changed"))

@@ -1,0 +1,61 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_balancer
+short_description: Private - take a member out of its load balancers, or put it back
+version_added: 0.7.0
+description:
+  - Role C(aether_step) runs it on the member's host. Any version may change it.
+options:
+  name:
+    description: The member.
+    type: str
+    required: true
+  state:
+    description: With V(out), its health check fails until a task with V(in), or the end of the run.
+    type: str
+    choices: [out, in]
+    default: out
+  graceful:
+    description: The fields of C(Settings) in C(module_utils/operations/members/balancer.py).
+    type: dict
+    required: true
+  wait:
+    description: With V(in), wait until the balancers that checked the member use it again.
+    type: bool
+    default: true
+attributes:
+  diff_mode:
+    support: none
+    description: It changes only the maintenance mark.
+extends_documentation_fragment:
+  - pragmatica.aether.connection
+  - pragmatica.aether.results
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Put the member back into the load balancer
+  pragmatica.aether._aether_balancer:
+    name: "{{ inventory_hostname }}"
+    state: in
+    graceful: {mark: /opt/aether/maintenance, keeper_port: 9186}
+"""
+
+RETURN = r"""
+msg:
+  description: What is wrong and what to do.
+  returned: failure
+  type: str
+"""
+
+from ..module_utils.operations.members import balancer
+from ..module_utils.run_operation import run_module
+
+if __name__ == "__main__":
+    run_module(balancer)
