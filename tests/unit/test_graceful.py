@@ -16,12 +16,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     drain,
     node,
     traffic,
+    trial,
 )
 from client import Repeated, failure
 from fakes import run
 from simnode.testing import SimCluster, with_application
 from slice_jars import slice_jar
-from test_node import Host
+from test_node import Host, change
 
 THREE = ["n1", "n2", "n3"]
 CART, NEWS, TAX = ("org.example:%s:1.0.0" % name for name in ("cart", "news", "tax"))
@@ -199,3 +200,36 @@ def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
     with shop(tmp_path) as made, pytest.raises(AetherError, match="its routes cannot be read"):
         restart(made, "n2", say=said.append)
     assert any("No other member tells its routes" in line for line in said)
+
+
+@pytest.mark.parametrize(
+    ("fails_after", "story"),
+    [
+        (0, ["restarted", "trial", "restarted"]),
+        (9, ["restarted", "trial", "absent", "trial", "touch", "restarted"]),
+    ],
+)
+def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
+    tmp_path, monkeypatch, fails_after, story
+):
+    def on_host(module, options):
+        happened.append(options["state"])
+        if module != "aether_service":
+            return {}
+        assert not made.get("n2", "/api/node/slices").get("slices"), "it is drained"
+        return host(module, options)
+
+    def try_out(_session, _node, seconds, *_application):
+        happened.append("trial")
+        if seconds == fails_after:
+            raise AetherError("worse", "It is slow.")
+
+    happened = []
+    on_host.name = "n2"
+    monkeypatch.setattr(trial, "try_out", try_out)
+    step = {"action": "restart", "peers": THREE, "drain": True, "trial": 9}
+    step["graceful"] = {"mark": "/mark", "timeout": 0}
+    with shop(tmp_path) as made, pytest.raises(AetherError, match="previous configuration"):
+        host = Host(made, "n2", toml=with_application)
+        change(made, on_host, step=step)
+    assert happened == story

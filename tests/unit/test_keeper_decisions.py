@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -85,8 +86,9 @@ def first_restart(me, uptimes, tmp_path, monkeypatch):
 
     members = {i: Member(i, True, True, True, i not in uptimes, True) for i in "abcde"}
     look = SimpleNamespace(members=members, uptimes={i: u for i, u in uptimes.items() if u})
-    config = SimpleNamespace(folder=str(tmp_path))
+    config = SimpleNamespace(folder=str(tmp_path), lock=str(tmp_path / "lock"))
     host = SimpleNamespace(me=me, config=config, may_change=bool, say=str)
+    host.out_of_balancer = nullcontext
     node, clock = own_node.OwnNode(host), SimpleNamespace(now=1000)
     monkeypatch.setattr(own_node, "time", SimpleNamespace(monotonic=lambda: clock.now))
     while not node.restart_if_out_of_sync(look):
@@ -120,6 +122,7 @@ def test_the_last_node_of_a_new_cluster_does_not_wait_for_itself(
     look = cluster(*views, gone("b") if second is gone else member("b", ids, uptime=20), ids=ids)
     config = SimpleNamespace(folder=str(tmp_path), restore=True, lock=str(tmp_path / "lock"))
     host = SimpleNamespace(me="e", config=config, may_change=lambda _look: False, say=str)
+    host.out_of_balancer = nullcontext
     assert OwnNode(host).restart_if_out_of_sync(look) is restarts
 
 

@@ -15,6 +15,7 @@ from functools import partial
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from client import failure
 from keeper_hosts import CART, QUICK, SHOP, Hosts, keeper_program
 from simnode.testing import SimCluster
 
@@ -225,6 +226,59 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     hosts.rounds_until(hosts.ending, "a restart")
     away = (hosts.folder / "n1" / "restart-node").read_text(encoding="utf-8")
     assert hosts.ending() == ["n1"] and int(away) > 17, "the others have to notice that it is gone"
+
+
+@pytest.mark.parametrize(
+    ("wanted", "restarts"), [({}, False), ({CART: 1}, False), ({CART: 2}, True)]
+)
+def test_a_stale_entry_harms_only_a_slice_that_lacks_instances(program, wanted, restarts):
+    from aether.cluster.look import Layout
+    from aether.cluster.model import Instance
+    from aether.generations.alpha.own_node import harmful
+
+    entries = {node: Instance(CART, node, "ACTIVE") for node in ("n1", "n2")}
+    layout = Layout("n1", frozenset(), {}, {CART: entries}, wanted, {})
+    assert bool(harmful({(CART, "n2")}, layout)) is restarts
+
+
+@pytest.mark.parametrize("play_begins", [False, True])
+def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch, play_begins):
+    hosts = with_liar("n1", {"/api/node/slices": {"slices": []}})
+    hosts.fill()
+    host = hosts.keepers["n1"].host
+    why_not_ready = partial(failure, f"127.0.0.1:{hosts.ports['n1']}", "GET", "/ready")
+    report = partial(host.checks.note, "192.0.2.1", "")
+    seen = []
+
+    def balancer_notices(is_out, _timeout):
+        seen.append(("about to restart" in why_not_ready(), is_out(), host.restarts))
+        report("DOWN", passed=False)
+        assert is_out()
+        monkeypatch.setattr("keeper.host.is_locked", lambda _path: play_begins)
+
+    report("UP", passed=True)
+    monkeypatch.setattr("keeper.host.wait_for", balancer_notices)
+    monkeypatch.setattr("keeper.host.OPEN_REQUESTS", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
+    hosts.rounds_until(lambda: seen, "n1 to leave")
+    assert seen == [(True, False, False)]
+    assert host.restarts == host.is_leaving == (not play_begins)
+
+
+def test_a_keeper_drains_no_leader_and_undoes_a_drain_without_a_restart(made):
+    from aether.generations.alpha.own_drain import drained
+
+    def runs_cart(node):
+        return CART in str(hosts.cluster.get(node, "/api/node/slices"))
+
+    hosts = made()
+    follower = next(filter(runs_cart, ("n2", "n3")))
+    with drained(hosts.keepers["n1"].host):
+        assert runs_cart("n1")
+    with drained(hosts.keepers[follower].host):
+        assert not runs_cart(follower)
+    session = hosts.keepers["n1"].host.to_read()
+    hosts.cluster.wait(lambda: follower in session.observe().layout.on_duty, "it to be on duty")
 
 
 def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_liar, monkeypatch):

@@ -5,7 +5,10 @@
 """GET /ready of the keepers, beside a simulated cluster."""
 
 import os
+import socket
+import threading
 import time
+from contextlib import ExitStack
 
 import pytest
 from client import failure
@@ -85,3 +88,21 @@ def test_a_node_that_hangs_goes_out_after_a_while_and_alone(hosts, monkeypatch):
     assert why_not(hosts, "n2") == why_not(hosts, "n1") == ""
     monkeypatch.setattr("keeper.readiness.HANGS_AFTER", 0.1)
     assert "does not answer" in why_not(hosts, "n2")
+
+
+def test_wrong_paths_are_no_health_checks(hosts):
+    address = f"127.0.0.1:{hosts.ports['n1']}"
+    for path in ("/health/ready", "/readyz", "/ready/x"):
+        assert failure(address, "GET", path).startswith("404")
+    for path in ("/", "/ready/", "/ready?from=lb"):
+        assert failure(address, "GET", path) is None
+
+
+def test_idle_connections_use_up_no_threads(hosts):
+    before = threading.active_count()
+    with ExitStack() as idle:
+        for beginning in (b"", b"GET /rea") * 50:
+            connection = socket.create_connection(("127.0.0.1", hosts.ports["n1"]))
+            idle.enter_context(connection).sendall(beginning)
+        assert why_not(hosts, "n1") == ""
+        assert threading.active_count() - before < 32

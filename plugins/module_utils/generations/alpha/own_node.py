@@ -7,11 +7,12 @@
 from __future__ import annotations
 
 import time
+from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 
 from ...cluster.entries import OLD_AFTER
-from ...cluster.look import Look
+from ...cluster.look import Layout, Look
 from ...cluster.model import Trouble, View
 from ...host.booting import is_locked
 from ...host.notes import RESTART_NODE
@@ -22,6 +23,7 @@ from ...saving import stored
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1
+from .own_drain import drained
 
 NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 # Seconds without a majority before the keeper acts: if too few members answer, and if they answer
@@ -59,12 +61,15 @@ class OwnNode:
         it, once after each start, and as long as the cluster shows slices that do not run.
         """
         newest_start = time.monotonic() - min(look.uptimes.values(), default=0)
-        is_tested = self._wrote > newest_start and not session.entries.not_running(OLD_AFTER)
+        missing = harmful(session.entries.not_running(OLD_AFTER), look.layout)
+        is_tested = self._wrote > newest_start and not missing
         if is_tested or self.host.me != look.oldest or not self._is_spare(look):
             return False
         if self._can_write(session) is not False:
             return False
-        self.restart("All writes hang, although the members are connected.")
+        with self.host.out_of_balancer():  # a drain would need writes
+            if self._is_spare(session.look()):
+                self.restart("All writes hang, although the members are connected.")
         return True
 
     def restart_if_out_of_sync(self, look: Look) -> bool:
@@ -84,7 +89,9 @@ class OwnNode:
         if now - self.behind_since < turns_before(look, me) * TURN:
             self.host.say("%s is out of sync. Another member may restart first." % me)
             return False
-        self.restart("%s is out of sync." % me)
+        with self.host.out_of_balancer():
+            if not is_locked(self.host.config.lock):  # a play may have begun meanwhile
+                self.restart(f"{me} is out of sync.")
         return True
 
     def restart_if_slices_are_lost(self, session: Session, look: Look) -> None:
@@ -94,16 +101,25 @@ class OwnNode:
         starts no others (docs/product.md 5). When the members notice that the node is gone, they
         remove these entries. One member after the other does that.
         """
-        me, missing = self.host.me, sorted(session.entries.not_running(OLD_AFTER))
+        me = self.host.me
+        missing = harmful(session.entries.not_running(OLD_AFTER), look.layout)
         if me != min((node for _artifact, node in missing), default=None):
             return
         lost = ", ".join(artifact for artifact, node in missing if node == me)
         why = "%s does not run %s." % (me, lost)
-        if self._is_spare(look) and self._can_write(session):
-            self.restart(why, NOTICED)
-        else:
-            text = "%s The keeper restarts it when the cluster can lose it, and accepts writes."
-            self.host.say(text % why)
+        can_leave = self._is_spare(look) and not self.host.is_a_member_returning()
+        if not (can_leave and self._can_write(session)):
+            self.host.say(
+                f"{why} The keeper restarts it when the cluster can lose it, and accepts writes."
+            )
+            return
+        # Each wait gives a play time to begin, and another member time to fail.
+        with self.host.out_of_balancer():
+            if not self._is_spare(session.look()):
+                return
+            with drained(self.host):
+                if self._is_spare(session.look()):
+                    self.restart(why, NOTICED)
 
     def regain_majority(self, session: Session, look: Look) -> None:
         """Bring the members together again after a lost majority. Nodes that boot wait for that.
@@ -170,6 +186,19 @@ class OwnNode:
         if accepts:
             self._wrote = time.monotonic()
         return accepts
+
+
+def harmful(stale: Collection[tuple[str, str]], layout: Layout) -> list[tuple[str, str]]:
+    """The stale entries, each (artifact, node), that keep a wanted instance from starting.
+
+    That of a previous version does not, nor one beside as many instances as are wanted.
+    """
+
+    def lacks_instances(artifact: str) -> bool:
+        running = [node for node in layout.active(artifact) if (artifact, node) not in stale]
+        return len(running) < layout.targets.get(artifact, 0)
+
+    return sorted((artifact, node) for artifact, node in stale if lacks_instances(artifact))
 
 
 def turns_before(look: Look, me: str) -> int:

@@ -36,6 +36,8 @@ class Upkeep:
     def after_saving(self, session: Session, look: Look) -> None:
         self.lost_parts.upload_artifacts(look)
         self.node.restart_if_slices_are_lost(session, look)
+        if self.node.host.restarts:
+            return  # the look is from before its drain
         self.lost_parts.try_again(session, look)
 
     @staticmethod

@@ -16,7 +16,7 @@ from urllib.parse import quote
 from ...basics.errors import AetherError, Data, Options
 from ...basics.files import read_json
 from ...basics.options import options, required
-from ...cluster.balancers import CHECKS_TO_RISE, Balancer, Records, expected_on
+from ...cluster.balancers import CHECKS_TO_RISE, Balancer, Records, are_all_out, expected_on
 from ...saving import stored
 from ..session import Session
 from .health_checks import HealthChecks
@@ -138,6 +138,8 @@ class PlaceInBalancer:
     def _expected(self) -> dict[str, Balancer]:
         """The balancers that have to use the member again."""
         records = self._health_checks.read()
+        if are_all_out(records):  # no traffic is left to protect, and the next step may help
+            return {}
         has_left_in_this_run = self._note is not None and self._note.exists()
         if self._member in records or has_left_in_this_run:
             return {**self._noted(), **expected_on(records, self._member)}

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import sys
+from contextlib import AbstractContextManager
 from typing import Any, Protocol
 
 from ...cluster.look import Look
@@ -67,6 +68,12 @@ class KeeperHost(Protocol):
 
     def may_change(self, look: Look) -> bool:
         """Whether the keeper may change the cluster now."""
+
+    def out_of_balancer(self) -> AbstractContextManager[None]:
+        """Keeps traffic away from the member."""
+
+    def is_a_member_returning(self) -> bool:
+        """Whether a load balancer is about to use another member again."""
 
     def restore(self, path: str) -> None:
         """Put this saved state back."""

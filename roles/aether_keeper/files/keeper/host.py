@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import os
 import time
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 from typing import Any
 
 from aether.api.client import EndpointTrouble
@@ -16,6 +17,7 @@ from aether.api.endpoints import parse_endpoints
 from aether.basics.errors import AetherError
 from aether.basics.options import with_defaults
 from aether.basics.release import refusal
+from aether.basics.waiting import wait_for
 from aether.cluster.look import Look
 from aether.generations.session import Session as AnySession
 from aether.generations.upkeep import Upkeeps
@@ -27,7 +29,7 @@ from aether.operations.session import Session
 from aether.operations.state import state
 from aether.operations.state.upkeep import RENEWAL, Upkeep, log
 from aether.saving import saved
-from aether.saving.keepers import ask_keepers
+from aether.saving.keepers import ask_for_balancers, ask_keepers
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
 
@@ -35,6 +37,10 @@ from .check_record import CheckRecord
 
 # Seconds to wait for the slices. After that, the keeper goes on, and looks again.
 SLICES_START = 20.0
+# Seconds for the load balancers to notice a failing health check, and for open requests to end.
+# Together less than a turn of own_node.py, after which another keeper restarts its node.
+LEAVES_WITHIN = 35.0
+OPEN_REQUESTS = 2.0
 
 
 class Host:
@@ -52,6 +58,7 @@ class Host:
         self.shelf = Shelf(config.folder, config.cluster, config.versions, log)
         self.has_trouble = self.cannot_copy = self.restarts = False
         self.checks = CheckRecord(config.folder)
+        self.is_leaving = False  # the health check fails, because the node is about to restart
         self._upkeeps = Upkeeps(self)
         self._upkeep: Upkeep | None = None
         self.ignored = self.generation = self._said = ""
@@ -131,6 +138,29 @@ class Host:
     def may_change(self, look: Look) -> bool:
         """Whether the keeper may restart its node or apply something now."""
         return self.config.restore and not self.why_wait(look)
+
+    @contextmanager
+    def out_of_balancer(self) -> Iterator[None]:
+        """Take the member out of the load balancers. It returns unless the block restarts it."""
+        self.is_leaving = True
+        try:
+            if self._may_get_traffic():
+                log(f"{self.me} leaves the load balancer.")
+                wait_for(lambda: not self._may_get_traffic(), LEAVES_WITHIN)
+                time.sleep(OPEN_REQUESTS)
+            yield
+        finally:
+            self.is_leaving = self.restarts
+
+    def _may_get_traffic(self) -> bool:
+        return any(each.is_checking and not each.has_taken_out for each in self.checks.balancers())
+
+    def is_a_member_returning(self) -> bool:
+        """Whether a member is ready again, and a load balancer does not use it yet."""
+        members = parse_endpoints(self.config.options["endpoints"])
+        records = ask_for_balancers([e for e in members if e.name != self.me], self.config.port)
+        balancers = [balancer for each in records.values() for balancer in each.values()]
+        return any(balancer.is_passing and not balancer.sends_traffic() for balancer in balancers)
 
     def restore(self, path: str) -> None:
         """Send what the cluster lacks of a saved state.

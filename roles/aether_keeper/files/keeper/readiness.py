@@ -36,6 +36,8 @@ class Readiness:
         config = self._host.config
         if is_marked(config.maintenance, config.node_run):
             return "the member is in maintenance"
+        if self._host.is_leaving:
+            return "the keeper is about to restart the node"
         with self._lock:
             if time.monotonic() - self._asked > CACHED_FOR:
                 why = self._ask()

@@ -1,0 +1,139 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A member leaves its load balancers and returns, by what the keepers tell."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Endpoint
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.balancers import Balancer
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    balancer,
+    health_checks,
+    traffic,
+)
+
+THREE = ["n1", "n2", "n3"]
+USING = Balancer("lb", interval=0.01, silent_for=0.0, passed=True, in_a_row=9)
+RISING = replace(USING, in_a_row=4)
+OUT = replace(USING, passed=False)
+CUT_OFF = replace(OUT, in_a_row=0)
+SECOND = replace(USING, name="second")
+
+
+class Keepers:
+    """``seen``: the balancers of each member. Those that check n2 notice its mark at once."""
+
+    def __init__(self, folder):
+        self.seen = {member: [USING] for member in THREE}
+        self.marks = []
+        self.session = SimpleNamespace(
+            endpoints=[Endpoint("http://127.0.0.1:1", member) for member in THREE],
+            folder=folder,
+            check_mode=False,
+            say=lambda _line: None,
+            on_host=self.on_host,
+        )
+
+    def ask(self, endpoints, _port):
+        members = [e.name for e in endpoints if e.name in self.seen]
+        return {member: {each.name: each for each in self.seen[member]} for member in members}
+
+    def on_host(self, _module, options):
+        self.marks.append(options["state"])
+        if options["state"] == "touch" and "n2" in self.seen:
+            own = self.seen["n2"]
+            self.seen["n2"] = [replace(b, passed=False) if b.is_checking else b for b in own]
+        return {"changed": True}
+
+    def outcome(self, state, **settings):
+        """The code of the error, or "ok"."""
+        graceful = {"mark": "/mark", "keeper_port": "9186", **settings}
+        params = {"name": "n2", "state": state, "graceful": graceful, "wait": True}
+        try:
+            balancer.run(params, self.session)
+        except AetherError as error:
+            return error.kind
+        return "ok"
+
+
+@pytest.fixture
+def keepers(tmp_path, monkeypatch):
+    made = Keepers(tmp_path)
+    monkeypatch.setattr(health_checks, "ask_for_balancers", made.ask)
+    monkeypatch.setattr(health_checks, "ask_keepers", made.ask)
+    monkeypatch.setattr(health_checks, "LONGEST_WAIT", 0.02)
+    return made
+
+
+@pytest.mark.parametrize("afterwards", [[], [CUT_OFF], [OUT], [RISING], [SECOND]])
+def test_a_step_ends_only_when_its_balancer_is_back(keepers, afterwards):
+    assert keepers.outcome("out") == "ok"
+    keepers.seen["n2"] = afterwards
+    assert keepers.outcome("in") == "not_in_balancer"
+    keepers.seen["n2"] = [USING]
+    assert keepers.outcome("in") == "ok"
+
+
+def test_keepers_that_stop_answering_are_no_success(keepers):
+    keepers.outcome("out")
+    keepers.seen = {}
+    assert keepers.outcome("in") == "not_in_balancer"
+
+
+def test_a_later_run_still_misses_the_balancer(keepers):
+    keepers.seen["n2"] = [CUT_OFF]
+    assert keepers.outcome("in") == "not_in_balancer"
+    del keepers.seen["n2"]
+    assert keepers.outcome("in") == "not_in_balancer"
+    assert keepers.outcome("in", checks=0) == "ok"
+
+
+def test_a_cluster_that_serves_nothing_can_be_repaired(keepers):
+    keepers.seen = {member: [OUT] for member in THREE}
+    assert keepers.outcome("out") == keepers.outcome("in") == "ok"
+
+
+def test_a_balancer_may_be_replaced_meanwhile(keepers):
+    keepers.outcome("out")
+    keepers.seen = {member: [SECOND] for member in THREE}
+    assert keepers.outcome("in") == "ok"
+
+
+@pytest.mark.parametrize("own", [{}, {"n2": []}, {"n2": [replace(USING, silent_for=60.0)]}])
+def test_nobody_waits_for_a_member_that_was_not_checked(keepers, own):
+    keepers.seen = {"n1": [USING], "n3": [USING], **own}
+    assert keepers.outcome("out") == keepers.outcome("in") == "ok"
+
+
+@pytest.mark.parametrize(
+    ("others", "code"),
+    [
+        ({"n1": [CUT_OFF], "n3": [OUT]}, "last_in_balancer"),
+        ({}, "last_in_balancer"),
+        ({"n1": [USING], "n3": [RISING]}, "not_in_balancer"),
+        ({"n1": [USING], "n3": [OUT]}, "ok"),
+        ({"n1": [], "n3": []}, "ok"),
+    ],
+)
+def test_a_member_leaves_when_others_have_the_traffic(keepers, others, code):
+    keepers.seen = {"n2": [USING], **others}
+    assert keepers.outcome("out") == code
+    assert keepers.marks == (["touch"] if code == "ok" else [])
+
+
+def test_the_plan_names_members_that_nobody_checks(keepers):
+    def lines(**settings):
+        steps = [SimpleNamespace(node=i, action="restart", running=THREE) for i in THREE]
+        hosts = [Host(i, graceful=True, has_keeper=True, keeper_port=1, **settings) for i in THREE]
+        plan = SimpleNamespace(steps=steps, anew=False)
+        return " ".join(traffic.effect_on_clients(keepers.session, plan, hosts))
+
+    keepers.seen = {"n1": [USING], "n2": []}
+    assert "come from lb." in lines() and "of n2, and no hook is set" in lines()
+    assert "no hook" not in lines(has_hooks=True)
