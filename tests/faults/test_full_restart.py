@@ -83,6 +83,8 @@ def test_members_tls_and_release_change_at_once(full_five):
     hook = lab.folder / "hook.yml"
     count = {"name": "Count the nodes", "ansible.builtin.shell": "pgrep -c java > /root/nodes || true", "changed_when": True}
     hook.write_text(json.dumps([count]), encoding="utf-8")
+    for host in lab.hosts:
+        lab.switch(host, tls_forms=True)
     options = given(lab, aether_remove="n5,n4", aether_restart_hook=str(hook), aether_jar=str(sandbox.jar("other")), aether_tls=True, aether_cluster_secret=secret)
     before = {lab.release(h) for h in FIVE}
     plan = lab.play("full_restart", FIVE, "--check", given=dict(options, aether_tls_before=False))

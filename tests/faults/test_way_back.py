@@ -21,7 +21,6 @@ TLS = {
     "aether_tls": True,
     "aether_tls_before": False,
     "aether_cluster_secret": "a-secret-of-this-test-alone",
-    "aether_extra_env": {"AETHER_SIM_TLS_FORMS": "false"},
 }
 
 

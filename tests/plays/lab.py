@@ -168,9 +168,12 @@ class Lab:
         self.pool.down()
         self.hosts, self.folder, self.time_factor = list(hosts), folder, time_factor
         self.switches, self.port = dict({"time_factor": time_factor}, **switches), 8080
+        if secret or own_ca:
+            self.switches.setdefault("tls_forms", True)
         self.pool.up(self.hosts)
         self.formed: List[List[str]] = []
         self.members: List[str] = []
+        self.routes: List[str] = []  # paths that every member must serve after each play of the manual
         self.names: Dict[str, str] = {}
         self.more: Dict[str, str] = {}
         self.variables: Dict[str, object] = {}  # what the inventory says for every play
@@ -299,7 +302,7 @@ class Lab:
 
     def environment(self) -> Dict[str, str]:
         """What an interrupted drain leaves lies in the lab's own folder; ``more`` goes on top."""
-        return dict(os.environ, XDG_STATE_HOME=str(self.folder / "state"), ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"), ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default", ANSIBLE_NOCOLOR="1", ANSIBLE_INJECT_FACT_VARS="false", ANSIBLE_DEPRECATION_WARNINGS="true", PYTHONUNBUFFERED="1", **self.more)
+        return dict(os.environ, XDG_STATE_HOME=str(self.folder / "state"), ANSIBLE_CONFIG=str(ROOT / "ansible.cfg"), ANSIBLE_STDOUT_CALLBACK="ansible.builtin.default", ANSIBLE_NOCOLOR="1", ANSIBLE_PYTHON_INTERPRETER="auto_silent", ANSIBLE_INJECT_FACT_VARS="false", ANSIBLE_DEPRECATION_WARNINGS="true", PYTHONUNBUFFERED="1", **self.more)
 
     # what the test does to it
 
@@ -411,15 +414,19 @@ class Lab:
                 else:
                     self.cli(hosts[0], "blueprint update %s --instances=%d" % (entry["artifact"], entry["instances"]))
         else:
-            for entry in SLICES:
-                group, name, version = entry["artifact"].split(":")
-                path = "/repository/%s/%s/%s/%s-%s.jar" % (group.replace(".", "/"), name, version, name, version)
-                self.request("PUT", hosts[0], path, slice_jar())
-                for host in hosts:
-                    self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path.removeprefix("/repository/"), input=base64.b64encode(slice_jar()).decode())
-            self.request("POST", hosts[0], "/api/blueprint", BLUEPRINT)
+            self.apply(hosts, BLUEPRINT)
             self.request("POST", hosts[0], "/api/thresholds", json.dumps({"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}))
         self.wait(lambda: self.active(hosts[0]) == 5, "the slices to be active")
+
+    def apply(self, hosts: Sequence[str], blueprint: str) -> None:
+        """Put a JAR for each slice of a blueprint on the hosts, and apply it, without a play."""
+        for entry in tomllib.loads(blueprint)["slices"]:
+            group, name, version = entry["artifact"].split(":")
+            path = f"{group.replace('.', '/')}/{name}/{version}/{name}-{version}.jar"
+            self.request("PUT", hosts[0], f"/repository/{path}", slice_jar())
+            for host in hosts:
+                self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path, input=base64.b64encode(slice_jar()).decode())
+        self.request("POST", hosts[0], "/api/blueprint", blueprint)
 
     def cli(self, host: str, command: str) -> str:
         """What aether-cli says; it ends with 0 also when the node refused."""

@@ -433,7 +433,6 @@ class Pool:
             "ansible_user": "root",
             "ansible_ssh_private_key_file": str(ssh_key()),
             "ansible_ssh_common_args": " ".join(SSH_OPTIONS),
-            "ansible_python_interpreter": "/usr/bin/python3",
         }
         entries = {host: {"ansible_host": self.ip(host)} for host in (hosts or self.hosts())}
         return {"aether_nodes": {"hosts": entries, "vars": dict(common, **(variables or {}))}}

@@ -108,8 +108,7 @@ def test_only_the_leaders_keeper_sends_the_state_to_another_site(hosts):
 
 
 def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
-    """Its part of the repository was in its memory, and the others do not fill it again soon."""
-    monkeypatch.setattr("simnode.node.COPY_EVERY", 1e6)
+    """Its part of the repository was in its memory, and the others never fill it again."""
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     cluster, jar = hosts.cluster, "/repository/org/example/cart/1.0.0/cart-1.0.0.jar"
     monkeypatch.setattr("aether.generations.alpha.api.v1.repositories", lambda *_asked: ["builtin"])

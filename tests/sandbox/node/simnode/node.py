@@ -25,7 +25,7 @@ from .consensus import Consensus
 from .duties import Duties
 from .http import HttpServer
 from .network import BEAT, Network
-from .repository import COPY_EVERY, Repository
+from .repository import Repository
 from .routes import RouteTable
 from .runbook import RunbookApi
 from .settings import RUNBOOK, Exit, Settings, log_line, node_info
@@ -46,7 +46,7 @@ class Node:
         self.id = settings.node_id
         self.inc = os.urandom(4).hex()
         self.random = random.Random(None if switches.seed is None else "%s/%s" % (switches.seed, self.id))
-        self.events: deque = deque(maxlen=200)
+        self.events: deque = deque(maxlen=1000)
         self.started = self.now()
         self.frozen = False
         self.leaving = self.gone = False
@@ -137,7 +137,7 @@ class Node:
         """Live until stopped; returns the exit code."""
         for line in self.settings.log:
             self.say(line)
-        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._repeat(self._pause_of_work, self._work), self._every(COPY_EVERY, self.repository.copy), self._own_writes()):
+        for part in (self._start(), self._every(BEAT, self._tick, 0.02), self._repeat(self._pause_of_work, self._work), self._own_writes()):
             self.spawn(part)
         try:
             await self._done.wait()
@@ -242,7 +242,7 @@ class Node:
     @property
     def shut_off(self) -> bool:
         """With TLS on, the nodes of alpha and the April candidate never shake hands."""
-        return self.settings.tls and not self.switches.tls_forms
+        return self.settings.tls and self.settings.api != RUNBOOK and not self.switches.tls_forms
 
     def _say_shut_off(self):
         own = node_info(self.id, *self.settings.peers.get(self.id, ("localhost", self.settings.cluster_port)))

@@ -5,7 +5,8 @@
 """Where a member finds the JARs of slices (docs/product.md 6).
 
 ``local`` is a folder on its own disk. ``builtin`` is in the members' memory: what an artifact is
-stands in the replicated state, with ``in``: the starts of members that have it.
+stands in the replicated state, with ``in``: the starts of members that have it. A member that
+restarts is never filled again.
 """
 
 from __future__ import annotations
@@ -15,7 +16,6 @@ import io
 from pathlib import Path
 from typing import Any
 
-COPY_EVERY = 30.0  # seconds; a member that restarts is empty until then
 TOO_LARGE = 10 * 2**20  # bytes; such an upload reaches no other member
 
 
@@ -25,7 +25,7 @@ class Repository:
         # SHA-1 of failed uploads: from now on this node takes them for stored
         self.failed: set[str] = set()
         self._loaded: set[tuple[str, str, int]] = set()  # on the leader: what its members loaded
-        node.network.handle(copied=self._on_copied, loaded=self._on_loaded)
+        node.network.handle(loaded=self._on_loaded)
 
     # --- both
 
@@ -99,19 +99,6 @@ class Repository:
         if known is not None and known["sha1"] == sha1 and self.node.inc in known["in"]:
             return known["in"]
         return self._running() if size < TOO_LARGE else [self.node.inc]
-
-    def copy(self) -> None:
-        """Get what this member lacks from the others."""
-        for name, entry in self.node.store.items("artifact/"):
-            is_small = entry["size"] < TOO_LARGE
-            if self.get(name) is not None and is_small and self.node.inc not in entry["in"]:
-                entry["in"].append(self.node.inc)
-                self.node.network.broadcast({"t": "copied", "name": name})
-
-    def _on_copied(self, peer, message):
-        entry = self.node.store.get("artifact/" + message["name"])
-        if entry is not None:
-            entry["in"].append(self.node.links[peer].inc)
 
     def _running(self) -> list[str]:
         return [self.node.inc] + [link.inc for link in self.node.links.values() if link.open]

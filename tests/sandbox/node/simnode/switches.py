@@ -27,7 +27,7 @@ class Switches:
     out_of_sync_starts: int = 0  # the next N starts of this node come up out of sync, whatever else happens (counted in counter_file)
     counter_file: str = "/var/lib/aether/.sim-starts"
     formation: str = "default"  # default | ok | fail: do nodes that connect at the same moment find each other?
-    tls_forms: bool = True  # False: nodes with TLS never find each other, as real ones
+    tls_forms: bool = False  # True: nodes with TLS find each other, which real ones never do
     certificate_days: float = 7.0  # with TLS, until the certificate ends that the node makes itself when it starts; real days, negative for one that has ended
     renewal_fails: bool = False  # it says that its certificate could not be renewed
     bare_majority_hangs: bool = False  # nothing is decided while no more nodes are connected than a majority needs

@@ -61,7 +61,7 @@ async_url = "postgresql://127.0.0.1:5432/shop"
 
 
 class SimCluster:
-    """``ids``: n1, n2, …; every switch given holds for every node. ``api``: v1 or runbook. ``secret``: with TLS from this secret.
+    """``ids``: n1, n2, …; every switch given holds for every node. ``api``: v1 or runbook. ``secret``: with TLS from this secret, and the switch ``tls_forms``.
 
     ``sync_interval``: seconds, as SYNC_RETRY_INTERVAL_MS gives them to a node. Members that start at once find each other
     (``formation="ok"``), and the machine's load is not theirs (``cpu``), unless the test wants it otherwise.
@@ -71,7 +71,7 @@ class SimCluster:
         self.sync_interval = sync_interval
         self.time_factor, self.api_keys, self.api, self.secret = time_factor, api_keys or {}, api, secret
         self.context: Optional[ssl.SSLContext] = Certificate(secret, "somebody", "localhost").as_client() if secret else None
-        self.defaults = dict({"formation": "ok", "cpu": 0.12, "seed": 1}, **switches)
+        self.defaults = dict({"formation": "ok", "cpu": 0.12, "seed": 1, "tls_forms": bool(secret)}, **switches)
         self.key = ""  # sent with every request that has no headers of its own
         self.ports: Dict[str, Tuple[int, int]] = {}
         self.nodes: Dict[str, Node] = {}
