@@ -176,6 +176,16 @@ def made_of(identity: str, slices: Sequence[Slice]) -> Blueprint:
     return replace(blueprint, text=to_toml(blueprint))
 
 
+def with_counts(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+    """Give some slices other instance counts. Their minimums and the rest of the file stay."""
+    minimums = {s.artifact: s.minimum for s in blueprint.slices if s.artifact in counts}
+    if not minimums:
+        return blueprint
+    text = with_numbers(blueprint.text, "instances", lambda s: counts.get(s["artifact"]))
+    text = with_numbers(text, "minAvailable", lambda s: minimums.get(s["artifact"]))
+    return from_toml(text)[0] or blueprint
+
+
 def to_toml(blueprint: Blueprint) -> str:
     lines = ['id = "%s"' % blueprint.id]
     for entry in blueprint.slices:

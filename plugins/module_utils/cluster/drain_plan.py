@@ -23,7 +23,15 @@ from .report import short
 
 # Refusals that the option ``allow`` overrides. ``no_room`` only counts for APIs that do not show
 # how many instances are wanted: otherwise it is certain that the drain would never end.
-ALLOWABLE = ("majority", "only_instance", "deployment", "unhealthy", "unsettled", "no_room")
+ALLOWABLE = (
+    "majority",
+    "only_instance",
+    "deployment",
+    "unhealthy",
+    "unsettled",
+    "no_room",
+    "lost_routes",
+)
 
 REFUSALS = {
     "down": "%s does not answer. The cluster starts its slices on other nodes by itself.",

@@ -29,6 +29,7 @@ ALLOWABLE = {
     "dropped": "prune",
     "downtime": "allow_downtime",
     "starting": "allow_starting",
+    "lost_routes": "allow_lost_routes",
 }
 SWAP = "%s would replace all instances of %s at once, not one after the other."
 

@@ -17,6 +17,7 @@ from ..cluster.plan import Plan, Step, Want
 from ..host.node import Node
 
 if TYPE_CHECKING:
+    from .routes import RouteGuard
     from .session import Session
     from .status.attention import Advice
 
@@ -42,6 +43,9 @@ class Members(Protocol):
 
     def drain(self, params: Options, session: Session) -> Data:
         """``params`` and the result are those of aether_drain."""
+
+    def route_guard(self, session: Session) -> RouteGuard:
+        """What keeps the routes reachable while instances unload."""
 
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""

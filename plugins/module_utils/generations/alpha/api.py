@@ -111,13 +111,6 @@ class V1(Api):
         except EndpointTrouble:
             return set()
 
-    def route_hosts(self, client: Client, endpoint: Endpoint) -> dict[str, set[str]]:
-        """Route -> the nodes to which this member would forward it."""
-        return {
-            "%s %s" % (e.text("method"), e.text("path")): set(e.entries("nodes", NODE, MOST_NODES))
-            for e in read(client, endpoint, self.ROUTES).objects("routes")
-        }
-
     def activate(self, node: str) -> Write:
         """Put ``node`` back on duty (docs/product.md 5)."""
         return "POST", "/api/node/activate/" + node, None

@@ -18,10 +18,8 @@ from contextlib import nullcontext
 from functools import partial
 from typing import Callable
 
-from ...api.client import Write
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options
-from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.drain_plan import (
     Counts,
     DrainPlan,
@@ -31,19 +29,15 @@ from ...cluster.drain_plan import (
 )
 from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
-from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY
+from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import unsettled
-from ...cluster.report import short
 from ...operations.session import Session, common_result
-from ...operations.via_leader import ask, key_refusals, write_through
-from .host_notes import HostNotes
-from .intents import Intents
+from ...operations.via_leader import ask, key_refusals
+from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
+from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves
+from .route_guard import RouteGuard
 
-OFF_DUTY = {DRAINING, DECOMMISSIONED}
-
-# Seconds. If the leader is lost or a node restarts, nothing moves for up to 18 s.
-PATIENCE, PER_SLICE = 30.0, 5.0
 # How many looks in a row must show that a drain does not go on. Some states last only a moment.
 LOOKS = 6
 
@@ -56,7 +50,7 @@ CANNOT = (
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``refused``, ``not_drained``, ``called_off``, ``not_active``,
     ``not_settled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``intent``, ``busy``,
-    ``bad_input``, ``unexpected``.
+    ``bad_input``, ``unexpected``, ``routes_at_risk``, ``lost_routes``.
     """
     state, name, dialect = params["state"], params["name"], session.dialect
     if state == "settled":
@@ -70,18 +64,11 @@ def run(params: Options, session: Session) -> Data:
             drain.finish_interrupted()
             if not name:
                 return drain.result("")
-            return drain.result(drain.activate() if state == "active" else drain.drain())
+            outcome = drain.activate() if state == "active" else drain.drain()
+            return drain.result(" ".join([outcome, *drain.remarks, *drain.guard.finish()]))
         except AetherError as error:
             error.data = {"node": name, "result": drain.result(""), **error.data}
             raise
-
-
-def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
-    urls = [endpoint.url for endpoint in session.endpoints]
-    hosts = session.disks and HostNotes(
-        session.disks, lambda: [v.id for v in session.last.answering], session.folder
-    )
-    return Intents(path, urls, found, hosts)
 
 
 class Drain:
@@ -95,10 +82,13 @@ class Drain:
     def __init__(self, node: str, params: Options, session: Session, intents: Intents):
         self.node, self.params, self.session, self.intents = node, params, session, intents
         self.check_mode, self.dialect = session.check_mode, session.dialect
-        self.waited = Waited()
+        self.moves = Moves(session, node)
+        self.guard = RouteGuard(session, self.moves, intents)
+        self.waited = self.moves.waited
         session.look()
         self.intent: Data = intents.get(node) or {}
         self.interrupted: list[str] = []
+        self.remarks: list[str] = []
         self.made_room: Counts = {}
         self.started_again = 0
         self.expected: Data = {}  # in check mode, what would differ in the picture
@@ -140,7 +130,7 @@ class Drain:
         if not self.check_mode:
             self.intents.remove_ended()
         for intent in self.intents.all():
-            node, states = intent["node"], self._states(intent["node"])
+            node, states = intent["node"], self.moves.states(intent["node"])
             is_off_duty = states == {None} or states & OFF_DUTY and intent["hold"]
             is_meant = self._is_member(node) and (is_off_duty or node == self.node)
             if is_meant and intent["phase"] == "drained":
@@ -165,10 +155,10 @@ class Drain:
             self._note("draining", scale)
             if scale:
                 self._put_on_duty(node)  # slices of a node that drains cannot be scaled
-                self._scale({artifact: counts["to"] for artifact, counts in scale.items()})
+                self._make_room({artifact: counts["to"] for artifact, counts in scale.items()})
                 if not self.check_mode:
                     self._plan()  # meanwhile, the cluster may have changed
-            if scale or not self._states(node) & OFF_DUTY:
+            if scale or not self.moves.states(node) & OFF_DUTY:
                 self._start()
             if self.check_mode or self._is_finished():
                 return
@@ -178,7 +168,7 @@ class Drain:
     def _plan(self) -> Counts:
         """The slices to scale first. Raises AetherError with all reasons against the drain."""
         if self.interrupted or self.started_again:  # refusals may pass, as after a restart
-            self._until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
+            self.moves.until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
         self.session.look()
         plan = self._planned()
         refusals = [*plan.refusals, *key_refusals("OPERATOR", self.session)]
@@ -198,14 +188,40 @@ class Drain:
                 deployments = ["not certain: %s" % error.message.rstrip(".")]
         return plan_drain(self.look, self.node, params["make_room"], params["allow"], deployments)
 
+    def _make_room(self, counts: Mapping[str, int]) -> None:
+        if self.check_mode:
+            self.remarks += self.guard.forecast(counts)
+        else:
+            self._guarded(partial(self.guard.lower, counts))
+        for artifact, count in counts.items():
+            if self.look.layout.targets.get(artifact) != count:
+                self._scale(artifact, count)
+        if not self.check_mode:
+            self.moves.until(lambda: unsettled(self.look, counts), PATIENCE)
+
+    def _guarded(self, protect: Callable[[], None]) -> None:
+        """Stop where routes are at risk, unless the task allows that."""
+        try:
+            protect()
+        except AetherError as error:
+            if error.kind != "routes_at_risk":
+                raise
+            if "lost_routes" not in self.params["allow"]:
+                error.message += " To drain all the same, set allow: [lost_routes]."
+                raise
+
     def _start(self) -> None:
         node, dialect = self.node, self.dialect
+        if self.check_mode:
+            self.remarks += self.guard.forecast_drain(node)
+        else:
+            self._guarded(partial(self.guard.before_drain, node, keep_room=True))
         before = why_not_drained(self.look, node)
         self.expected.update({node: DECOMMISSIONED, "slices": []})
         # With the runbook's API, the node itself takes the request.
         only = "" if dialect.HAS_IDS else node
         request, why = dialect.drain(node), "drain %s" % node
-        self._write(request, why, lambda: why_not_drained(self.look, node) != before, only)
+        self.moves.write(request, why, lambda: why_not_drained(self.look, node) != before, only)
 
     # --- wait
 
@@ -218,12 +234,12 @@ class Drain:
             nonlocal halted
             found = why_not_drained(self.look, node)
             is_stuck = plan_drain(self.look, node, make_room).scale
-            is_halted = found and (is_stuck or self._states(node) == {ON_DUTY})
+            is_halted = found and (is_stuck or self.moves.states(node) == {ON_DUTY})
             halted = halted + 1 if is_halted else 0
             return found if halted < LOOKS else []
 
         usual = PATIENCE + PER_SLICE * len(what_is_left(self.look, node))
-        waited = self._until(lacks, self.params["timeout"] or usual)
+        waited = self.moves.until(lacks, self.params["timeout"] or usual)
         if waited.met:
             return not halted
         left = what_is_left(self.look, node, not_started(self.session.events()))
@@ -265,7 +281,10 @@ class Drain:
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
             for artifact, count in wanted.items():  # many starts at once leave stale entries
-                self._scale({artifact: count})
+                self._scale(artifact, count)
+            extras = self.guard.extras()
+            if extras.keys() & restore.keys():  # they were added to the lowered counts
+                self.guard.want({a: restore[a]["from"] for a in extras if a in restore})
             minimums = {
                 a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts
             }
@@ -289,76 +308,30 @@ class Drain:
             if not set(self.look.reliable_ids) - {node}:
                 return [NO_VIEW]
             # Also if an interrupted run has sent a drain right before the first look.
-            if self._states(node) & OFF_DUTY and not is_asked:
+            if self.moves.states(node) & OFF_DUTY and not is_asked:
                 is_asked, self.expected[node] = True, ON_DUTY
-                request, why = self.dialect.activate(node), "put %s on duty" % node
-                self._write(request, why, lambda: not self._states(node) & OFF_DUTY)
+                self.moves.activate(node)
             # A write while it starts would leave it out of sync (docs/product.md 2).
-            view, states = self.look.view(node), self._states(node)
+            view, states = self.look.view(node), self.moves.states(node)
             is_up = is_wanted or states != {None} or view and view.answers
             return ["not every member shows it on duty"] if is_up and states != {ON_DUTY} else []
 
         if self.check_mode:
             lacks()
             return "%s would be put back on duty." % node
-        waited = self._until(lacks, is_wanted and self.params["timeout"] or PATIENCE)
-        if self._states(node) == {None} and not is_wanted:
+        waited = self.moves.until(lacks, is_wanted and self.params["timeout"] or PATIENCE)
+        if self.moves.states(node) == {None} and not is_wanted:
             return "%s is not a member now, and is on duty after its next start." % node
         if not waited.met:
             text = "%s cannot be put back on duty: after %.0f s, %s."
             raise AetherError("not_active", text % (node, waited.seconds, waited.last))
         return "%s is back on duty." % node
 
-    # --- looking and writing
-
-    def _until(self, lacks: Callable[[], Sequence[str]], timeout: float) -> Waited:
-        """Wait until nothing is lacking. ``lacks`` says what the last look lacks, in words."""
-
-        def poll() -> Polled:
-            self.session.observe()
-            found = lacks()
-            return not found, "; ".join(found)
-
-        waited = self.session.wait(poll, timeout, longest_pause=SOON)
-        self.waited.seconds += waited.seconds
-        self.waited.polls += waited.polls
-        return waited
-
-    def _write(
-        self, request: Write, why: str, took_effect: Callable[[], bool], only: str = ""
-    ) -> None:
-        def look_again() -> bool:
-            self.session.observe()
-            return took_effect()
-
-        # The node itself is asked last: it may be about to go.
-        write_through(self.session, request, why, look_again, only=only, last=self.node)
-
-    def _scale(self, wanted: Mapping[str, int]) -> None:
-        """Set these numbers of instances, and wait until every member shows them as active."""
-        for artifact, instances in wanted.items():
-            self.expected[artifact] = why = "%d wanted" % instances
-            request = self.dialect.scale(artifact, instances)
-            self._write(request, why, partial(self._shows, {artifact: instances}))
-
-        def lacks() -> list[str]:
-            late = [a for a in wanted if unsettled(self.look, [a])]
-            moving = ["%s goes to %d instances" % (short(a), wanted[a]) for a in late]
-            return moving if self._shows(wanted) else ["a member is late"]
-
-        if wanted and not self.check_mode:
-            waited = self._until(lacks, PATIENCE)
-            if not self._shows(wanted):
-                text = "The numbers of instances are not set: %s."
-                raise AetherError("not_active", text % waited.last)
-
-    def _shows(self, counts: Mapping[str, int]) -> bool:
-        views = self.look.reliable
-        return bool(views) and all(counts.items() <= view.targets.items() for view in views)
-
-    def _states(self, node: str) -> set[str | None]:
-        """The lifecycle states of the node in all reliable views."""
-        return {view.lifecycle.get(node) for view in self.look.reliable}
+    def _scale(self, artifact: str, count: int) -> None:
+        self.expected[artifact] = f"{count} wanted"
+        self.moves.scale(artifact, count, PATIENCE)
+        if not self.check_mode and self.look.layout.targets.get(artifact) != count:
+            raise AetherError("not_active", f"{artifact} does not get {count} instances.")
 
     def _is_member(self, node: str) -> bool:
         """Whether the inventory has the node, or there is no inventory."""

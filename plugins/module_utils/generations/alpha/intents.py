@@ -36,6 +36,7 @@ from urllib.parse import quote
 from ...basics.errors import AetherError, Data
 from ...basics.files import sync
 from ...basics.times import seconds_of, utc
+from ...operations.session import Session
 from ...saving import stored
 from .host_notes import HostNotes
 
@@ -225,6 +226,14 @@ class Intents:
 
     def _is_ours(self, intent: Intent) -> bool:
         return not set(intent["endpoints"]).isdisjoint(self.endpoints)
+
+
+def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
+    urls = [endpoint.url for endpoint in session.endpoints]
+    hosts = session.disks and HostNotes(
+        session.disks, lambda: [v.id for v in session.last.answering], session.folder
+    )
+    return Intents(path, urls, found, hosts)
 
 
 def _written(intent: Intent) -> int:

@@ -13,12 +13,14 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
+from ...operations import routes
 from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
 from .lost_majority import oldest_without_leader
 from .lowered_counts import lowered_counts
 from .node_change import NodeChange
+from .route_guard import RouteGuard
 from .steps import with_peer_lists
 
 
@@ -42,6 +44,9 @@ class Members:
 
     def drain(self, params: Options, session: Session) -> Data:
         return drain.run(params, session)
+
+    def route_guard(self, session: Session) -> routes.RouteGuard:
+        return RouteGuard(session) if session.dialect.TOPOLOGY else routes.RouteGuard(session)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)

@@ -12,15 +12,23 @@ blueprint, applied again, ends all that (docs/product.md 6).
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 
 from ...basics.causes import once_each
 from ...basics.errors import AetherError
+from ...cluster.blueprints import with_counts
 from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ...cluster.succession import former_versions
 from ...operations.applications.races import keep_from_removal
-from ...operations.applications.released import former_blueprint, kept_file, read_documents
+from ...operations.applications.released import (
+    Former,
+    former_blueprint,
+    keep_file,
+    kept_file,
+    read_documents,
+)
 from ...operations.session import Session
 from ...operations.via_leader import write_through
 
@@ -60,7 +68,7 @@ def align_blueprints(session: Session, minimums: Mapping[str, int]) -> None:
         listed = {a: [n, now[a][1]] for a, n in document.slices.items() if a in now}
         differing = [a for a in listed if listed[a] != numbers[a]]
         kept = kept_file(session, document) if differing else None
-        if not (kept and kept.more):  # such a file is only applied as it is
+        if not (kept and kept.more):  # such a file stays as people wrote it, if possible
             reasons.update({a: "%s has %d instances." % (a, numbers[a][0]) for a in differing})
     apply_again(session, numbers, reasons)
 
@@ -79,21 +87,31 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
 
     ``reasons``: a sentence for each of these slices. An error is only said.
     """
-    dialect, done = session.dialect, list[str]()
+    done: list[str] = []
     try:
         for document in read_documents(session) if reasons else ():
             said = once_each(reasons[a] for a in sorted(document.slices) if a in reasons)
             if said:
-                whole, *scaled = former_blueprint(session, document, numbers).steps
                 why = " ".join(said)
-                write_through(session, dialect.apply(whole["content"]), why, lambda: False)
-                keep_from_removal(session, whole["content"])
-                for step in scaled:
-                    write_through(session, dialect.scale(**step), why, lambda: False)
+                _apply(session, former_blueprint(session, document, numbers), why)
                 done.append(why + " The blueprint is applied again.")
     except AetherError as error:
         session.say(error.message)
     return done
+
+
+def _apply(session: Session, former: Former, why: str) -> None:
+    """Apply a blueprint that runs, so that no instance starts or unloads on the way."""
+    if former.blueprint is None:
+        return
+    # Only a file with further sections has other counts than the wanted ones.
+    blueprint = with_counts(former.blueprint, former.scaled)
+    write_through(session, session.dialect.apply(blueprint.text), why, lambda: False)
+    if blueprint != former.blueprint:
+        keep_file(session, blueprint.id, blueprint.text)
+    keep_from_removal(session, blueprint.text)
+    for artifact, count in replace(former, blueprint=blueprint).scaled.items():
+        write_through(session, session.dialect.scale(artifact, count), why, lambda: False)
 
 
 def _may_start(session: Session, short: dict[str, int]) -> dict[str, int]:

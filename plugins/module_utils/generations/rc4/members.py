@@ -14,6 +14,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...operations.applications.released import read_documents, rolled_back
+from ...operations.routes import RouteGuard
 from ...operations.session import Session
 from . import drain
 from .node_change import NodeChange
@@ -45,6 +46,9 @@ class Members:
 
     def drain(self, params: Options, session: Session) -> Data:
         return drain.run(params, session)
+
+    def route_guard(self, session: Session) -> RouteGuard:
+        return RouteGuard(session)
 
     def stuck(self, look: Look) -> str | None:
         return None

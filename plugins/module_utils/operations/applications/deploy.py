@@ -11,6 +11,8 @@ after the change.
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options, required
@@ -21,16 +23,17 @@ from ...cluster.report import short, some
 from ..session import Session
 from ..via_leader import failing_with, refused
 from . import stand_in
-from .blueprint import once_more, restore
+from .change import follow_up, restore
 from .check import Check
 from .jars import Jars
 from .messages import change_lines
 from .migrate import migrate
 from .release import PREDICTIONS, Release
 from .released import Former, Record, former_blueprint, renamed, rolled_back
+from .request import Request
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
-OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after")  # results of that task
+OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after", "restart")  # its results
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
     "allow": {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)},
@@ -49,12 +52,13 @@ def run(params: Options, session: Session) -> Data:
     """
     release = Release(params, session)
     if session.check_mode:
-        release.validate_again()
+        with release.guarding_routes():
+            release.validate_again()
         would = bool(release.copies or release.migrations or release.plan.changes)
-        text = "would be released" if would else "runs already"
+        text = "would be deployed" if would else "runs already"
         return dict(result(release, "%s %s." % (release.name, text)), changed=would)
     with Check(session, release.applications, params) as check:
-        with failing_with(lambda: result(release, "", check)):
+        with failing_with(lambda: result(release, "", check)), release.guarding_routes():
             text = released(release, check)
         return result(release, "%s %s." % (release.name, text), check)
 
@@ -87,6 +91,7 @@ def released(release: Release, check: Check) -> str:
         apply(release)
         stand_in.stop(session, former)
         wait_until_unloaded(release)
+        release.guard.repair()
         check.judge_new_version(0.0 if former.blueprint else release.enough_for)
         check_not_rolled_back(release)
     except AetherError as error:
@@ -106,7 +111,7 @@ def released(release: Release, check: Check) -> str:
         raise failed from error
     record.end("released", name)
     remove_old_jars(session, jars, former)
-    return "is released"
+    return "is deployed"
 
 
 def migrate_databases(release: Release, current: Former) -> None:
@@ -118,18 +123,18 @@ def migrate_databases(release: Release, current: Former) -> None:
         migrate(release, release.jar, running.text)
     except AetherError:
         if current.blueprint is None:
-            once_more(session, id=running.id, state="absent")
+            follow_up(session, Request(delete_id=running.id))
         raise
     finally:
         # The file has its own numbers of instances.
-        restore(session, current.steps[1:], accepts_minimum=True)
+        restore(session, [replace(step, accepts_minimum=True) for step in current.steps[1:]])
 
 
 def apply(release: Release) -> None:
     """Replace the former version, and wait until every member says that the new one is active."""
     session = release.session
     for identity in release.leftovers:
-        once_more(session, id=identity, state="absent")
+        follow_up(session, Request(delete_id=identity))
     session.say("apply the blueprint")
     # A migration may have taken long.
     refusals = unsafe_to_write(session.look(), release.params["allow_starting"])
@@ -170,7 +175,7 @@ def wait_until_unloaded(release: Release) -> None:
         late = [view.id for view in views if gone.intersection(view.loaded or ())]
         return not late, "The previous version is still loaded on %s." % ", ".join(late)
 
-    waited = release.session.wait(poll, release.params["timeout"], longest_pause=SOON)
+    waited = release.session.wait(poll, release.request.timeout, longest_pause=SOON)
     if not waited.met:
         release.remarks.append(waited.last + " It may answer requests. Run rolling_restart.")
 

@@ -16,11 +16,11 @@ from ...api.endpoints import at_port
 from ...basics.errors import AetherError, Options, with_code
 from ...basics.findings import WARNING, Finding
 from ...basics.names import base
-from ...basics.options import with_defaults
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, read_for
 from ...cluster.migrations import Schema, pending, still_migrating
 from ...cluster.needs import Manifest, Resource, Route, doubts_about, newer_libraries, refusals_of
+from ...cluster.slice_plan import ALLOWABLE
 from ...cluster.succession import running_version, with_id
 from ...host.slice_jar import (
     UnfitJar,
@@ -32,11 +32,12 @@ from ...host.slice_jar import (
 )
 from ..session import Session
 from ..via_leader import ask, bad_input
-from .blueprint import ARGUMENT_SPEC, Change
+from .change import Change
 from .configured import member_settings
 from .jars import Jars, sha1_of, unlisted_members
 from .messages import refused
 from .released import read_documents
+from .request import Request
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
 PREDICTIONS = (
@@ -44,6 +45,20 @@ PREDICTIONS = (
     *("no_factory", "no_jar", "no_section", "no_subscriber", "open_route", "values"),
 )
 PATH = re.compile(r"/[!-~]*")
+
+
+def request_of(params: Options, blueprint: Blueprint) -> Request:
+    """Translate the options of aether_deploy into a change of slices."""
+    allowed = {code for code, option in ALLOWABLE.items() if params.get(option)}
+    return Request(
+        blueprint,
+        allowed=frozenset({"swap", *allowed}),
+        timeout=params["healthy_deadline"],
+        stable_for=0.0 if params["check_path"] else params["min_healthy_time"],
+        rollback_on_failure=params["auto_revert"],
+        keep_file=True,
+        accepts_minimum=True,
+    )
 
 
 class Release(Change):
@@ -60,20 +75,12 @@ class Release(Change):
 
     def __init__(self, params: Options, session: Session):
         """Raises AetherError: ``bad_input``, ``refused`` with every reason at once, and others."""
-        options = {
-            **params,
-            "allow_swap": True,
-            "keep_file": True,
-            "accepts_minimum": True,
-            "rollback_on_failure": params["auto_revert"],
-            "timeout": params["healthy_deadline"],
-            "stable_for": 0.0 if params["check_path"] else params["min_healthy_time"],
-        }
+        self.params = params
         try:
             blueprint, remarks = self._read_files(params, session)
             lack = "does not accept whole blueprints. Use scale_slices."
             session.require(session.dialect.CAN_APPLY, lack)
-            super().__init__(with_defaults(ARGUMENT_SPEC, **options), session, blueprint, remarks)
+            super().__init__(request_of(params, blueprint), session, remarks)
             self.name = self.id
             self._replace_running_version()
             self.refusals = self.prepare()

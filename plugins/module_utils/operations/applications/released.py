@@ -23,6 +23,7 @@ from ...cluster.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
 from ..session import Session
 from ..via_leader import ask, write_through
+from .request import Request
 
 UNJUDGED_FOR = 86400  # seconds
 LONGEST = 300  # characters of an outcome
@@ -59,14 +60,19 @@ class Former:
     counts: Mapping[str, int] = field(default_factory=dict)
 
     @property
-    def steps(self) -> list[Data]:
-        """Options of aether_blueprint that bring it back. Empty if there was none."""
+    def scaled(self) -> dict[str, int]:
+        """The counts that differ from those in the file."""
+        slices = self.blueprint.slices if self.blueprint else ()
+        in_file = {entry.artifact: entry.instances for entry in slices}
+        return {a: count for a, count in self.counts.items() if in_file.get(a, count) != count}
+
+    @property
+    def steps(self) -> list[Request]:
+        """The changes that bring it back. Empty if there was none."""
         if self.blueprint is None:
             return []
-        in_file = {s.artifact: s.instances for s in self.blueprint.slices}
-        scaled = [(a, n) for a, n in self.counts.items() if in_file.get(a, n) != n]
-        whole = {"content": self.blueprint.text, "keep_file": True}
-        return [whole, *({"artifact": a, "instances": n} for a, n in scaled)]
+        scalings = [Request(artifact=a, instances=count) for a, count in self.scaled.items()]
+        return [Request(self.blueprint, keep_file=True), *scalings]
 
 
 def former_blueprint(
@@ -100,10 +106,12 @@ def kept_file(session: Session, document: Document) -> Blueprint | None:
 def keep_file(session: Session, identity: str, text: str) -> None:
     """Store the file of a blueprint for saved states. An empty text removes it."""
     why = "the API does not return the whole file"
-    _write_note(session, note_of(identity), as_note(text), why)
+    write_note(session, note_of(identity), as_note(text), why)
 
 
-def _write_note(session: Session, key: str, value: str, why: str) -> None:
+def write_note(session: Session, key: str, value: str, why: str) -> None:
+    """Store a note as a configuration override. An empty value removes it."""
+
     def is_there() -> bool:
         return (ask(session, session.dialect.overrides).get(key) or "") == value
 
@@ -165,4 +173,4 @@ class Record:
     def write(self, data: Data) -> None:
         """Empty if the application is removed, so that no later release brings it back."""
         self.data, value = data, json.dumps(data) if data else ""
-        _write_note(self.session, self.key, value, "note the deployment")
+        write_note(self.session, self.key, value, "note the deployment")

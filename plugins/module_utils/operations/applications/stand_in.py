@@ -11,14 +11,17 @@ every member, also if the new version cannot start. It is removed when the new o
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ...basics.errors import AetherError
 from ...cluster.blueprint_text import renamed_in
 from ...cluster.blueprints import Blueprint, Slice, made_of
 from ...host.slice_jar import HEAD, UnfitJar, read_slice, with_entry
 from ..session import Session
-from .blueprint import once_more
+from .change import follow_up
 from .release import Release
 from .released import Former, renamed
+from .request import Request
 
 SUFFIX = "-former"
 ACTIVE_WITHIN, GONE_WITHIN = 60.0, 15.0  # seconds
@@ -30,9 +33,9 @@ def start(release: Release, former: Former) -> None:
     if former.blueprint is None or not release.plan.gone:
         return
     try:
-        text = _copied(release, former.blueprint)
+        copy = _copied(release, former.blueprint)
         session.say("start a copy of the previous version, which serves during the change")
-        once_more(session, content=text, timeout=ACTIVE_WITHIN)
+        follow_up(session, Request(copy, timeout=ACTIVE_WITHIN))
     except (AetherError, UnfitJar) as error:
         text = "No copy of the previous version serves during the change, so requests may fail: %s"
         session.say(text % error)
@@ -44,7 +47,7 @@ def stop(session: Session, former: Former) -> None:
     try:
         if former.blueprint and session.dialect.NEEDS_STAND_IN:
             identity = renamed(former.blueprint.id, SUFFIX)
-            once_more(session, id=identity, state="absent", timeout=GONE_WITHIN)
+            follow_up(session, Request(delete_id=identity, timeout=GONE_WITHIN))
     except AetherError as error:
         if error.kind not in ("not_settled", "overruled"):
             raise
@@ -52,7 +55,7 @@ def stop(session: Session, former: Former) -> None:
             session.say(error.message)
 
 
-def _copied(release: Release, known: Blueprint) -> str:
+def _copied(release: Release, known: Blueprint) -> Blueprint:
     """Copy the JARs under other names. Returns the blueprint of the copy. Raises AetherError."""
     layout, jars = release.seen, release.jars
     new = {s.artifact: s.instances for s in release.blueprint.slices}
@@ -73,8 +76,9 @@ def _copied(release: Release, known: Blueprint) -> str:
         jars.store(copy, with_entry(jar, HEAD, name, copy))
     if not known.more:
         slices = [Slice(renamed(name, SUFFIX), len(layout.on_duty), 1) for name in names]
-        return made_of(renamed(known.id, SUFFIX), slices).text
+        return made_of(renamed(known.id, SUFFIX), slices)
     text = known.text  # with all that it has besides its slices
     for name in [known.id, *names]:
         text = renamed_in(text, name, renamed(name, SUFFIX))
-    return text
+    slices = [replace(s, artifact=renamed(s.artifact, SUFFIX)) for s in known.slices]
+    return Blueprint(renamed(known.id, SUFFIX), tuple(slices), text, more=True)

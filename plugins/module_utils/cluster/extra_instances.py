@@ -1,0 +1,54 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Instances that run only to keep routes reachable, and the cluster's note of them.
+
+The note is a configuration override. So any later play can remove the instances, whether a play or
+a keeper has added them, and a saved state has the counts that people asked for.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from .report import short
+
+NOTE = "aether-extra-instances"
+
+
+class Extra(NamedTuple):
+    wanted: int
+    running: int
+
+
+def from_note(overrides: Mapping[str, str | None], targets: Mapping[str, int]) -> dict[str, Extra]:
+    """Read the slices that have extra instances now. A count that was set since then stays."""
+    try:
+        note = json.loads(overrides.get(NOTE) or "{}")
+        noted = {artifact: Extra(*map(int, counts)) for artifact, counts in note.items()}
+    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+        return {}
+    return {
+        artifact: Extra(extra.wanted, targets[artifact])
+        for artifact, extra in noted.items()
+        if 0 < extra.wanted < targets.get(artifact, 0) <= extra.running
+    }
+
+
+def as_note(extras: Mapping[str, Extra]) -> str:
+    return json.dumps(extras, sort_keys=True) if extras else ""
+
+
+def wanted_counts(extras: Mapping[str, Extra]) -> dict[str, int]:
+    return {artifact: extra.wanted for artifact, extra in extras.items()}
+
+
+def describe(extras: Mapping[str, Extra]) -> list[str]:
+    return [
+        f"{short(artifact)} has {extra.running} instances instead of {extra.wanted}, to keep routes"
+        " reachable."
+        for artifact, extra in sorted(extras.items())
+    ]

@@ -1,0 +1,189 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Scales a slice, drains a member or puts it on duty, and waits until the members show that.
+
+The product reports neither a drain that is stuck nor the end of a scaling (docs/product.md 5).
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+
+from ...api.client import Write
+from ...basics.errors import AetherError
+from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_until
+from ...cluster.drain_plan import GONE
+from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY, View
+from ...cluster.placement import unsettled, wanted_numbers
+from ...cluster.report import short, some
+from ...operations.session import Session
+from ...operations.via_leader import ask, write_through
+from .missing_instances import apply_again
+
+OFF_DUTY = {DRAINING, DECOMMISSIONED}
+
+# All in seconds.
+PATIENCE = 30.0  # if the leader is lost or a node restarts, nothing moves for up to 18 s
+PER_SLICE = 5.0  # a drain moves one slice at a time
+STUCK_AFTER = 9.0  # without progress; a slice seems to have no room while it moves
+INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
+EMPTY_AFTER = 3.0  # for the leader to notice that a node is empty
+
+
+def without_room(view: View, node: str) -> dict[str, int]:
+    """Slices that no other member can take from ``node`` -> the instance count that makes room.
+
+    ``view``: the leader's, uncorrected. Even a stale entry keeps it from using that member.
+    """
+    on_duty = {i for i, state in view.lifecycle.items() if state == ON_DUTY and i in view.peers}
+    counts = {}
+    for artifact, instances in view.placed.items():
+        live = {i.node for i in instances if i.state not in GONE}
+        free = on_duty - {i.node for i in instances}
+        if node in live and len(live) > 1 and artifact in view.targets and not free:
+            counts[artifact] = min(len(live) - 1, view.targets[artifact])
+    return counts
+
+
+class Moves:
+    """``node``: a member that may be about to go, and gets writes last.
+
+    ``waited``: the sum of all waits. In check mode, writes are only listed.
+    """
+
+    def __init__(self, session: Session, node: str = ""):
+        self.session = session
+        self.node = node
+        self.waited = Waited()
+
+    def scale(self, artifact: str, count: int, timeout: float = 0.0) -> None:
+        """Set a count, and wait for the instances. An entry may be stale, so that may time out."""
+
+        def lacks() -> list[str]:
+            is_done = self._shows(artifact, count) and not unsettled(self.session.last, [artifact])
+            return [] if is_done else [f"{short(artifact)} goes to {count} instances"]
+
+        self.set_count(artifact, count)
+        if not self.session.check_mode:
+            self.until(lacks, timeout or INSTANCE_TIMEOUT)
+
+    def set_count(self, artifact: str, count: int) -> None:
+        request = self.session.dialect.scale(artifact, count)
+        self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
+
+    def allow(self, counts: Mapping[str, int]) -> None:
+        """Lower the minimums that forbid these counts."""
+        numbers = wanted_numbers(self.session.last)
+        reasons = {}
+        for artifact in counts.keys() & numbers.keys():
+            wanted, minimum = numbers[artifact]
+            if minimum > counts[artifact]:
+                numbers[artifact] = [wanted, counts[artifact]]
+                reasons[artifact] = f"The minimum of {artifact} is above {counts[artifact]}."
+
+        def lacks() -> list[str]:
+            minimums = self.session.last.layout.minimums
+            return [why for a, why in reasons.items() if minimums.get(a, 0) > counts[a]]
+
+        if apply_again(self.session, numbers, reasons):
+            self.until(lacks, INSTANCE_TIMEOUT)
+
+    def activate(self, member: str) -> None:
+        """Put the member back on duty, if the last look shows it off duty."""
+
+        def is_on_duty() -> bool:
+            return not self.states(member) & OFF_DUTY
+
+        if not is_on_duty():
+            self.write(self.session.dialect.activate(member), f"put {member} on duty", is_on_duty)
+
+    def empty(self, member: str, timeout: float = 0.0) -> bool:
+        """Drain the member until it runs nothing. False if a slice has no room.
+
+        Raises AetherError (``not_drained``) when the time is over.
+        """
+
+        def is_off_duty() -> bool:
+            return self.leaders_view().lifecycle.get(member) in OFF_DUTY
+
+        progress = _DrainProgress(self, member)
+        if not is_off_duty():
+            self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
+        timeout = timeout or PATIENCE + PER_SLICE * len(progress.left)
+        waited = wait_until(progress.poll, timeout, self.session.say, longest_pause=SOON)
+        if progress.left and not waited.met:
+            raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
+        return not progress.left
+
+    def until(self, lacks: Callable[[], Sequence[str]], timeout: float) -> Waited:
+        """Wait until nothing is lacking. ``lacks`` says what the last look lacks, in words."""
+
+        def poll() -> Polled:
+            self.session.observe()
+            lacking = lacks()
+            return not lacking, "; ".join(lacking)
+
+        waited = self.session.wait(poll, timeout, longest_pause=SOON)
+        self.waited.seconds += waited.seconds
+        self.waited.polls += waited.polls
+        return waited
+
+    def write(
+        self, request: Write, why: str, took_effect: Callable[[], bool], only: str = ""
+    ) -> None:
+        def look_again() -> bool:
+            self.session.observe()
+            return took_effect()
+
+        write_through(self.session, request, why, look_again, only=only, last=self.node)
+
+    def states(self, member: str) -> set[str | None]:
+        """The lifecycle states of the member in all reliable views."""
+        return {view.lifecycle.get(member) for view in self.session.last.reliable}
+
+    def leaders_view(self) -> View:
+        """Read what the leader goes by, stale entries included."""
+        view: View = ask(self.session, self.session.dialect.read_view)
+        return view
+
+    def _shows(self, artifact: str, count: int) -> bool:
+        return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}
+
+
+class _DrainProgress:
+    """Follows a drain by what the node itself has loaded: stale entries must not hold it up."""
+
+    def __init__(self, moves: Moves, member: str):
+        self._moves = moves
+        self._member = member
+        self._empty = Lasting()
+        self._moved_at = time.monotonic()
+        self.left = self._loaded()
+
+    def poll(self) -> Polled:
+        """Say whether the drain is over: finished, or stuck."""
+        loaded = self._loaded()
+        if loaded != self.left:
+            self.left = loaded
+            self._moved_at = time.monotonic()
+        view = self._moves.leaders_view()
+        state = view.lifecycle.get(self._member)
+        stays_empty = self._empty.has_lasted(not loaded, EMPTY_AFTER)
+        if not loaded:
+            return stays_empty or state == DECOMMISSIONED, ""
+        crowded = without_room(view, self._member).keys()
+        is_stuck = bool(crowded) or state not in OFF_DUTY
+        # The leader takes a stale entry for an instance, and moves nothing else before it.
+        patience = EMPTY_AFTER if crowded - loaded else STUCK_AFTER
+        is_over = is_stuck and time.monotonic() - self._moved_at > patience
+        return is_over, f"{self._member} still runs {some(sorted(map(short, loaded)))}."
+
+    def _loaded(self) -> frozenset[str]:
+        """Leave out slices that the node keeps after their entry has gone: nobody calls those."""
+        session = self._moves.session
+        view = session.ask(self._member, session.dialect.read_view)
+        entries = frozenset(i.artifact for i in view.instances if i.node == self._member)
+        return entries.intersection(view.loaded or ())

@@ -1,0 +1,287 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps routes reachable while instances unload, and repairs those that are lost.
+
+route_plan.py chooses each move. The tables are read again after it, because the leader decides
+where an instance starts and which one goes.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+
+from ...api.client import EndpointTrouble
+from ...basics.errors import AetherError
+from ...basics.waiting import Lasting
+from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
+from ...cluster.model import DRAINING
+from ...cluster.report import short, some
+from ...cluster.routes import Routing, hosts_of
+from ...operations import routes
+from ...operations.applications.released import write_note
+from ...operations.routes import confirmed_routing, read_routing
+from ...operations.session import Session
+from .intents import Intents, intents_of
+from .moves import Moves
+from .route_plan import Move, RoutePlanner
+
+# All in seconds.
+MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
+STARTS_WITHIN = 30.0  # for a new instance
+KNOWN_WITHIN = 5.0  # for its routes after that
+UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
+
+SIDE_EFFECTS = (
+    "To keep routes reachable, members may be drained and put back on duty, and slices may get"
+    " extra instances for a while."
+)
+
+
+class RouteGuard(routes.RouteGuard):
+    """See operations/routes.py. A drain passes its own ``moves`` and ``intents``."""
+
+    REPAIR = "site"
+
+    def __init__(
+        self, session: Session, moves: Moves | None = None, intents: Intents | None = None
+    ):
+        super().__init__(session)
+        self._moves = moves or Moves(session)
+        self._intents = intents or intents_of(session)
+        self._undrainable = {self._moves.node}
+        self._seconds_left = MOVES_WITHIN
+        self._added_at: dict[str, float] = {}
+        self._removing = Lasting()
+
+    # --- extra instances
+
+    def extras(self) -> dict[str, Extra]:
+        targets = self.session.last.layout.targets
+        return from_note(self._overrides(), targets) if targets else {}
+
+    def want(self, counts: Mapping[str, int]) -> None:
+        noted = self.extras()
+        extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
+        planner = self._planner()
+        for artifact in planner.above(counts):
+            if counts[artifact] and artifact in planner.routing.routes:
+                extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
+        if extras != noted:
+            self._note(extras)
+
+    def member_to_restart(self) -> str:
+        counts = wanted_counts(self.extras())
+        return self._planner().member_to_restart(counts) if counts else ""
+
+    def _overrides(self) -> Mapping[str, str | None]:
+        return self.session.ask_witness(self.session.dialect.overrides) or {}
+
+    def _note(self, extras: Mapping[str, Extra]) -> None:
+        write_note(self.session, NOTE, as_note(extras), "note the extra instances")
+
+    # --- before instances unload
+
+    def forecast(self, counts: Mapping[str, int]) -> list[str]:
+        leaving = [artifact for artifact, count in counts.items() if not count]
+        planner = self._planner(leaving)
+        lowered = set(planner.above(counts)).intersection(planner.routing.routes) - set(leaving)
+        lost = planner.routing.lost_slices().difference(leaving)
+        exposed = planner.exposed_by_removal()
+        sentences = []
+        if lost:
+            sentences.append(f"One more instance would repair the lost routes of {_names(lost)}.")
+        if lowered:
+            sentences.append(f"{_names(lowered)} would go down one instance at a time.")
+        if exposed:
+            sentences.append(f"Requests to {_names(exposed)} may fail for a few seconds.")
+        if sentences:
+            sentences.append(SIDE_EFFECTS)
+        if lowered and not planner.toward({a: counts[a] for a in lowered}, may_add=True):
+            member = planner.member_to_restart(counts) or "a member"
+            sentences.append(f"No instance can go safely before a restart of {member}.")
+        return sentences
+
+    def forecast_drain(self, member: str) -> list[str]:
+        exposed = self._planner().exposed_by_drain(member)
+        return (
+            [f"Only {member} is known to run {_names(exposed)}.", SIDE_EFFECTS] if exposed else []
+        )
+
+    def lower(self, counts: Mapping[str, int]) -> None:
+        planner = self._follow(lambda planner: planner.toward(counts, may_add=True))
+        for artifact in planner.above(counts):
+            exposed = planner.exposed_by_unload(artifact)
+            why = "The time for moving instances is over."
+            if planner.routing.unread:
+                why = " ".join(planner.routing.problems())
+            elif exposed:
+                why = f"With one less, members could lose the routes of {_names(exposed)}."
+            count = planner.layout.targets[artifact]
+            message = f"{short(artifact)} stays at {count} instances. {why}"
+            raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
+
+    def before_removal(
+        self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
+    ) -> None:
+        def next_move(planner: RoutePlanner) -> Move | None:
+            if for_good and planner.exposed_by_removal():  # fewer hosts are forgotten at once then
+                last_instances = {a: 1 for a in artifacts if a in planner.routing.routes}
+                return planner.toward(last_instances) or planner.before_removal(fixed)
+            return planner.before_removal(fixed)
+
+        if artifacts:
+            self._announce_gap(self._follow(next_move, artifacts).exposed_by_removal())
+
+    def before_drain(self, member: str, keep_room: bool) -> None:
+        """Protect the slices that are known on this member only, or announce the gap."""
+        planner = self._follow(lambda planner: planner.before_drain(member, keep_room))
+        if planner.routing.unread:
+            raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
+        self._announce_gap(planner.exposed_by_drain(member))
+
+    def _announce_gap(self, exposed: Collection[str]) -> None:
+        if exposed:
+            self.session.say(
+                f"Requests to {_names(exposed)} may fail for a few seconds: the members forget"
+                " these routes until another instance has started."
+            )
+
+    # --- afterwards
+
+    def start_repair(self, starting: Collection[str] = ()) -> list[str]:
+        planner = self._planner()
+        lost = planner.routing.lost_slices().difference(starting)
+        loaded = {a for view in self.session.last.answering for a in view.loaded or ()}
+        is_removing = lost and loaded.difference(planner.layout.targets)
+        if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
+            return []
+        due = [a for a in sorted(lost) if planner.can_add(a) and not self._is_starting(a)]
+        if due:
+            self.session.say(f"start one more instance to repair the routes of {_names(due)}")
+            self._add(due)
+        return due
+
+    def repair(self, leaving: Collection[str] = ()) -> None:
+        def lacks() -> list[str]:
+            self.start_repair(leaving)
+            lost = read_routing(self.session).lost_slices().difference(leaving)
+            return [f"waiting for the routes of {_names(lost)}"] if lost else []
+
+        if confirmed_routing(self.session).lost_slices().difference(leaving):
+            self._moves.until(lacks, STARTS_WITHIN)
+
+    def finish(self) -> list[str]:
+        """Also remove the extra instances, and leave no slice known on one host only."""
+
+        def next_move(planner: RoutePlanner) -> Move | None:
+            unloading = planner.toward(wanted_counts(self.extras()))
+            if unloading or not self.session.actions:  # a second run changes nothing
+                return unloading
+            return planner.announcing(planner.routing.at_risk())
+
+        if self.session.check_mode or not self.session.dialect.TOPOLOGY:
+            return []
+        self._follow(next_move)
+        extras = self.extras()
+        if NOTE in self._overrides():
+            self._note(extras)
+        super().finish()
+        return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+
+    # --- moving
+
+    def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
+        look = self.session.last
+        # A keeper cannot note a drain on the other hosts, so nobody would undo it.
+        may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
+        drainable = set(look.healthy) - self._undrainable if may_drain else set()
+        routing = read_routing(self.session)
+        return RoutePlanner(routing, look.layout, look.layout.on_duty & drainable, leaving)
+
+    def _follow(
+        self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
+    ) -> RoutePlanner:
+        """Make moves until none is left. Returns the situation then."""
+        while True:
+            began = time.monotonic()
+            planner = self._planner(leaving)
+            if planner.routing.problems():
+                self.repair(leaving)
+                planner = self._planner(leaving)
+            move = choose(planner)
+            if move is None or planner.routing.unread or self._seconds_left <= 0:
+                return planner
+            self._make(move)
+            self._wait_until_announced(planner.routing)
+            self._seconds_left -= time.monotonic() - began
+
+    def _make(self, move: Move) -> None:
+        if move.kind == "drain":
+            self._drain(move.subject)
+        elif move.kind == "unload":
+            count = self.session.last.layout.targets[move.subject] - 1
+            self._moves.allow({move.subject: count})
+            self._moves.scale(move.subject, count)
+        else:
+            self.session.say(f"start an extra instance to keep {short(move.subject)} reachable")
+            self._add([move.subject])
+            waiting = [f"waiting for {short(move.subject)}"]
+            self._moves.until(
+                lambda: waiting if self._is_short(move.subject) else [], STARTS_WITHIN
+            )
+
+    def _add(self, artifacts: Collection[str]) -> None:
+        """Ask for one more instance of each slice."""
+        layout = self.session.last.layout
+        extras = self.extras()
+        wanted = {**layout.targets, **wanted_counts(extras)}
+        for artifact in artifacts:
+            extras[artifact] = Extra(wanted[artifact], len(layout.hosts[artifact]) + 1)
+        self._note(extras)
+        for artifact in artifacts:
+            self._moves.set_count(artifact, extras[artifact].running)
+            self._added_at[artifact] = time.monotonic()
+
+    def _is_short(self, artifact: str) -> bool:
+        look = self.session.last
+        running = hosts_of(look, artifact).intersection(look.layout.active(artifact))
+        return len(running) < look.layout.targets.get(artifact, 0)
+
+    def _is_starting(self, artifact: str) -> bool:
+        """Whether an instance that was just added may still announce the routes."""
+        age = time.monotonic() - self._added_at.get(artifact, float("-inf"))
+        return age < (STARTS_WITHIN if self._is_short(artifact) else KNOWN_WITHIN)
+
+    def _drain(self, member: str) -> None:
+        """Move the member's instances, and put it back on duty. After a failure, leave it alone."""
+        self.session.say(f"move the instances of {member}, whose routes the others have forgotten")
+        is_noted = bool(self._intents.get(member))  # by an earlier step, with counts to restore
+        if not is_noted:
+            self._intents.store(self._intents.make(member, {}, hold=False))
+        is_empty = False
+        with suppress(AetherError, EndpointTrouble):
+            is_empty = self._moves.empty(member)
+        if not is_empty:
+            self._undrainable.add(member)
+        self.session.observe()
+        self._moves.activate(member)
+        if not is_noted:
+            self._intents.drop(member)
+
+    def _wait_until_announced(self, before: Routing) -> None:
+        """Wait until the tables have the instances that have started since ``before``."""
+
+        def lacks() -> list[str]:
+            now = read_routing(self.session)
+            late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
+            return [f"waiting for the routes of {_names(late)}"] if late else []
+
+        self._moves.until(lacks, KNOWN_WITHIN)
+
+
+def _names(artifacts: Collection[str]) -> str:
+    return some(sorted(map(short, artifacts)))
