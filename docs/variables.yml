@@ -237,6 +237,10 @@ scale_slices:
     type: bool
     default: false
     description: Whether all slices of the blueprint may be down for some seconds, for O(aether_prune) or O(aether_rollback_on_failure).
+  aether_allow_lost_routes:
+    type: bool
+    default: false
+    description: Whether C(scale_slices) lowers a count even if members may lose routes for some seconds.
   aether_allow_swap:
     aliases: [allow_swap]
     type: bool

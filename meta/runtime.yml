@@ -16,6 +16,7 @@ action_groups:
     - aether_node
     - aether_plan_info
     - aether_quorum_check
+    - aether_routes
     - aether_settings
     - aether_slice_jars
     - aether_start_check

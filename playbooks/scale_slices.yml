@@ -58,6 +58,7 @@
           - aether_instances
           - aether_prune
           - aether_allow_downtime
+          - aether_allow_lost_routes
           - aether_allow_swap
           - aether_allow_unplaceable
           - aether_allow_starting

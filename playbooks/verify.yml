@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Check that the cluster is complete and every slice is active, show its table, and return the cluster's lock.
+# Check that the cluster is complete, every slice active and every route reachable.
+# Show its table, and return the cluster's lock.
 # At the end of a change, the minimum of each slice is enough.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -42,25 +43,32 @@
       when: aether__earlier.plan.steps | length > 0 and not ansible_check_mode
 
     - name: Look at the members and the slices
-      pragmatica.aether.aether_info:
-        members: "{{ aether__earlier.plan.members or omit }}"
-        retired: "{{ aether__earlier.plan.retired or omit }}"
-        moved: "{{ aether__earlier.plan.moved | default([]) }}"
-        settle_timeout: "{{ 0 if ansible_check_mode or aether__has_waited else 30 }}"  # it takes 20 s to know that an entry is old
-        # As the play status asks, so that it has nothing to add.
-        gather: [members, lifecycle, slices, certificate]
-        keeper_port: "{{ aether_keeper_port | default(9186) if aether__asks_keepers else 0 }}"
-      vars:
-        aether__has_waited: "{{ aether__health.settled | default(false) and aether__drains_ended is not changed }}"
-        aether__asks_keepers: "{{ aether_keeper | default(true) | bool and not ansible_check_mode }}"
-      run_once: true
-      register: aether__status
+      ansible.builtin.import_tasks: tasks/read_status.yml
+
+    - name: Repair the routes after a change
+      ansible.builtin.include_tasks: tasks/repair_routes.yml
+      when:
+        - (aether__status.routes.problems + aether__status.routes.extra_instances) | length > 0
+        - aether__earlier.is_planned
 
     # However else a run ends, a callback returns the lock.
     - name: Return the cluster's lock
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
+
+    - name: Check that every route is reachable
+      ansible.builtin.fail:
+        msg: |-
+          Not every route is reachable:
+          {% for sentence in aether__status.routes.problems %}
+          - {{ sentence }}
+          {% endfor %}
+          The play status shows which play helps. [lost_routes]
+      run_once: true
+      when:
+        - aether__status.routes.problems | length > 0
+        - not (ansible_check_mode and aether__earlier.is_planned)
 
     - name: Check that every slice is active
       ansible.builtin.assert:

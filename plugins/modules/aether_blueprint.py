@@ -71,6 +71,13 @@ options:
     description: Allow that all slices of the blueprint are down for some seconds, for O(prune) or O(rollback_on_failure).
     type: bool
     default: false
+  allow_lost_routes:
+    description:
+      - Lower a count even if members may lose routes. Requests then fail until one more instance has repaired them.
+      - Without it, the task stops at the last safe count. On the way it may drain members and add instances for a while.
+    type: bool
+    default: false
+    version_added: 0.7.0
   allow_swap:
     description: Allow to replace all instances of a slice by another version at once, not one after the other.
     type: bool
@@ -243,6 +250,11 @@ true_after:
   returned: when the members were compared
   type: float
   sample: 1.4
+restart:
+  description: The member whose restart lets instances go that still run to keep routes reachable. Empty if none is needed.
+  returned: when the members were compared
+  type: str
+  version_added: 0.7.0
 rolled_back:
   description: Whether the previous blueprint or number was restored. Null if that was not necessary.
   returned: when the members were compared

@@ -59,9 +59,10 @@ options:
         not every member is healthy. V(unsettled), a slice on the node does not have the wanted
         number of active instances. V(no_room), no other node can take a slice. You can override
         that with O(api=runbook) only; with other APIs such a drain never ends.
+        V(lost_routes), making room could cost a slice its routes for some seconds.
     type: list
     elements: str
-    choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room]
+    choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]
     default: []
   hold:
     description:

@@ -207,6 +207,14 @@ settled:
   description: Whether every slice has the wanted number of active instances, and no others, in the view of every member in sync.
   returned: always
   type: bool
+routes:
+  description:
+    - C(lost), the routes that a member answers with 404, each entry with C(artifact), C(node) and C(routes).
+    - C(problems), sentences about those and about route tables that cannot be read. Empty if every member in sync serves every route.
+    - C(at_risk), slices that are known on only one of their hosts. C(extra_instances), slices with more instances than wanted, to keep routes reachable.
+  returned: always
+  type: dict
+  version_added: 0.7.0
 unsettled:
   description: Sentences about the slices that have not.
   returned: always

@@ -19,7 +19,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    blueprint,
+    change as changing,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,
     deploy,
     follow,
@@ -46,7 +48,7 @@ QUICK = {"min_healthy_time": 0.6, "revert_after": 0.4, "healthy_deadline": 5.0}
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
-    monkeypatch.setattr(blueprint, "SOON", 0.02)
+    monkeypatch.setattr(changing, "SOON", 0.02)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.5)
     monkeypatch.setattr(migrate, "FAILED_FOR", 0.3)
@@ -152,7 +154,7 @@ def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
     def stays(*_session, **_options):
         raise AetherError("not_settled", "It stays.")
 
-    monkeypatch.setattr(deploy.stand_in, "once_more", stays)
+    monkeypatch.setattr(deploy.stand_in, "follow_up", stays)
     said, look = [], SimpleNamespace(answering=[SimpleNamespace(loaded={loaded})])
     former = SimpleNamespace(blueprint=SimpleNamespace(id="org.example:shop:1.0.0"))
     deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append, dialect=v1), former)

@@ -19,6 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     drain as draining,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import moves
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -80,7 +81,7 @@ def started(size, switches, wanted):
 def quick(monkeypatch):
     """Pauses to fit clusters whose times are a fiftieth of the product's."""
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(draining, "SOON", 0.05)
+    monkeypatch.setattr(moves, "SOON", 0.05)
     monkeypatch.setattr(draining, "PATIENCE", 2.0)
 
 

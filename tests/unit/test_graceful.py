@@ -10,7 +10,11 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import eviction
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    api,
+    eviction,
+    moves,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
@@ -33,8 +37,8 @@ PATHS = {CART: "/cart", NEWS: "/news"}
 def quick(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(eviction, "STUCK_AFTER", 1.0)
-    monkeypatch.setattr(eviction, "INSTANCE_TIMEOUT", 2.0)
+    monkeypatch.setattr(moves, "STUCK_AFTER", 1.0)
+    monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
 
 
 @contextlib.contextmanager
@@ -115,14 +119,14 @@ def test_routes_that_only_the_member_is_known_to_have_move_first(tmp_path):
     with shop(tmp_path, unloads="cart=n1 news=n3") as made:
         failures, result = restart(made, "n2")
     drained = [a["path"][-2:] for a in result["actions"] if "/drain/" in a["path"]]
-    assert (failures, drained) == ([], ["n1", "n3", "n2"])
+    assert (failures, drained) == ([], ["n3", "n1", "n2"])
 
 
 def test_a_drain_that_would_lose_routes_is_left_out_once(tmp_path):
     said = []
     with shop(tmp_path, {**PATHS, TAX: "/tax"}, unloads="cart=n1 news=n2 tax=n3") as made:
         restart(made, "n2", say=said.append)
-        assert any(eviction.LOSES_ROUTES in line for line in said)
+        assert any("members could lose" in line for line in said)
         assert counts(made) == [(2, 2, 2)] * 3  # so the next member has room
         assert settled(made) == [(3, 3, 2)] * 3
 
@@ -186,7 +190,7 @@ def test_surplus_instances_do_not_raise_the_count():
     members = {"peers": frozenset(five), "lifecycle": dict.fromkeys(five, "ON_DUTY")}
     instances = tuple(Instance(TAX, name, "ACTIVE") for name in five)
     view = View("n1", instances=instances, targets={TAX: 3}, **members)
-    assert eviction.without_room(view, "n3") == {TAX: 3}
+    assert moves.without_room(view, "n3") == {TAX: 3}
 
 
 def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
@@ -194,12 +198,11 @@ def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
         raise EndpointTrouble("hanging", "no answer")
 
     monkeypatch.setattr(traffic, "SERVES_WITHIN", 0.5)
-    monkeypatch.setattr(eviction.v1, "served_routes", unreadable)
-    monkeypatch.setattr(eviction.v1, "route_hosts", unreadable)
+    monkeypatch.setattr(api.v1, "route_table", unreadable)
     said = []
     with shop(tmp_path) as made, pytest.raises(AetherError, match="its routes cannot be read"):
         restart(made, "n2", say=said.append)
-    assert any("No other member tells its routes" in line for line in said)
+    assert any("The routes of n1 cannot be read" in line for line in said)
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import (
     from_data,
+    from_toml,
     to_toml,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
@@ -23,6 +24,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    change as changing,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
@@ -231,7 +235,8 @@ def test_instances_on_their_way_must_be_enough(states, found):
 def test_a_slice_without_any_instance_gets_the_minimum_of_its_file_again(shop):
     text = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 3\nminAvailable = 3\n'
     with Session(parameters(blueprint, endpoints=shop.endpoint_list())) as session:
-        blueprint.once_more(session, content=text % (SHOP["id"], CART), keep_file=True)
+        wanted = from_toml(text % (SHOP["id"], CART))[0]
+        changing.follow_up(session, changing.Request(wanted, keep_file=True))
     shop._call(shop.nodes["n1"].duties.slices.failing.forget)  # else it removes the blueprint
     give_up(shop, "n1", "n2", "n3")
     assert len(started(shop)) == 1

@@ -25,6 +25,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     follow,
     races,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    change as changing,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from disks import LocalDisks, run, start
@@ -39,7 +42,7 @@ QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 60.0}
 @pytest.fixture(autouse=True)
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(blueprint, "SOON", 0.05)
+    monkeypatch.setattr(changing, "SOON", 0.05)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.2)
     monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)
     for name in ("REMOVED_WITHIN", "MISSING_AFTER", "GIVEN_UP_AFTER"):
@@ -110,7 +113,7 @@ def test_a_caller_that_was_activated_too_early_costs_no_other_slice(tmp_path):
 
 def test_after_a_removal_only_a_first_release_gets_another_try(tmp_path, monkeypatch):
     """It waits for the end of the removal. For a new version the way back is quicker."""
-    monkeypatch.setattr(blueprint, "keep_from_removal", lambda _session, _text: None)
+    monkeypatch.setattr(changing, "keep_from_removal", lambda _session, _text: None)
     with members(tmp_path, early_slice="front", early_activations=3, removal_lasts=8.0) as cluster:
         assert len(writes(release(cluster))) > 1
         assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
@@ -182,7 +185,7 @@ def test_instances_that_are_given_up_come_with_another_try(tmp_path, monkeypatch
     monkeypatch.setattr(state, "GIVEN_UP_AFTER", 0.3)
     monkeypatch.setattr(follow.NewEvents, "read", lambda _self: [])
     monkeypatch.setattr(Failing, "removed", lambda _self: {})
-    for module in (state, blueprint):
+    for module in (state, changing):
         monkeypatch.setattr(module, "keep_from_removal", lambda _session, _text: None)
     saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
     with members(tmp_path, early_slice="front") as cluster:

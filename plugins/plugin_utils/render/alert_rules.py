@@ -151,6 +151,15 @@ GROUPS = {
             "Instances fail to start, or no node on duty is free for them.",
         ),
         (
+            "AetherRoutesLost",
+            "critical",
+            "1m",
+            "count by (cluster, artifact) (aether_slice_lost_routes > 0)",
+            "{{ $value }} members of {{ $labels.cluster }} answer 404 for {{ $labels.artifact }}",
+            "The members have lost routes of a slice that runs, and no keeper has repaired them."
+            " The play status names the routes and the repair.",
+        ),
+        (
             "AetherBlueprintRemoved",
             "critical",
             "0s",

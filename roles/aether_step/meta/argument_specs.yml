@@ -163,7 +163,7 @@ argument_specs:
       aether_drain_allow:
         type: list
         elements: str
-        choices: [majority, only_instance, deployment, unhealthy, unsound, unsettled, no_room]
+        choices: [majority, only_instance, deployment, unhealthy, unsound, unsettled, no_room, lost_routes]
         default: []
         description: Refusals of a drain to override. V(unsound) is the old name of V(unhealthy).
       aether_drain_timeout:

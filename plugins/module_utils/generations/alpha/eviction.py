@@ -90,12 +90,7 @@ class Eviction:
             self._allow(counts)
             if counts:
                 self.moves.activate(self.node)
-                try:
-                    self._make_room(counts)
-                except AetherError as error:
-                    if "blueprint minimum" not in error.message:
-                        raise
-                    continue  # the autoscaler has just raised it
+                self._make_room(counts)
             if self._protection_takes_room():
                 raise AetherError("not_drained", LOSES_ROUTES)
             if self.moves.empty(self.node, self.timeout):

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ...operations.session import Session
-from .drain import intents_of
+from .intents import intents_of
 
 
 def lowered_counts(session: Session) -> list[str]:

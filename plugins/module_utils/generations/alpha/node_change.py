@@ -47,6 +47,7 @@ from .api import v1
 from .changes import check_step
 from .eviction import Eviction
 from .missing_instances import undo_autoscaling
+from .route_guard import RouteGuard
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0
@@ -120,6 +121,7 @@ class NodeChange:
             self.wait_for_another_leader()
         if numbers and not session.check_mode:
             self.keep_numbers(numbers)
+            RouteGuard(session).repair()  # keepers leave that to a play that holds the lock
         if step.count:
             session.say("Step %d of %d: %s" % (step.number, step.count, text))
         return common_result(

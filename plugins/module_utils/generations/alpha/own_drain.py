@@ -15,14 +15,11 @@ from contextlib import contextmanager
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
-from ...basics.waiting import SOON, wait_until
 from ...cluster.model import ON_DUTY, View
-from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
-from ...operations.via_leader import ask, write_through
 from .api import v1
-
-SECONDS_PER_SLICE = 10.0  # twice the usual time
+from .moves import Moves
+from .route_guard import RouteGuard
 
 
 def can_drain(view: View, node: str) -> bool:
@@ -40,36 +37,24 @@ def drained(host: KeeperHost) -> Iterator[None]:
     node = host.me
     with host.connect() as session:
         session.observe()
-        if not (_loaded(session, node) and can_drain(ask(session, v1.read_view), node)):
+        moves = Moves(session, node)
+        if not (session.ask(node, v1.read_view).loaded and can_drain(moves.leaders_view(), node)):
             yield
             return
         try:
-            _drain(session, node)
+            _drain(moves)
             yield
         finally:
             if not host.restarts:
-                why = f"put {node} on duty"
-                write_through(session, v1.activate(node), why, lambda: _is_on_duty(session, node))
+                session.observe()
+                moves.activate(node)
 
 
-def _drain(session: Session, node: str) -> None:
-    log(f"The keeper drains {node}.")
+def _drain(moves: Moves) -> None:
+    log(f"The keeper drains {moves.node}.")
     try:
-        # One more for the stale entry, which the leader moves, too.
-        timeout = SECONDS_PER_SLICE * (len(_loaded(session, node)) + 1)
-        why = f"drain {node}"
-        write_through(session, v1.drain(node), why, lambda: not _is_on_duty(session, node))
-        waited = wait_until(lambda: (not _loaded(session, node), ""), timeout, longest_pause=SOON)
-        if not waited.met:
-            log(f"{node} still runs slices after {timeout:.0f} s.")
+        RouteGuard(moves.session, moves).before_drain(moves.node, keep_room=True)
+        if not moves.empty(moves.node):
+            log(f"{moves.node} still runs slices: no other member is free for them.")
     except (AetherError, EndpointTrouble) as error:
-        log(f"{node} is not drained: {error}")
-
-
-def _loaded(session: Session, node: str) -> frozenset[str]:
-    return frozenset(session.ask(node, v1.read_view).loaded or ())
-
-
-def _is_on_duty(session: Session, node: str) -> bool:
-    view: View = ask(session, v1.read_view)
-    return view.lifecycle.get(node) == ON_DUTY
+        log(f"{moves.node} is not drained: {error}")

@@ -11,8 +11,10 @@ where an instance starts and which one goes.
 from __future__ import annotations
 
 import time
+from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
+from functools import cached_property
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
@@ -35,10 +37,27 @@ STARTS_WITHIN = 30.0  # for a new instance
 KNOWN_WITHIN = 5.0  # for its routes after that
 UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
 
+MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
 SIDE_EFFECTS = (
     "To keep routes reachable, members may be drained and put back on duty, and slices may get"
     " extra instances for a while."
 )
+
+
+class _Reading:
+    """What belongs to the last look. It is read when it is needed, and only once."""
+
+    def __init__(self, session: Session):
+        self._session = session
+        self.look = session.last
+
+    @cached_property
+    def routing(self) -> Routing:
+        return read_routing(self._session)
+
+    @cached_property
+    def overrides(self) -> Mapping[str, str | None]:
+        return self._session.ask_witness(self._session.dialect.overrides) or {}
 
 
 class RouteGuard(routes.RouteGuard):
@@ -56,6 +75,7 @@ class RouteGuard(routes.RouteGuard):
         self._seconds_left = MOVES_WITHIN
         self._added_at: dict[str, float] = {}
         self._removing = Lasting()
+        self._read = _Reading(session)
 
     # --- extra instances
 
@@ -68,7 +88,8 @@ class RouteGuard(routes.RouteGuard):
         extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
         planner = self._planner()
         for artifact in planner.above(counts):
-            if counts[artifact] and artifact in planner.routing.routes:
+            may_have_routes = artifact in planner.routing.routes or planner.routing.unread
+            if counts[artifact] and may_have_routes:
                 extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
         if extras != noted:
             self._note(extras)
@@ -78,10 +99,11 @@ class RouteGuard(routes.RouteGuard):
         return self._planner().member_to_restart(counts) if counts else ""
 
     def _overrides(self) -> Mapping[str, str | None]:
-        return self.session.ask_witness(self.session.dialect.overrides) or {}
+        return self._reading().overrides
 
     def _note(self, extras: Mapping[str, Extra]) -> None:
         write_note(self.session, NOTE, as_note(extras), "note the extra instances")
+        self._read = _Reading(self.session)
 
     # --- before instances unload
 
@@ -115,7 +137,7 @@ class RouteGuard(routes.RouteGuard):
         planner = self._follow(lambda planner: planner.toward(counts, may_add=True))
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
-            why = "The time for moving instances is over."
+            why = "The cluster has not kept a lower count, or has taken too long."
             if planner.routing.unread:
                 why = " ".join(planner.routing.problems())
             elif exposed:
@@ -127,14 +149,19 @@ class RouteGuard(routes.RouteGuard):
     def before_removal(
         self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
     ) -> None:
-        def next_move(planner: RoutePlanner) -> Move | None:
-            if for_good and planner.exposed_by_removal():  # fewer hosts are forgotten at once then
-                last_instances = {a: 1 for a in artifacts if a in planner.routing.routes}
-                return planner.toward(last_instances) or planner.before_removal(fixed)
-            return planner.before_removal(fixed)
+        def shrink(planner: RoutePlanner) -> Move | None:
+            """With fewer instances, the members forget fewer hosts at once."""
+            routed = planner.routing.routes.keys() & set(artifacts)
+            lowest = {artifact: planner.layout.minimums.get(artifact) or 1 for artifact in routed}
+            return planner.toward(lowest) if planner.exposed_by_removal() else None
 
-        if artifacts:
-            self._announce_gap(self._follow(next_move, artifacts).exposed_by_removal())
+        if not (artifacts and self._planner(artifacts).exposed_by_removal()):
+            return
+        if for_good:
+            self._moves.allow(dict.fromkeys(artifacts, 1))
+            self._follow(shrink, artifacts)
+        planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
+        self._announce_gap(planner.exposed_by_removal())
 
     def before_drain(self, member: str, keep_room: bool) -> None:
         """Protect the slices that are known on this member only, or announce the gap."""
@@ -165,13 +192,15 @@ class RouteGuard(routes.RouteGuard):
             self._add(due)
         return due
 
-    def repair(self, leaving: Collection[str] = ()) -> None:
+    def repair(self, ignored: Collection[str] = ()) -> None:
         def lacks() -> list[str]:
-            self.start_repair(leaving)
-            lost = read_routing(self.session).lost_slices().difference(leaving)
+            self.start_repair(ignored)
+            lost = self._reading().routing.lost_slices().difference(ignored)
             return [f"waiting for the routes of {_names(lost)}"] if lost else []
 
-        if confirmed_routing(self.session).lost_slices().difference(leaving):
+        if not self._reading().routing.problems():
+            return
+        if confirmed_routing(self.session).lost_slices().difference(ignored):
             self._moves.until(lacks, STARTS_WITHIN)
 
     def finish(self) -> list[str]:
@@ -185,27 +214,34 @@ class RouteGuard(routes.RouteGuard):
 
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
-        self._follow(next_move)
+        planner = self._follow(next_move)
         extras = self.extras()
         if NOTE in self._overrides():
             self._note(extras)
-        super().finish()
+        if planner.routing.problems():
+            super().finish()
         return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
 
     # --- moving
+
+    def _reading(self) -> _Reading:
+        if self._read.look is not self.session.last:
+            self._read = _Reading(self.session)
+        return self._read
 
     def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         drainable = set(look.healthy) - self._undrainable if may_drain else set()
-        routing = read_routing(self.session)
+        routing = self._reading().routing
         return RoutePlanner(routing, look.layout, look.layout.on_duty & drainable, leaving)
 
     def _follow(
         self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
     ) -> RoutePlanner:
         """Make moves until none is left. Returns the situation then."""
+        tries: Counter[tuple[Move | None, str]] = Counter()
         while True:
             began = time.monotonic()
             planner = self._planner(leaving)
@@ -215,6 +251,10 @@ class RouteGuard(routes.RouteGuard):
             move = choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
+            situation = (move, str(sorted(planner.layout.targets.items())))
+            tries[situation] += 1
+            if tries[situation] > MOST_TRIES:
+                return planner
             self._make(move)
             self._wait_until_announced(planner.routing)
             self._seconds_left -= time.monotonic() - began
@@ -223,9 +263,7 @@ class RouteGuard(routes.RouteGuard):
         if move.kind == "drain":
             self._drain(move.subject)
         elif move.kind == "unload":
-            count = self.session.last.layout.targets[move.subject] - 1
-            self._moves.allow({move.subject: count})
-            self._moves.scale(move.subject, count)
+            self._unload(move.subject)
         else:
             self.session.say(f"start an extra instance to keep {short(move.subject)} reachable")
             self._add([move.subject])
@@ -233,6 +271,15 @@ class RouteGuard(routes.RouteGuard):
             self._moves.until(
                 lambda: waiting if self._is_short(move.subject) else [], STARTS_WITHIN
             )
+
+    def _unload(self, artifact: str) -> None:
+        count = self.session.last.layout.targets[artifact] - 1
+        self._moves.allow({artifact: count})
+        try:
+            self._moves.scale(artifact, count)
+        except AetherError as error:
+            if "blueprint minimum" not in error.message:  # the autoscaler has just raised it
+                raise
 
     def _add(self, artifacts: Collection[str]) -> None:
         """Ask for one more instance of each slice."""
@@ -276,7 +323,7 @@ class RouteGuard(routes.RouteGuard):
         """Wait until the tables have the instances that have started since ``before``."""
 
         def lacks() -> list[str]:
-            now = read_routing(self.session)
+            now = self._reading().routing
             late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
             return [f"waiting for the routes of {_names(late)}"] if late else []
 

@@ -11,6 +11,7 @@ from ...cluster.membership import unseen_by
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost
 from .lost_parts import LostParts
+from .lost_routes import RouteRepairs
 from .own_node import OwnNode
 
 # Seconds to wait for the remaining members after a cluster has formed.
@@ -22,6 +23,7 @@ class Upkeep:
 
     def __init__(self, host: KeeperHost):
         self.node, self.lost_parts = OwnNode(host), LostParts(host)
+        self.routes = RouteRepairs(host)
 
     def before_saving(self, session: Session, look: Look) -> bool:
         if self.node.restart_if_writes_hang(session, look):
@@ -34,6 +36,7 @@ class Upkeep:
         return not self.node.restart_if_out_of_sync(look)
 
     def after_saving(self, session: Session, look: Look) -> None:
+        self.routes.repair(session, look)
         self.lost_parts.upload_artifacts(look)
         self.node.restart_if_slices_are_lost(session, look)
         if self.node.host.restarts:

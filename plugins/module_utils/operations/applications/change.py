@@ -24,7 +24,6 @@ from ...basics.waiting import SOON, Lasting, Polled, Waited
 from ...cluster.blueprints import (
     Blueprint,
     Document,
-    Slice,
     with_counts,
 )
 from ...cluster.failures import removed_by_product
@@ -50,6 +49,7 @@ from ..via_leader import (
     write_through,
 )
 from .follow import NOT_TAKEN_AFTER, Missing, TryAgain, Watch, wait_until_removed, with_retries
+from .guarded_plan import GuardedPlan
 from .jars import Jars, unlisted_members
 from .messages import continued, listed, outcome, refused, still_unloading
 from .races import keep_from_removal
@@ -67,11 +67,6 @@ LAGGING = 5.0  # seconds that a member may need to show a change, before it coun
 RESTORED_WITHIN = 45.0  # seconds; the product looks every 30 s for instances that are missing
 RESTORE_TRIES = 3
 LEFT_SO = ("overruled", "no_cli")  # kinds of errors after which nothing is undone
-CONTINUE_AFTER_RESTART = (
-    " The play rolling_restart makes the routes known again, and then continues; with"
-    " aether_graceful, scale_slices restarts a member by itself. To accept failed requests instead,"
-    " set allow_lost_routes: true."
-)
 DONE = {
     "scale": "scaled",
     "apply": "applied",
@@ -137,8 +132,6 @@ class Change:
         self.has_calls = False
         self.objections: list[Finding] = []
         self.before: Data = {}
-        self.surplus: dict[str, int] = {}  # slices of the plan with extra instances -> its count
-        self.lowered: dict[str, int] = {}  # those whose counts the request lowers
         self.missing: dict[str, int] = {}
         self.enough_for = 0.0  # seconds for which each slice had its minimum, at the end
         self.guard = self.session.generation.members.route_guard(self.session)
@@ -186,7 +179,7 @@ class Change:
             steps = self.way_back()
             if plan.applies:
                 wait_until_removed(self.session, minimums(plan))
-            self.protect_routes()
+            self.guarded.prepare()
             identity = self.id if plan.applies else ""
             can_go_back = any(plan.before.values()) and not self.request.is_undo
             watch = Watch(self.session, plan, identity, self.request.accepts_minimum, can_go_back)
@@ -204,24 +197,20 @@ class Change:
             text = "%s still runs, without a blueprint. To remove it, delete %s and apply it again."
             raise AetherError("cannot", text % (left, self.id))
 
-    # --- routes
-
     @contextmanager
     def guarding_routes(self) -> Iterator[None]:
         """End the change of the block with every route reachable. Raises AetherError."""
-        counts = {artifact: entry.instances for artifact, entry in self.plan.slices.items()}
         if self.session.check_mode:
-            self.remarks += self.guard.forecast(counts)
-            yield
-            return
-        if self.request.is_follow_up:
+            self.remarks += self.guard.forecast(self.guarded.requested)
+        if self.session.check_mode or self.request.is_follow_up:
             yield
             return
         if not self.plan.changes:
-            self.guard.want(counts)  # an extra instance may be a wanted one from now on
+            self.guarded.note_counts()  # an extra instance may be a wanted one from now on
         try:
             yield
-            self.unload_surplus()
+            if self.guarded.unload_surplus() and not self.request.accepts_minimum:
+                self.wait_for(self.plan)
         except AetherError as error:
             try:
                 self.guard.finish()
@@ -229,53 +218,9 @@ class Change:
                 error.message = continued(error.message, second.message)
             raise
         self.remarks += self.guard.finish()
-        is_inflated = self.applied and self.applied != self.blueprint
-        if is_inflated and self.surplus.keys().isdisjoint(self.guard.extras()):
-            follow_up(self.session, replace(self.request, blueprint=self.blueprint))
-
-    def protect_routes(self) -> None:
-        """Keep the instances that a lower count would unload at once, and prepare a removal."""
-        plan = self.plan
-        self.guard.want({artifact: entry.instances for artifact, entry in plan.slices.items()})
-        self.lowered = {a: e.wanted for a, e in self.guard.extras().items() if a in plan.slices}
-        leaving = list(plan.before) if plan.step == "replace" else plan.gone
-        is_for_good = plan.step == "delete" and not self.request.is_follow_up
-        self.guard.before_removal(leaving, for_good=is_for_good)
-        self.expect_extras()
-        if is_for_good:
-            plan.before = {artifact: self.seen.targets.get(artifact, 0) for artifact in plan.before}
-
-    def expect_extras(self) -> None:
-        """Make the plan expect the extra instances of its slices."""
-        plan = self.plan
-        for artifact, extra in self.guard.extras().items():
-            if plan.wanted.get(artifact):
-                self.surplus[artifact] = extra.wanted
-                plan.slices[artifact] = replace(plan.slices[artifact], instances=extra.running)
-                plan.wanted[artifact] = min(extra.running, len(self.seen.on_duty))
-
-    def unload_surplus(self) -> None:
-        """Lower the counts that the request lowers. Raises AetherError (``routes_at_risk``)."""
-        if not self.lowered:
-            return
-        try:
-            self.guard.lower(self.lowered)
-        except AetherError as error:
-            if error.kind != "routes_at_risk":
-                raise
-            if self.request.accepts_minimum:  # a deployment only warns of extra instances
-                return
-            if "lost_routes" not in self.request.allowed:
-                error.message += CONTINUE_AFTER_RESTART
-                raise
-            for artifact, count in self.lowered.items():
-                self.write(self.session.dialect.scale(artifact, count), "allow_lost_routes")
-        for artifact, count in self.lowered.items():
-            self.plan.slices[artifact] = Slice(artifact, count, 0)
-            self.plan.wanted[artifact] = count
-        self.expect_extras()
-        if not self.request.accepts_minimum:
-            self.wait_for(self.plan)
+        had_extras = self.applied not in (None, self.blueprint)
+        if had_extras and self.guarded.raised.keys().isdisjoint(self.guard.extras()):
+            follow_up(self.session, replace(self.request, blueprint=self.blueprint, stable_for=0.0))
 
     # --- before
 
@@ -301,6 +246,7 @@ class Change:
         """Make the plan. Returns all reasons against it, none without a difference."""
         session, new = self.session, self.blueprint
         plan = self.plan = self.planned()
+        self.guarded = GuardedPlan(self.guard, plan, self.request)
         # A blueprint whose slices stay the same may differ in the rest of its file.
         if new and self.own and plan.wanted and not plan.changes:
             kept = kept_file(session, self.own) or Blueprint("", ())
@@ -415,13 +361,12 @@ class Change:
         session, why = self.session, "scale %s to %d instances" % (artifact, instances)
         if session.dialect.COMMANDS:
             self.said = scale_with_program(session, self.request.cli, artifact, instances)
-        elif artifact not in self.surplus:
+        elif artifact not in self.guarded.raised:
             self.write(session.dialect.scale(artifact, instances), why)
 
     def apply(self, blueprint: Blueprint) -> None:
         dialect = self.session.dialect
-        counts = {artifact: self.plan.slices[artifact].instances for artifact in self.surplus}
-        blueprint = self.applied = with_counts(blueprint, counts)
+        blueprint = self.applied = with_counts(blueprint, self.guarded.raised)
         try:
             answer = self.write(dialect.apply(blueprint.text), "; ".join(self.plan.changes))
         except AetherError as error:
@@ -476,17 +421,15 @@ class Change:
         lacks, late, lagging = list[str](), "", Lasting()
         # An old entry takes the place of an instance. That is no harm to a slice that must go.
         needed = set(plan.wanted).difference(self.plan.gone)
-        starting = [a for a in self.plan.wanted if a not in needed or not self.plan.before.get(a)]
         self.session.entries.unwanted = self.plan.gone
         timeout, stable_for = self.request.timeout, self.request.stable_for
         stable_for = max(0.0, stable_for - watch.enough_for) if watch else stable_for
 
         def poll() -> Polled:
             nonlocal late
-            look = self.session.observe()
-            if look.reliable and self.guard.start_repair(starting):
-                look = self.session.observe()
-                self.expect_extras()
+            self.session.observe()
+            self.guarded.start_repair()
+            look = self.look
             if watch:
                 watch.check(look)
             missing = [entry for entry in self.session.entries.missing if entry[0] in needed]

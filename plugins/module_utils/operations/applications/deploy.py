@@ -17,6 +17,7 @@ from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options, required
 from ...basics.waiting import SOON, Polled
+from ...cluster.blueprints import with_counts
 from ...cluster.failures import BEGUN
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short, some
@@ -119,6 +120,9 @@ def migrate_databases(release: Release, current: Former) -> None:
     session, running = release.session, current.blueprint or release.blueprint
     if not release.jar or not release.migrations:
         return
+    if current.scaled and not session.dialect.KEEPS_NUMBERS:  # its own counts could unload some
+        running = with_counts(running, current.scaled)
+        follow_up(session, Request(running, keep_file=True, accepts_minimum=True))
     try:
         migrate(release, release.jar, running.text)
     except AetherError:

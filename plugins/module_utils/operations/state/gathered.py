@@ -25,6 +25,7 @@ from ...basics.errors import AetherError, Data
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...basics.times import utc
+from ...cluster import extra_instances
 from ...cluster.blueprints import Blueprint, Document
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Look
@@ -169,12 +170,15 @@ class Gathered:
         levels = dialect.alert_levels(client, endpoint).items()
         # A member without a quorum keeps its slices, but hides them (recording failures).
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
+        overrides = dialect.overrides(client, endpoint)
+        extras = extra_instances.from_note(overrides, view.targets)
+        overrides.pop(extra_instances.NOTE, None)
         return State(
             tuple(_kept(document, view.minimums) for document in shown),
-            None if is_hidden else dict(view.targets),
+            None if is_hidden else {**view.targets, **extra_instances.wanted_counts(extras)},
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
-            after_rollbacks(dialect.overrides(client, endpoint), shown),
+            after_rollbacks(overrides, shown),
         )
 
     def fetch(self, files: Mapping[str, Path]) -> None:

@@ -44,6 +44,7 @@ from ..via_leader import able, ask, failing_with, key_refusals, refused, write_t
 from . import full_restart
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances
+from .restore_guard import RestoreGuard
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -72,7 +73,8 @@ def run(params: Options, session: Session) -> Data:
         return save(path, params, session)
     restore = Restore(path, params, session)
     with failing_with(restore.result):
-        return restore.result(restore.carry_out())
+        outcome = restore.carry_out()
+        return restore.result(" ".join([outcome, *restore.routes.finish()]))
 
 
 # --- save
@@ -183,6 +185,7 @@ class Restore:
         self.lacking: list[str] = []  # what the slices lack beyond their minimums
         self.downtime: float | None = None
         self.waited = Waited()
+        self.routes = RestoreGuard(session)
         self.compare(session.look())
 
     def compare(self, look: Look) -> Difference:
@@ -373,9 +376,11 @@ class Restore:
         if step.kind == "count" and not self.session.check_mode:
             self.session.wait(is_shown, SHOWS_AFTER, longest_pause=SOON)
             if {view.targets.get(step.name) for view in self.session.last.reliable} == {step.value}:
+                self.routes.prepare(step, self.now.state)
                 return  # a slice that the cluster adds has its number already
         why = "as it was saved; %s" % step.why
-        write_through(self.session, self._request(step), why, took_effect)
+        if self.routes.prepare(step, self.now.state):
+            write_through(self.session, self._request(step), why, took_effect)
         self.done[step.why] = step
         if step.kind == "blueprint":
             self.applied |= step.value.own
@@ -417,6 +422,7 @@ class Restore:
 
         def poll() -> Polled:
             look = self.session.observe()
+            self.routes.start_repair()
             targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
             names = set(self.saved.state.names()).intersection(targets)
             plan.wanted = {name: min(targets[name], room) for name in names}

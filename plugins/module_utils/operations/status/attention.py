@@ -11,10 +11,12 @@ from textwrap import TextWrapper
 from typing import Any, NamedTuple, Protocol
 
 from ...basics.causes import once_each
+from ...cluster.extra_instances import Extra, describe
 from ...cluster.failures import Event
 from ...cluster.look import Look
 from ...cluster.placement import given_up, not_activated, unsettled
-from ...cluster.report import DAY, WIDTH
+from ...cluster.report import DAY, WIDTH, short, some
+from ...cluster.routes import Routing
 from ...saving.keepers import Report
 
 START, RESTART = "site", "rolling_restart"
@@ -161,6 +163,20 @@ def of_slices(
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
             found.append(ToFix(" ".join([sentence, *old, why]), play))
     return found
+
+
+def of_routes(routing: Routing, repair: str) -> list[ToFix]:
+    """``repair``: the play that brings lost routes back."""
+    return [ToFix(sentence, repair if routing.lost() else "") for sentence in routing.problems()]
+
+
+def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
+    """Describe what costs no request now, but is not as it should be."""
+    lines = describe(extras)
+    at_risk = sorted(map(short, routing.at_risk()))
+    if at_risk:
+        lines.append(f"Routes at risk, known on one host only: {some(at_risk)}.")
+    return lines
 
 
 def attention_lines(found: Sequence[ToFix], command: str, nodes: Collection[str] = ()) -> list[str]:

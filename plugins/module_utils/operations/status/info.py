@@ -32,9 +32,18 @@ from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..members.comparison import Comparison, compare, play_for
 from ..members.quorum_check import holds
+from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
-from .attention import RELEASE, ToFix, attention_lines, needs_attention, of_slices
+from .attention import (
+    RELEASE,
+    ToFix,
+    attention_lines,
+    needs_attention,
+    of_routes,
+    of_slices,
+    route_lines,
+)
 from .compared_hosts import not_compared, with_hosts
 from .document import SUBSETS, gather
 
@@ -180,7 +189,12 @@ def _result(
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     members = advice.of_members(look, sorted(workers), hosts_up)
     to_fix = needs_attention(look, members, slices, certificates, keepers)
-    to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    guard = session.generation.members.route_guard(session)
+    routing = confirmed_routing(session)
+    extras = guard.extras()
+    to_fix = with_hosts(
+        [*of_routes(routing, guard.REPAIR), *to_fix, *advice.of_changes(look)], compared, look
+    )
     to_fix += _lowered(session, hosts)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
     left_out = not_compared(hosts, bool(session.disks)) if params["compare"] else []
@@ -195,6 +209,7 @@ def _result(
             *status_table(look),
             *([VERSION_LINE % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
+            *route_lines(routing, extras),
             *left_out,
             *attention_lines(to_fix, params["command"], look.ids),
         ],
@@ -208,6 +223,7 @@ def _result(
         lists=look.lists,
         settled=document["settled"],
         unsettled=unsettled(look),
+        routes={**routing.as_data(), "extra_instances": sorted(extras)},
         has_minimum=document["settled"] or has_shown_minimum(look, look.layout.targets),
         not_activated=not_activated(look),
         removed_blueprints=[{**e._asdict(), "id": i} for i, e in sorted(removed.items())],

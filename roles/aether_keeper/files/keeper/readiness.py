@@ -12,7 +12,7 @@ import time
 from aether.basics.errors import AetherError
 from aether.basics.waiting import Lasting
 from aether.host.maintenance import is_marked
-from aether.operations.members.serving import HANGS, why_not_serving
+from aether.operations.members.serving import HANGS, RouteCheck, why_not_serving
 from aether.operations.session import Session
 from aether.operations.state.upkeep import RENEWAL
 
@@ -28,6 +28,7 @@ class Readiness:
     def __init__(self, host: Host):
         self._host, self._lock, self._hanging = host, threading.Lock(), Lasting()
         self._session: Session | None = None
+        self._routes = RouteCheck()
         self._opened = self._asked = float("-inf")
         self._why = self._run = ""
 
@@ -54,7 +55,7 @@ class Readiness:
                 self._opened, self._run = time.monotonic(), run
                 if previous:
                     previous.client.close()
-            return why_not_serving(self._session, self._host.me)
+            return why_not_serving(self._session, self._host.me, routes=self._routes)
         except AetherError:  # the keeper's own trouble, which its loop reports
             self._opened = float("-inf")
             return "" if run else "the node is not running"

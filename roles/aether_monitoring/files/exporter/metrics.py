@@ -59,6 +59,10 @@ BY_LABELS = {
     "artifact": {
         "aether_slice_wanted_instances": "Wanted instances of a slice",
         "aether_slice_active_instances": "Active instances on members that answer",
+        "aether_slice_routes_at_risk": "1: its routes are known on only one of its hosts",
+    },
+    "artifact node": {
+        "aether_slice_lost_routes": "Routes of a slice that the member answers with 404",
     },
     "blueprint": {
         "aether_blueprint_removed": "1: the product removed it, because a slice did not start",

@@ -15,6 +15,7 @@ from aether.basics.times import seconds_of
 from aether.cluster.failures import Event, removed_by_product
 from aether.cluster.look import Look
 from aether.cluster.model import View
+from aether.cluster.routes import Routing
 from aether.saving.keepers import Report
 
 Sample = tuple[Any, ...]
@@ -82,6 +83,16 @@ def of_look(look: Look, events: Sequence[Event]) -> Iterator[Sample]:
         yield "aether_slice_active_instances", len(active), artifact
     for blueprint in removed_by_product(events, witness.blueprints):
         yield "aether_blueprint_removed", 1, blueprint
+
+
+def of_routing(routing: Routing) -> Iterator[Sample]:
+    """A member whose table cannot be read has no sample."""
+    lost = {(loss.artifact, loss.member): len(loss.routes) for loss in routing.lost()}
+    at_risk = routing.at_risk()
+    for artifact in routing.routes:
+        yield "aether_slice_routes_at_risk", artifact in at_risk, artifact
+        for member in routing.tables:
+            yield "aether_slice_lost_routes", lost.get((artifact, member), 0), artifact, member
 
 
 def of_keepers(nodes: Sequence[str], reports: Mapping[str, Report]) -> Iterator[Sample]:

@@ -23,12 +23,13 @@ from aether.api.minting import by_hand, times_of
 from aether.basics.errors import AetherError
 from aether.cluster.failures import Event
 from aether.cluster.model import View
+from aether.cluster.routes import MemberRoutes, routing_of
 from aether.generations.session import Session
 from aether.saving.keepers import ask_keepers
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
 from .metrics import COUNTERS, FORMER, METRICS
-from .values import Samples, of_answer, of_certificate, of_keepers, of_look
+from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_routing
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
@@ -114,6 +115,7 @@ class Watcher:
         session, client, dialect = self.session, self.session.client, self.session.dialect
         samples, troubles = Samples(), {}
         events: list[Event] = []
+        routes: dict[str, MemberRoutes] = {}
 
         def ask(endpoint: Endpoint) -> View:
             """Ask one member for everything."""
@@ -126,6 +128,8 @@ class Watcher:
                     certificate = dialect.certificate(client, endpoint)
                     if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
                         events.extend(dialect.slice_events(client, endpoint))
+                    if dialect.TOPOLOGY and view.targets:
+                        routes[view.id] = dialect.member_routes(client, endpoint)
                 except EndpointTrouble as error:
                     trouble = error.trouble
                 samples.extend(of_answer(view, time.monotonic() - start, load, certificate))
@@ -141,6 +145,7 @@ class Watcher:
         members, leader = look.members, look.leader
         samples = [sample for sample in samples if sample[2] in members]
         samples += of_look(look, events)
+        samples += of_routing(routing_of(look, routes, unread={}))
         if dialect.HAS_LEADER:
             samples += [("aether_member_leads", node == leader, node) for node in members]
             since = None if leader else self._leaderless_since or time.time()

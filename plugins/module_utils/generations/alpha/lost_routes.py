@@ -1,0 +1,75 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A keeper repairs routes that the autoscaler, or a direct call of the API, has cost.
+
+It only adds instances. The next play removes them, because that may take drains.
+"""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Collection
+
+from ...cluster.failures import AUTOSCALED
+from ...cluster.look import Look
+from ...cluster.placement import wanted_numbers
+from ...operations.routes import confirmed_routing
+from ...operations.session import Session
+from ...operations.state.upkeep import KeeperHost, log
+from .missing_instances import apply_again
+from .route_guard import RouteGuard
+
+# So many repairs of one slice within so many seconds: something undoes them.
+MOST_REPAIRS = 5
+REPAIRS_WITHIN = 600.0
+
+
+class RouteRepairs:
+    def __init__(self, host: KeeperHost):
+        self.host = host
+        self._repairs: list[tuple[float, str]] = []  # when, and of which slice
+
+    def repair(self, session: Session, look: Look) -> None:
+        if not self.host.may_change(look):
+            return
+        routing = confirmed_routing(session)
+        lost = routing.lost_slices()
+        if not lost or not self._is_responsible(look):
+            return
+        contested = self._contested()
+        if lost <= contested:
+            self.host.say("Routes are lost again and again. The keeper waits before it repairs.")
+            return
+        log(f"{' '.join(routing.problems())} The keeper adds an instance.")
+        self._repairs += [(time.monotonic(), artifact) for artifact in lost - contested]
+        with self.host.connect() as writing:
+            writing.observe()
+            RouteGuard(writing).repair(ignored=contested)
+            _keep_from_autoscaler(writing, lost - contested)
+
+    def _is_responsible(self, look: Look) -> bool:
+        """Only the first keeper that works acts. Else each would add an instance."""
+        others = [i for i, report in self.host.other_keepers().items() if not report.trouble]
+        candidates = {self.host.me, *others}.intersection(look.healthy)
+        return self.host.me == min(candidates, default="")
+
+    def _contested(self) -> set[str]:
+        since = time.monotonic() - REPAIRS_WITHIN
+        self._repairs = [repair for repair in self._repairs if repair[0] > since]
+        artifacts = [artifact for _at, artifact in self._repairs]
+        return {artifact for artifact in artifacts if artifacts.count(artifact) >= MOST_REPAIRS}
+
+
+def _keep_from_autoscaler(session: Session, artifacts: Collection[str]) -> None:
+    """Raise the minimums of those that the autoscaler has changed. It never goes below them."""
+    numbers = wanted_numbers(session.observe())
+    autoscaled = {event.artifact for event in session.events() if event.kind in AUTOSCALED}
+    reasons = {}
+    for artifact in autoscaled.intersection(artifacts, numbers):
+        count = numbers[artifact][0]
+        numbers[artifact] = [count, count]
+        reasons[artifact] = f"The autoscaler must leave {artifact} at {count} instances."
+    for sentence in apply_again(session, numbers, reasons):
+        log(sentence)

@@ -1,0 +1,105 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Fits a change of slices to the guard of routes.
+
+A lower count would unload all surplus instances at once. So they first stay as extra instances, the
+rest of the change is made, and then the guard unloads them one at a time.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from ...basics.errors import AetherError
+from ...cluster.slice_plan import SlicePlan
+from ..routes import RouteGuard
+from ..via_leader import write_through
+from .request import Request
+
+CONTINUE_AFTER_RESTART = (
+    " The play rolling_restart makes the routes known again, and then continues; with"
+    " aether_graceful, scale_slices restarts a member by itself. To accept failed requests instead,"
+    " set allow_lost_routes: true."
+)
+
+
+class GuardedPlan:
+    """Keeps ``plan`` in step with the extra instances of its slices."""
+
+    def __init__(self, guard: RouteGuard, plan: SlicePlan, request: Request):
+        self.guard = guard
+        self.plan = plan
+        self.request = request
+        self.requested = {artifact: entry.instances for artifact, entry in plan.slices.items()}
+        self.raised: dict[str, int] = {}  # the counts that the plan expects instead
+        self._lowered: dict[str, int] = {}
+
+    def note_counts(self) -> None:
+        """Tell the guard what is requested. A rollback makes no extra instance a wanted one."""
+        kept = self.guard.extras() if self.request.is_follow_up else {}
+        self.guard.want({a: count for a, count in self.requested.items() if a not in kept})
+
+    def prepare(self) -> None:
+        """Do what must come before the first write of the plan."""
+        plan = self.plan
+        self.note_counts()
+        extras = self.guard.extras()
+        self._lowered = {a: count for a, count in self.requested.items() if a in extras and count}
+        leaving = list(plan.before) if plan.step == "replace" else plan.gone
+        is_for_good = plan.step == "delete" and not self.request.is_follow_up
+        self.guard.before_removal(leaving, for_good=is_for_good)
+        if is_for_good:  # the guard may have lowered the counts
+            targets = self.guard.session.last.layout.targets
+            plan.before = {artifact: targets.get(artifact, 0) for artifact in plan.before}
+        self._expect_extras()
+
+    def start_repair(self) -> None:
+        """Repair the routes of the slices that run on, while the plan is carried out."""
+        plan = self.plan
+        changing = [a for a, count in plan.wanted.items() if not (count and plan.before.get(a))]
+        if self.guard.start_repair(changing):
+            self.guard.session.observe()
+            self._expect_extras()
+
+    def unload_surplus(self) -> bool:
+        """Reach the lower counts, and say whether there were any.
+
+        Raises AetherError (``routes_at_risk``).
+        """
+        if not self._lowered:
+            return False
+        try:
+            self.guard.lower(self._lowered)
+        except AetherError as error:
+            if error.kind != "routes_at_risk":
+                raise
+            if self.request.accepts_minimum:  # a deployment only warns of extra instances
+                return False
+            if "lost_routes" not in self.request.allowed:
+                error.message += CONTINUE_AFTER_RESTART
+                raise
+            self._unload_at_once()
+        for artifact, count in self._lowered.items():
+            self._expect(artifact, count)
+            self.plan.slices[artifact] = replace(self.plan.slices[artifact], minimum=0)
+        return True
+
+    def _unload_at_once(self) -> None:
+        session = self.guard.session
+        session.say("Requests may fail until lost routes are repaired.")
+        for artifact, count in self._lowered.items():
+            request = session.dialect.scale(artifact, count)
+            write_through(session, request, f"{count} wanted", lambda: False)
+
+    def _expect_extras(self) -> None:
+        for artifact, extra in self.guard.extras().items():
+            if self.requested.get(artifact):
+                self.raised[artifact] = extra.running
+                self._expect(artifact, extra.running)
+
+    def _expect(self, artifact: str, count: int) -> None:
+        room = len(self.guard.session.last.layout.on_duty)
+        self.plan.slices[artifact] = replace(self.plan.slices[artifact], instances=count)
+        self.plan.wanted[artifact] = min(count, room)

@@ -1,0 +1,54 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: aether_routes
+short_description: Make every route reachable on every member
+version_added: 0.7.0
+description:
+  - Compares the routes of the running slices with the route table of each member. It sends no
+    request to an application.
+  - On 1.0.0-alpha and the April candidate, a slice with lost routes gets one more instance. The
+    task then removes extra instances where that is safe. For that it may drain members, and put
+    them back on duty.
+  - Fails if a route stays lost. M(pragmatica.aether.aether_info) only reports lost routes.
+attributes:
+  diff_mode:
+    support: none
+    description: The message names the routes that were lost.
+extends_documentation_fragment:
+  - pragmatica.aether.connection
+  - pragmatica.aether.results
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Repair the routes after another tool has scaled a slice down
+  pragmatica.aether.aether_routes:
+"""
+
+RETURN = r"""
+msg:
+  description: The routes that were lost, and the extra instances that stay.
+  returned: always
+  type: str
+actions:
+  description: The writes that were sent, each with C(method), C(path), C(node), C(why) and C(sent).
+  returned: when the members were asked
+  type: list
+  elements: dict
+failure:
+  description: C(kind), which is C(lost_routes), C(no_member_answers), C(write_failed) or C(cannot).
+  returned: on failure
+  type: dict
+"""
+
+from ..module_utils.operations.applications import repair_routes
+from ..module_utils.run_operation import run_module
+
+if __name__ == "__main__":
+    run_module(repair_routes)

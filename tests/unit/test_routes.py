@@ -1,0 +1,226 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Whatever unloads instances keeps every route reachable on simulated nodes that forget them."""
+
+import contextlib
+import threading
+from functools import partial
+from types import SimpleNamespace
+
+import pytest
+import routed
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import extra_instances
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
+    session as any_api,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    api,
+    lost_routes,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    blueprint as blueprints,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    repair_routes,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
+    serving,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from fakes import parameters, run
+from routed import artifact, blueprint
+
+routed_cluster = partial(routed.routed_cluster, time_factor=0.1)
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch, tmp_path):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+    monkeypatch.setattr(routes, "REACHABLE_WITHIN", 0.5)
+
+
+@contextlib.contextmanager
+def no_outage(cluster, *names):
+    """Fail if a member refuses a slice twice in a row. Unloading itself may cost one request."""
+    outages = []
+    ended = threading.Event()
+
+    def ask():
+        while not ended.wait(0.1):
+            if cluster.unreachable(*names) and not ended.wait(0.2):
+                outages.extend(cluster.unreachable(*names))
+
+    client = threading.Thread(target=ask)
+    client.start()
+    try:
+        yield
+    finally:
+        ended.set()
+        client.join()
+    assert not outages
+    assert not cluster.unreachable(*names)
+
+
+def change(cluster, **options):
+    return run(blueprints, cluster, stable_for=0.0, **options)
+
+
+def counts(cluster, *names):
+    return [len(cluster.hosts(name)) for name in names]
+
+
+def test_status_names_lost_routes_and_the_repair_brings_them_back():
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        cluster.lose_routes()
+        failing = cluster.unreachable("cart")["cart"]
+        sentence = f"Lost routes of cart: 404 on {', '.join(failing)} for GET /cart."
+        assert run(info, cluster)["attention"] == [{"sentence": sentence, "play": "site"}]
+        assert run(repair_routes, cluster, check_mode=True)["changed"]
+        assert cluster.unreachable("cart")
+        assert run(repair_routes, cluster)["changed"]
+        assert not cluster.unreachable("cart")
+        assert counts(cluster, "cart") == [2]
+        assert not any(run(info, cluster)["routes"].values())
+        assert not run(repair_routes, cluster)["changed"]
+
+
+def test_a_table_that_cannot_be_read_is_no_success(monkeypatch):
+    def unreadable(*_asked):
+        raise EndpointTrouble("hanging", "no answer")
+
+    with routed_cluster(3, {"cart": 3}) as cluster:
+        monkeypatch.setattr(api.v1, "route_table", unreadable)
+        with pytest.raises(AetherError, match="The routes of n1 cannot be read"):
+            change(cluster, artifact=artifact("cart"), instances=1)
+        assert counts(cluster, "cart") == [3]
+
+
+@pytest.mark.parametrize("how", ["scale", "blueprint", "restore"])
+def test_a_lower_count_costs_no_route(how, tmp_path):
+    with routed_cluster(5, {"cart": 1, "news": 2, "tax": 2}) as cluster:
+        path = str(tmp_path / "state")
+        run(state, cluster, state="saved", allow=["blueprint"], path=path)
+        cluster.scale("cart", 5)
+        text = blueprint("shop", cart=1, news=2, tax=2)
+        operation, options = {
+            "scale": (blueprints, {"artifact": artifact("cart"), "instances": 1}),
+            "blueprint": (blueprints, {"content": text}),
+            "restore": (state, {"path": path, "overwrite": True}),
+        }[how]
+        options["stable_for"] = 0.0
+        assert "may be drained" in run(operation, cluster, check_mode=True, **options)["msg"]
+        with no_outage(cluster, "cart", "news", "tax"):
+            run(operation, cluster, **options)
+        assert counts(cluster, "cart", "news", "tax") == [1, 2, 2]
+        assert not run(operation, cluster, **options)["changed"]
+
+
+def test_removing_an_application_that_runs_everywhere_costs_no_route():
+    with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
+        cluster.deploy("blog", posts=5)
+        with no_outage(cluster, "cart", "news"):
+            change(cluster, id=artifact("blog"), state="absent")
+        assert counts(cluster, "cart", "news", "posts") == [3, 2, 0]
+
+
+def test_a_new_version_on_every_member_announces_its_gap_and_repairs_it():
+    said = []
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        cluster.deploy("blog", posts=5)
+        text = blueprint("blog", "2.0.0", posts=3)
+        change(cluster, content=text, allow_swap=True, progress=said.append)
+        assert not cluster.unreachable("cart", "posts")
+        assert counts(cluster, "cart") == [2]
+    assert any("Requests to cart may fail for a few seconds" in line for line in said)
+
+
+def test_a_new_version_of_one_slice_keeps_the_others_of_its_blueprint():
+    with routed_cluster(3, {"cart": 3, "news": 2}) as cluster:
+        text = blueprint("shop", cart=3, news=2).replace("cart:1.0.0", "cart:2.0.0")
+        with no_outage(cluster, "news"):
+            result = change(cluster, content=text, allow_swap=True)
+        assert "news has 3 instances instead of 2" in result["msg"]
+
+
+def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():
+    with routed_cluster(3, {"cart": 3}) as cluster:
+        cluster.lose_routes()
+        with pytest.raises(AetherError, match="stays at 3") as caught:
+            change(cluster, artifact=artifact("cart"), instances=2)
+        assert "allow_lost_routes" in caught.value.message
+        member = caught.value.data["restart"]
+        cluster.stop(member)
+        cluster.wait_for_count("cart", 2)
+        cluster.start(member)
+        cluster.wait(lambda: member in cluster.table("n1").get("/cart/", ()), "its routes")
+        with no_outage(cluster, "cart"):
+            run(repair_routes, cluster)
+        assert counts(cluster, "cart") == [2]
+
+
+def test_the_override_unloads_and_then_repairs():
+    with routed_cluster(5, {"cart": 5}) as cluster:
+        cluster.lose_routes()
+        change(cluster, artifact=artifact("cart"), instances=2, allow_lost_routes=True)
+        assert not cluster.unreachable("cart")
+        assert counts(cluster, "cart") == [2]
+
+
+def test_a_drain_of_the_only_known_host_moves_a_forgotten_one_first():
+    with routed_cluster(5, {"cart": 2, "news": 2, "tax": 2}) as cluster:
+        cluster.lose_routes()
+        for name in ("cart", "news", "tax"):
+            cluster.scale(name, 3)
+        cluster.wait(lambda: len(cluster.table("n1")) == 3, "the routes")
+        (member,) = cluster.table("n1")["/tax/"]
+        with no_outage(cluster, "cart", "news", "tax"):
+            run(drain, cluster, name=member)
+        assert member not in cluster.hosts("tax")
+
+
+def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path):
+    with routed_cluster(3, {"cart": 3}) as cluster:
+        cluster.lose_routes()
+        cluster.autoscale("n1", artifact("cart"), 2)
+        cluster.wait_for_count("cart", 2)
+
+        def connect():
+            return any_api.Session(
+                parameters(info, endpoints=cluster.endpoint_list()), watches=True
+            )
+
+        keepers = {name: SimpleNamespace(trouble=False) for name in cluster.running()}
+        for name in ("n3", "n1"):
+            assert cluster.unreachable("cart")
+            host = SimpleNamespace(me=name, connect=connect, may_change=bool)
+            host.other_keepers = keepers.copy
+            with connect() as reading:
+                lost_routes.RouteRepairs(host).repair(reading, reading.look())
+        assert not cluster.unreachable("cart")
+        cluster.wait(
+            lambda: cluster.get("n1", "/api/slices")["slices"][0]["minInstances"] == 3, "3"
+        )
+        run(state, cluster, state="saved", allow=["blueprint"], path=str(tmp_path / "state"))
+    saved = state.saved.read(str(tmp_path / "state")).state
+    assert (saved.counts, saved.overrides) == ({artifact("cart"): 2}, {})
+
+
+@pytest.mark.parametrize(
+    ("tables", "expected"),
+    [(["ab", "ab"], "ab"), (["a", "a"], "a"), (["ab", "a", "a", "a"], "a"), (["a", "b"], "")],
+)
+def test_which_routes_a_member_needs_to_stay_in_the_balancer(tables, expected):
+    assert serving.expected_routes([set(table) for table in tables]) == set(expected)
+
+
+@pytest.mark.parametrize("note", ["[]", "{", '{"a": 1}', '{"a": [0, 3]}', '{"a": [1, 2]}'])
+def test_a_damaged_or_outdated_note_names_no_extra_instance(note):
+    assert extra_instances.from_note({extra_instances.NOTE: note}, {"a": 3}) == {}
