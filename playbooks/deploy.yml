@@ -39,6 +39,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
         aether__healthy:
           - "{{ aether_healthy_deadline | default(60) }}"
           - "{{ aether_min_healthy_time | default(10) }}"

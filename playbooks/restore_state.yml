@@ -37,6 +37,8 @@
     - name: Take the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
+      vars:
+        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
     - name: Restore the state and wait until every slice is active
       pragmatica.aether.aether_state:

@@ -43,6 +43,8 @@
     - name: Take the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
+      vars:
+        aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
     - name: Finish or undo an interrupted drain
       pragmatica.aether.aether_drain:

@@ -215,6 +215,14 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherBlueprintRemoved",alertstate="firing"})', eval_time: 0s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherBlueprintRemoved",alertstate="firing"})', eval_time: 15s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: Routes that stay lost, but not those that a keeper repairs
+    interval: 15s
+    input_series:
+      - {series: 'aether_slice_lost_routes{cluster="shop",artifact="org.example:cart:1.0.0",node="n1"}', values: '2 2 0 2 2 2 2 2'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m15s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m45s, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: A busy node
     interval: 15s
     input_series:

@@ -181,6 +181,8 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_cluster_leaderless_since_timestamp_seconds",
         "aether_cluster_finding",
         "aether_blueprint_removed",
+        "aether_slice_lost_routes",
+        "aether_slice_routes_at_risk",
         "aether_member_ended",
         "aether_cluster_halted",
     }

@@ -16,7 +16,7 @@ aether__dead: "{{ aether__leaving if aether_remove_dead | default(false) | bool 
 aether__leaving: "{{ aether_remove | default('') | split(',') | map('trim') }}"
 aether__lock_request:
   doing: "{{ aether_doing }}"
-  seconds: "{{ aether_lock_planning_seconds }}"
+  seconds: "{{ aether_lock_planning_seconds | float + aether__extra_lock_seconds | default(0) }}"
   instead_of: "{{ [aether_break_lock] | select }}"
   path: "{{ aether_lock_path }}"
 aether__lock_answers:

@@ -1,0 +1,7 @@
+minor_changes:
+  - Routes are part of health. ``status`` names lost routes, ``verify`` fails on them, and ``site``, the keepers and the new module
+    ``aether_routes`` repair them. The exporter has ``aether_slice_lost_routes``, with the alert ``AetherRoutesLost``.
+bugfixes:
+  - Scaling down, ``undeploy``, ``deploy``, ``restore_state`` and drains no longer leave other slices without routes. They may move or add
+    instances for that. A count that cannot be lowered safely needs ``aether_graceful`` or ``aether_allow_lost_routes``.
+  - The keeper's ``/ready`` fails on a member that lacks any route that the others know.
