@@ -95,7 +95,8 @@ def test_a_later_run_still_misses_the_balancer(keepers):
 
 
 def test_a_cluster_that_serves_nothing_can_be_repaired(keepers):
-    keepers.seen = {member: [OUT] for member in THREE}
+    retired = replace(SECOND, silent_for=60.0)
+    keepers.seen = {member: [OUT, retired] for member in THREE}
     assert keepers.outcome("out") == keepers.outcome("in") == "ok"
 
 

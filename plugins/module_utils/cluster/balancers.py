@@ -72,7 +72,8 @@ def checking(records: Records) -> set[str]:
 
 def are_all_out(records: Records) -> bool:
     """Whether several members are checked, and all answer 503, as without a majority."""
-    checked = [balancers for balancers in records.values() if balancers]
+    expected = [expected_on(records, member) for member in records]
+    checked = [balancers for balancers in expected if balancers]
     answers = [balancer for balancers in checked for balancer in balancers.values()]
     return len(checked) > 1 and all(each.is_checking and not each.passed for each in answers)
 
