@@ -190,7 +190,9 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         config = tomllib.loads(options.config.read_text(encoding="utf-8")) if options.config else {}
         config.update(database.section if database else {})
         if config:
-            play_options += ["-e", json.dumps({"aether_config": config})]
+            config_file = folder / "config.json"
+            config_file.write_text(json.dumps({"aether_config": config}), encoding="utf-8")
+            play_options += ["-e", f"@{config_file}"]
         settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), {"aether_config": config}, options.linger, options.minutes, options.seed)
         kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
         yield kind(lab, Slice.read(options.slice, options.route), settings, database)

@@ -13,6 +13,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 import judge
+from balancer import has_keeper
 from built import Application
 from client import Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
@@ -34,7 +35,7 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
     cluster.lab.variables = VARIABLES
     try:
         cluster.prepare(size, with_state=False)
-        if not counts(cluster):
+        if not all(map(has_keeper, cluster.addresses(cluster.members, APPLICATION_PORT))):
             cluster.play_first("keeper", cluster.members)
         cluster.deployed = cluster.deployed or chosen(cluster)
         if not cluster.deployed.slices.items() <= counts(cluster).items():
