@@ -127,7 +127,11 @@
             quiet: true
 
         - name: Run the tasks of aether_restart_hook
-          ansible.builtin.include_tasks: "{{ aether__hook }}"
+          ansible.builtin.include_role:
+            name: pragmatica.aether.aether_hooks
+            rolespec_validate: false
+          vars:
+            aether__hook_file: "{{ aether__hook }}"
           when: aether__has_hook
 
         - name: Patch and reboot the host

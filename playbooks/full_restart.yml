@@ -32,11 +32,12 @@
       run_once: true
       when: aether__has_hook
 
-    # Runs none of them. A mistake in the file would otherwise show when all nodes are stopped.
     - name: Load the tasks of aether_restart_hook
-      ansible.builtin.include_tasks:
-        file: "{{ aether__hook }}"
-        apply: {when: false}
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_hooks
+        tasks_from: check_hook_files.yml
+      vars:
+        aether__hook_files: ["{{ aether__hook }}"]
       when: aether__has_hook
 
     - name: Check and announce the maintenance of the hosts

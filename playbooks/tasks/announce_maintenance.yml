@@ -27,9 +27,11 @@
       when: aether__pinged is reachable
 
     - name: Load the tasks of aether_maintenance_tasks
-      ansible.builtin.include_tasks:
-        file: "{{ aether_maintenance_tasks | expanduser | realpath }}"
-        apply: {when: false}
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_hooks
+        tasks_from: check_hook_files.yml
+      vars:
+        aether__hook_files: ["{{ aether_maintenance_tasks }}"]
       when: aether_maintenance_tasks | default('', true) | length > 0
 
     - name: Announce the longer downtime

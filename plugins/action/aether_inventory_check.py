@@ -24,7 +24,7 @@ from ..plugin_utils.inventory import ignored_input as check
 from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
 from ..plugin_utils.inventory.cluster_group import GROUP, cluster_group, given_by_command
 from ..plugin_utils.inventory.command_line import Command
-from ..plugin_utils.inventory.controller_files import wrong_files
+from ..plugin_utils.inventory.controller_files import role_folders, wrong_files
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.play_variables import wishes_of
 from ..plugin_utils.inventory.variables import EMPTY, corrected, options, wrong_variables
@@ -90,6 +90,7 @@ class ActionModule(ActionBase):
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()
+            self._result["role_folders"] = role_folders(self._inventory, playbooks)
             yield from self._former_names()
             yield from self._two_names(playbooks)
             yield from wrong_files(self._inventory, command.plays, given_by_command)

@@ -50,7 +50,14 @@ except ImportError:
 
 
 # Modules that print lines while they run.
-TELLING = ("aether_node", "aether_deploy", "aether_blueprint", "aether_drain", "aether_state")
+TELLING = (
+    "_aether_step",
+    "aether_node",
+    "aether_deploy",
+    "aether_blueprint",
+    "aether_drain",
+    "aether_state",
+)
 
 
 def _own_stdout() -> TextIO:

@@ -22,7 +22,7 @@ options:
     choices: [out, in]
     default: out
   graceful:
-    description: The fields of C(Settings) in C(module_utils/operations/members/balancer.py).
+    description: The fields of C(Graceful) in C(module_utils/cluster/member_step.py).
     type: dict
     required: true
   wait:

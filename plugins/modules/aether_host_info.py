@@ -245,6 +245,16 @@ has_states:
   returned: always
   type: bool
   sample: true
+unfinished_step:
+  description: What an earlier run has left of the member's step, such as V(reboot after-hook).
+  returned: always
+  type: str
+  version_added: 0.7.0
+maintained_at:
+  description: When the last successful maintenance by C(rolling_reboot) began. Empty without one.
+  returned: always
+  type: str
+  version_added: 0.7.0
 restart_since:
   description: When the last rolling restart began that C(aether_window) has ended before its last
     member. Empty without one.

@@ -50,6 +50,12 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+role_folders:
+  description: Where the plays look for the roles of your hooks, besides C(roles_path).
+  returned: when the inventory was checked
+  type: list
+  elements: str
+  version_added: 0.7.0
 msg:
   description: Why the play is refused, all reasons at once.
   returned: on failure

@@ -242,3 +242,13 @@ def test_folder_is_made_or_refused(tmp_path):
     assert why_not_writable(str(tmp_path / "a" / "b")) == ""
     (tmp_path / "file").touch()
     assert why_not_writable(str(tmp_path / "file" / "b")) == "Not a directory"
+
+
+def test_a_step_with_failed_patches_is_not_done():
+    run = Run("restart")
+    run.report.end("n2", "Build", "_aether_step", {})
+    run.step("n2", unfinished=True)
+    run.report.end("n2", "Patch", "command", {}, ["No space left."])
+    run.step("n2")
+    run.report.finish()
+    assert [step["outcome"] for step in run.report.data["steps"]] == ["failed", "left"]

@@ -88,3 +88,15 @@ def test_no_other_member_stops_if_the_upgraded_one_is_worse(monkeypatch):
             run(node, cluster, on_host=pytest.fail, **given)
     assert "heap of n2" in caught.value.message
     assert "upgrade.yml -e aether_release=" + OLD in caught.value.message
+
+
+@pytest.mark.parametrize("note_of_n2", ["", "2020-01-31T22:00:00Z", "2026-0"])
+def test_a_member_that_started_without_its_patches_is_not_left_out(three, note_of_n2):
+    since = utc(time.time() - DAY)
+    notes = {"n1": since, "n2": note_of_n2, "n3": utc()}
+    hosts = [
+        {**host(three, name, maintained_at=note), "maintenance": "reboot"}
+        for name, note in notes.items()
+    ]
+    plan = run(plan_info, three, change="restart", since=since, hosts=hosts)["plan"]
+    assert [step["node"] for step in plan["steps"]] == ["n2"]

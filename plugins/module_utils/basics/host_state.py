@@ -60,6 +60,8 @@ class HostState:
     last_id: str = ""
     full_restart: str = ""
     restart_since: str = ""
+    unfinished_step: str = ""
+    maintained_at: str = ""
     marker: str = ""
     restarted_for: str = ""
 

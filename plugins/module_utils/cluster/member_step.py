@@ -7,10 +7,34 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
+from ..basics.errors import Data
+from .balancers import CHECKS_TO_RISE
 from .plan import Step
+
+
+@dataclass(frozen=True)
+class Graceful:
+    """How a member leaves the load balancers and is drained."""
+
+    mark: str  # the path of the maintenance mark
+    timeout: float = 0.0  # aether_drain_timeout
+    keeper_port: int = 0  # 0 without a keeper
+    delay: int = 0  # aether_balancer_delay
+    checks: int = CHECKS_TO_RISE  # aether_balancer_checks
+
+    @classmethod
+    def from_data(cls, data: Mapping[str, Any]) -> Graceful:
+        """Read an option. Before ansible-core 2.19, numbers from templates are texts."""
+        return cls(
+            mark=data["mark"],
+            timeout=float(data.get("timeout", cls.timeout)),
+            keeper_port=int(data.get("keeper_port", cls.keeper_port)),
+            delay=int(data.get("delay", cls.delay)),
+            checks=int(data.get("checks", cls.checks)),
+        )
 
 
 @dataclass(frozen=True)
@@ -32,5 +56,41 @@ class MemberStep(Step):
     lost: tuple[str, ...] = ()  # hosts of the play that have failed
     has_jars: bool = False  # the plan has just found the JARs of all slices on this host
 
-    graceful: Mapping[str, str] = field(default_factory=dict)
-    reboot: str = ""
+    # What the role does, in its order
+    waits: bool = False  # for aether_pause and aether_window
+    renews_lock: bool = False
+    tries_scratch_node: bool = False
+    graceful: Graceful | None = None
+    leaves_balancer: bool = False
+    before_hook: str = ""
+    drains_first: bool = False  # in a task of its own; aether_node drains in a graceful step
+    state: str = ""  # the option of aether_node
+    reboot: bool = False  # one task stops the node, and another starts it after the maintenance
+    counts_probes: bool = False
+    after_hook: str = ""
+    hook_action: str = ""  # aether_action
+    waits_for_balancer: bool = False
+
+    # For a run that resumes
+    built_at: str = ""
+    unfinished_at_start: str = ""  # the host's note, see unfinished_step.py
+    unfinished_at_end: str = ""  # what an earlier run has left, and this one cannot do
+    ends_paused_restart: bool = False  # aether_window has left a note on the host
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether aether_node alone does the step. Skipped tasks cost time, too."""
+        prepares = self.waits or self.renews_lock or self.tries_scratch_node
+        leaves_service = self.graceful or self.drains_first or self.reboot
+        has_hooks = self.before_hook or self.after_hook
+        keeps_records = self.counts_probes or self.ends_paused_restart
+        return not (prepares or leaves_service or has_hooks or keeps_records)
+
+    def as_data(self) -> Data:
+        graceful = asdict(self.graceful) if self.graceful else {}
+        return {**super().as_data(), "graceful": graceful, "is_plain": self.is_plain}
+
+    @classmethod
+    def from_data(cls, data: Mapping[str, Any]) -> MemberStep:
+        graceful = Graceful.from_data(data["graceful"]) if data.get("graceful") else None
+        return super().from_data({**data, "graceful": graceful})

@@ -90,6 +90,7 @@ class Want:
     ``only``: members that ``restart`` restarts; empty for all.
     ``outdated``: their release is not the one of the inventory.
     ``restarted_within``: members that started less than so many seconds ago do not restart again.
+    ``unmaintained``: these do all the same, because their hosts still need their maintenance.
     ``unreachable``: their hosts cannot be reached. ``limited``: those that --limit leaves out.
     ``gone``: these never come back.
     ``disabled``: their service is stopped and disabled.
@@ -116,6 +117,7 @@ class Want:
     only: Sequence[str] = ()
     outdated: Sequence[str] = ()
     restarted_within: float = 0
+    unmaintained: Sequence[str] = ()
     unreachable: Sequence[str] = ()
     limited: Sequence[str] = ()
     gone: Sequence[str] = ()

@@ -31,7 +31,8 @@ class Situation:
         self.staying = tuple(i for i in look.ids if i not in want.remove)
         self.peers = (look.ids if want.keep_lists else self.staying) + look.retired
         ages = {view.id: view.uptime for view in look.answering if view.uptime is not None}
-        self.restarted = [i for i in ages if ages[i] < want.restarted_within]
+        started = [i for i in ages if ages[i] < want.restarted_within]
+        self.restarted = [i for i in started if i not in want.unmaintained]
         down = [i for i in want.unreachable if i not in self.lists]
         self.left_out = down if want.change == "start" and self.lists else []
 

@@ -14,6 +14,11 @@ USED_IDS = "used-ids"  # each id that may start only once, and has
 ROLLING, RESTARTED = ".rolling", ".restarted"  # only release 0.1.0 wrote these
 OF_NODE = (DRAINS, RESTART_SINCE, RUNNING, USED_IDS, ROLLING, RESTARTED)
 
+# In aether_install_dir, where only root writes.
+UNFINISHED_STEP = "unfinished-step"
+MAINTAINED_AT = "maintained-at"  # when the last step began whose patches and reboot succeeded
+OF_STEPS = (UNFINISHED_STEP, MAINTAINED_AT)
+
 # In the keeper's folder.
 BALANCERS = "balancers.json"  # those that the health check has turned away
 COPIED = "copied"

@@ -22,7 +22,8 @@ from .running import ENVIRONMENT_FILES
 from .unit import UNIT
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
-PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance")  # beside the releases
+# Beside the releases.
+PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance", *notes.OF_STEPS)
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")

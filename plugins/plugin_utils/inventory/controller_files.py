@@ -63,6 +63,20 @@ def missing_task_files(inventory: Inventory) -> Iterator[str]:
                 yield with_code(text % (path, name), "no_hook")
 
 
+def role_folders(inventory: Inventory, playbooks: Sequence[str]) -> list[str]:
+    """Find ``roles`` in the working directory, and beside the user's tasks and playbooks."""
+    names = (*HOOKS, "aether_maintenance_tasks", "aether_restart_hook")
+    files = [
+        variables[name]
+        for variables in (inventory.here, *inventory.nodes)
+        for name in names
+        if not variables.wrong(name) and variables.get(name)
+    ]
+    beside = [os.path.dirname(os.path.expanduser(file)) for file in (*files, *playbooks)]
+    folders = [os.path.abspath(os.path.join(place, "roles")) for place in (os.curdir, *beside)]
+    return [folder for folder in dict.fromkeys(folders) if os.path.isdir(folder)]
+
+
 def why_not_written(path: str) -> str:
     """Empty if the module copy can write it. That follows links, and makes no folder."""
     real = os.path.realpath(path)

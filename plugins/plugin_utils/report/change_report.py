@@ -22,7 +22,7 @@ from ...module_utils.basics.files import replacing
 from ...module_utils.basics.times import stamp, utc
 from ...module_utils.cluster.report import columns
 from ..run_state import HostResults
-from .task_results import CHANGES_A_MEMBER, CHANGING
+from .task_results import BUILDS_A_STEP, CHANGES_A_MEMBER, CHANGING
 
 # What is read of a task's result.
 READ = (
@@ -103,6 +103,8 @@ class Report:
             "table": [],
             **known,
         }
+        self._current_step: dict[str, Data] = {}  # by host, with its hooks and patches
+        self._failed_steps: list[Data] = []
 
     def begin(self, host: str, module: str) -> None:
         self._begun[host] = now = self._now()
@@ -128,6 +130,10 @@ class Report:
         seconds = round(now - at, 2)
         history = result.get("history", {"cluster": [], "waits": []})
         self._has_changed |= module in CHANGING
+        if module == BUILDS_A_STEP:
+            self._current_step[host] = self._step(host, "left")
+        elif problem and not self.play and host in self._current_step:
+            self._failed_steps.append(self._current_step[host])
         if problem:
             data["problems"].append({"at": now, "host": host, "task": task, "lines": problem})
         elif plan:
@@ -173,6 +179,8 @@ class Report:
     def finish(self, outcome: str = "") -> None:
         """``outcome``: if what was seen does not tell it."""
         self._now()
+        for step in self._failed_steps:  # also if its member has started again
+            step["outcome"] = "failed"
         outcomes = [step["outcome"] for step in self.data["steps"]]
         known = "paused" if "left" in outcomes else "done" if outcomes else "nothing"
         if self.data["problems"]:

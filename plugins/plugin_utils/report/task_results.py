@@ -13,6 +13,7 @@ from ansible.plugins.callback import CallbackBase
 from ..ansible_compat.results import parts_of
 from ..ansible_compat.variables import variables_in_play
 
+BUILDS_A_STEP = "_aether_step"
 # Modules that start or stop nodes.
 CHANGES_A_MEMBER = "aether_node"
 CHANGING = (CHANGES_A_MEMBER, "aether_service")

@@ -7,23 +7,46 @@
 from __future__ import annotations
 
 import time
+from dataclasses import replace
+from types import MappingProxyType
 
-from ...module_utils.cluster.member_step import MemberStep
+from ...module_utils.basics.times import utc
+from ...module_utils.cluster.member_step import Graceful, MemberStep
 from ...module_utils.cluster.plan import Step
+from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
-from ..run_state import RunState
+from ...module_utils.host.maintenance import MARK
+from ..inventory.variables import Variables, value_of
+from ..run_state import HeldLock, HostResults, RunState
+from .steps_left import needs_window
 
 # Where nodes look for slices: in a new cluster, and in one that an earlier release formed.
 NEW_ORDER = ("local", "builtin")
 FORMER_ORDER = ("builtin", "local")
 # Seconds for which the plan's check counts. As much may pass between a step's check and its stop.
 JARS_CHECKED_FOR = 60.0
+DEFAULTS: Variables = MappingProxyType({})
+STATES = {"join": "started", "stop": "stopped"}  # all other actions restart
 
 
-def build_step(run: RunState, planned: Step) -> MemberStep:
+def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) -> MemberStep:
+    """Decide everything about the step of ``run.host``. ``variables``: those of its task."""
     plan = run.plan
     lock = run.own.lock
     adoption = run.own.adopted_nodes.get(run.host, {}) if plan.change == "adopt" else {}
+    waits = _waits(variables)
+    tries_scratch_node = _tries_scratch_node(planned, variables)
+    graceful = _graceful(variables) if planned.action != "form" else None
+    leaves_balancer = graceful is not None and planned.node in planned.running
+    waits_for_balancer = leaves_balancer and planned.action != "stop"
+    before_hook = _hook(run, "aether_before_member", variables)
+    after_hook = _hook(run, "aether_after_member", variables)
+    hook_action = _hook_action(planned, variables)
+    reboot = hook_action == "reboot"
+    drains_first = planned.drain and _drains_first(variables)
+    stops_soon = not (waits or tries_scratch_node or reboot or before_hook or drains_first)
+    noted_parts = UnfinishedStep.from_line(run.own.state.unfinished_step).parts
+    own_parts = _parts(after_hook, waits_for_balancer)
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
@@ -31,7 +54,121 @@ def build_step(run: RunState, planned: Step) -> MemberStep:
         repositories=tuple(adoption.get("repositories", _repositories(run))),
         adoption=adoption,
         lock=lock.on(run.host) if lock else {},
-        has_jars=planned.drain and _has_just_found_jars(run),
+        lost=_lost_hosts(variables),
+        has_jars=planned.drain and stops_soon and _has_just_found_jars(run),
+        waits=waits,
+        renews_lock=lock is not None and (waits or tries_scratch_node or _is_old(lock, variables)),
+        tries_scratch_node=tries_scratch_node,
+        graceful=graceful,
+        leaves_balancer=leaves_balancer,
+        before_hook=before_hook,
+        drains_first=drains_first,
+        state=STATES.get(planned.action, "restarted"),
+        reboot=reboot,
+        counts_probes=bool(variables.get("aether_check_path")),
+        after_hook=after_hook,
+        hook_action=hook_action,
+        waits_for_balancer=waits_for_balancer,
+        built_at=utc(),
+        unfinished_at_start=UnfinishedStep(hook_action, noted_parts | own_parts).as_line(),
+        unfinished_at_end=UnfinishedStep(hook_action, noted_parts - own_parts).as_line(),
+        ends_paused_restart=bool(run.own.state.restart_since),
+    )
+
+
+def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None:
+    """Build what an earlier run has left of the host's step. None if this run does none of it."""
+    note = UnfinishedStep.from_line(run.own.state.unfinished_step)
+    node = str(variables.get("aether_node_id") or run.host)
+    is_member = node in run.plan.baseline
+    has_left = note.action == "stop" and not run.own.state.active
+    if not (is_member or has_left) or _first_step_goes_first(run):
+        return None
+    # The play site repairs keepers later, and without them no health check succeeds.
+    may_wait = is_member and run.plan.change != "start"
+    graceful = _graceful(variables) if BALANCER in note.parts and may_wait else None
+    after_hook = _hook(run, "aether_after_member", variables) if AFTER_HOOK in note.parts else ""
+    own_parts = _parts(after_hook, graceful is not None)
+    if not own_parts:
+        return None
+    return MemberStep(
+        node=node,
+        action="",
+        graceful=graceful,
+        after_hook=after_hook,
+        # A member that was to leave, and still runs, needs its traffic back.
+        hook_action="start" if is_member and note.action == "stop" else note.action,
+        waits_for_balancer=graceful is not None,
+        unfinished_at_start=note.as_line(),
+        unfinished_at_end=replace(note, parts=note.parts - own_parts).as_line(),
+    )
+
+
+def _first_step_goes_first(run: RunState) -> bool:
+    """Tell whether it is the host's own step, or the plan is a repair that must not wait."""
+    steps = run.plan.steps
+    if not steps:
+        return False
+    is_repair = not any(needs_window(step, run.plan.change) for step in steps)
+    return is_repair or steps[0].host == run.host
+
+
+def _parts(after_hook: str, waits_for_balancer: bool) -> frozenset[str]:
+    is_due = {AFTER_HOOK: bool(after_hook), BALANCER: waits_for_balancer}
+    return frozenset(part for part in is_due if is_due[part])
+
+
+def _waits(variables: Variables) -> bool:
+    if variables.get("ansible_check_mode"):
+        return False
+    return bool(variables.get("aether_pause") or variables.get("aether_window"))
+
+
+def _is_old(lock: HeldLock, variables: Variables) -> bool:
+    return time.time() - lock.at > float(value_of("aether_lock_seconds", variables)) / 2
+
+
+def _tries_scratch_node(planned: Step, variables: Variables) -> bool:
+    """Try first what has no rollback: a process that is replaced under a fresh id."""
+    is_replaced = bool(planned.node_id) and planned.action != "form"
+    return is_replaced and bool(value_of("aether_scratch_node", variables))
+
+
+def _graceful(variables: Variables) -> Graceful | None:
+    if variables.get("ansible_check_mode") or not value_of("aether_graceful", variables):
+        return None
+    has_keeper = value_of("aether_keeper", variables)
+    return Graceful(
+        mark=f"{value_of('aether_install_dir', variables)}/{MARK}",
+        timeout=value_of("aether_drain_timeout", variables) or 0.0,
+        keeper_port=value_of("aether_keeper_port", variables) if has_keeper else 0,
+        delay=value_of("aether_balancer_delay", variables),
+        checks=value_of("aether_balancer_checks", variables),
+    )
+
+
+def _drains_first(variables: Variables) -> bool:
+    drain = value_of("aether_drain", variables)
+    if drain == "when_possible":  # a graceful step does that by itself
+        return not value_of("aether_graceful", variables)
+    return bool(drain == "always")
+
+
+def _hook(run: RunState, name: str, variables: Variables) -> str:
+    """Return the hook's file. While the whole cluster is down, there is no traffic to keep."""
+    return "" if run.plan.anew else str(value_of(name, variables))
+
+
+def _hook_action(planned: Step, variables: Variables) -> str:
+    if HostResults(variables).is_rolling_reboot and planned.action in ("restart", "join"):
+        return "reboot"
+    return planned.action if planned.action in ("restart", "stop") else "start"
+
+
+def _lost_hosts(variables: Variables) -> tuple[str, ...]:
+    active = variables.get("ansible_play_hosts") or ()
+    return tuple(
+        host for host in variables.get("ansible_play_hosts_all") or () if host not in active
     )
 
 

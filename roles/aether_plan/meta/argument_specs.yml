@@ -74,6 +74,7 @@ argument_specs:
         type: str
         default: ""
         description: Do not restart members that were started after this time, in UTC, such as C(2026-01-31T12:00:00Z).
+          With C(rolling_reboot), their maintenance must have succeeded, too.
       aether_trial_seconds:
         type: float
         description: >-

@@ -129,6 +129,12 @@
     - aether_graceful | default(false) | bool or aether_api_keys | default([]) is truthy
     - aether__rolls and aether__host.active | default(false)
 
+- name: Finish the step that an earlier run began
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_step
+    tasks_from: finish.yml
+  when: aether__host.unfinished_step | default('') is truthy
+
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:
   run_once: true

@@ -23,10 +23,11 @@
   when: aether_maintenance_tasks is truthy
   block:
     - name: Run the tasks of aether_maintenance_tasks
-      ansible.builtin.include_tasks:
-        file: "{{ aether__task_file | expanduser | realpath }}"
-      loop: ["{{ aether_maintenance_tasks }}"]
-      loop_control: {loop_var: aether__task_file}
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_hooks
+        rolespec_validate: false
+      vars:
+        aether__hook_file: "{{ aether_maintenance_tasks }}"
   always:
     - name: Find Python and Java again
       ansible.builtin.include_tasks: runtimes.yml

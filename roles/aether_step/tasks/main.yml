@@ -3,14 +3,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # One host's step of a plan.
-- name: Wait, try the configuration, or drain the member
-  ansible.builtin.include_tasks: before.yml
-  when: aether__waits or aether__renews_lock or aether__tries
+- name: Build the member's step
+  pragmatica.aether._aether_step:
+  register: aether__built
 
 - name: Change the member
   ansible.builtin.import_tasks: node.yml
-  when: aether__is_plain
+  when: member_step.is_plain
 
-- name: Change the member with hooks, probes, a drain or a reboot
+- name: Change the member with a pause, hooks, probes, a drain or a reboot
   ansible.builtin.include_tasks: sequence.yml
-  when: not aether__is_plain
+  when: not member_step.is_plain

@@ -7,8 +7,8 @@
 - name: Change the member and wait for sync
   pragmatica.aether.aether_node:
     name: "{{ member_step.node }}"
-    state: "{{ 'stopped' if aether__how.reboot == 'before' else aether__state }}"
-    step: "{{ member_step | combine(aether__how) }}"
+    state: "{{ aether__node_state }}"
+    step: "{{ member_step }}"
   vars:
     aether__options: [aether_sync_attempts, aether_check_path, aether_check_headers, aether_ready_timeout]
   register: aether__changed

@@ -4,7 +4,7 @@
 ---
 - name: Stop the member
   ansible.builtin.import_tasks: change.yml
-  vars: {aether__reboot_phase: before}
+  vars: {aether__node_state: stopped}
 
 - name: Patch and reboot the host
   block:
@@ -15,4 +15,18 @@
   always:
     - name: Start the member, also if its maintenance has failed
       ansible.builtin.import_tasks: change.yml
-      vars: {aether__reboot_phase: after}
+
+- name: Note that the maintenance has succeeded
+  ansible.builtin.lineinfile:
+    path: "{{ aether__maintenance_note }}"
+    regexp: ^
+    line: "{{ member_step.built_at }}"
+    create: true
+    mode: "0644"
+  diff: false
+  when: not ansible_check_mode
+
+- name: Gather the facts of the patched host for aether_after_member
+  ansible.builtin.setup:
+  failed_when: false  # the hook may need none
+  when: member_step.after_hook is truthy

@@ -2,28 +2,59 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Wait for aether_pause and aether_window
+  ansible.builtin.include_tasks: wait.yml
+  when: member_step.waits
+
+- name: Renew the cluster's lock
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_lock
+    tasks_from: keep.yml
+  when: member_step.renews_lock
+
+- name: Start a scratch node with the new configuration
+  pragmatica.aether.aether_scratch:
+    step: "{{ member_step }}"
+  when: member_step.tries_scratch_node
+
+- name: Prepare the patches while the member still serves
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_reboot
+    tasks_from: prepare.yml
+  when: member_step.reboot
+
+- name: Note that the step is unfinished
+  ansible.builtin.lineinfile:
+    path: "{{ aether__step_note }}"
+    regexp: ^
+    line: "{{ member_step.unfinished_at_start }}"
+    create: true
+    mode: "0644"
+  diff: false
+  when: member_step.unfinished_at_start is truthy and not ansible_check_mode
+
 - name: Change the member while out of service
   block:
     - name: Take the member out of the load balancer
       pragmatica.aether._aether_balancer:
         name: "{{ member_step.node }}"
         state: out
-        graceful: "{{ aether__graceful }}"
-      when: aether__marks
+        graceful: "{{ member_step.graceful }}"
+      when: member_step.leaves_balancer
 
-    # With the name from the inventory instead of a loop, ansible-core 2.18 fails at an import_tasks in the file.
     - name: Run the tasks of aether_before_member
-      ansible.builtin.include_tasks:
-        file: "{{ aether__task_file | expanduser | realpath }}"
-      loop: ["{{ aether_before_member }}"]
-      loop_control: {loop_var: aether__task_file}
-      vars: {aether_hook: before}
-      when: aether__has_before_hook
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_hooks
+        rolespec_validate: false
+      vars:
+        aether__hook_file: "{{ member_step.before_hook }}"
+        aether_hook: before
+      when: member_step.before_hook is truthy
 
     - name: Wait for a load balancer that the hook has told
       ansible.builtin.wait_for:
-        timeout: "{{ aether_balancer_delay }}"
-      when: aether__marks and aether__has_before_hook
+        timeout: "{{ member_step.graceful.delay }}"
+      when: member_step.leaves_balancer and member_step.before_hook is truthy
 
     # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
     - name: Drain the member
@@ -35,58 +66,45 @@
         aether__options: [aether_make_room, aether_drain_allow, aether_drain_timeout]
       register: aether__drained
       failed_when: aether__drained is failed and aether_drain == 'always'
-      when: aether__drains
+      when: member_step.drains_first
 
     - name: Show why the drain was refused
       ansible.builtin.debug:
         msg: "{{ aether__drained.msg }} The member restarts without a drain."
-      when: aether__drains and aether__drained.failure is defined
+      when: member_step.drains_first and aether__drained.failure is defined
 
     - name: Change the member
       ansible.builtin.import_tasks: change.yml
-      when: aether_action != 'reboot'
+      when: not member_step.reboot
 
-    - name: Stop the member, and reboot its host
+    - name: Stop the member for patches and a reboot
       ansible.builtin.include_tasks: reboot.yml
-      when: aether_action == 'reboot'
+      when: member_step.reboot
 
-    - name: Run the tasks of aether_after_member
-      ansible.builtin.include_tasks:
-        file: "{{ aether__task_file | expanduser | realpath }}"
-      loop: ["{{ aether_after_member }}"]
-      loop_control: {loop_var: aether__task_file}
-      vars: {aether_hook: after}
-      when: aether__has_after_hook
-
-    - name: Put the member back into the load balancer
-      pragmatica.aether._aether_balancer:
-        name: "{{ member_step.node }}"
-        state: in
-        graceful: "{{ aether__graceful }}"
-        wait: "{{ aether__marks and aether_action != 'stop' }}"
-      when: aether__is_graceful
+    - name: Run the after-hook, and return to the load balancer
+      ansible.builtin.import_tasks: return.yml
 
     - name: Note that the step has succeeded
       ansible.builtin.set_fact:
-        aether__finished: "{{ aether__step_id }}"
+        aether__finished: "{{ member_step.built_at }}"
   always:
     # After the last step, verify.yml does this.
     - name: Undo the drains of a change that has failed
       pragmatica.aether.aether_drain:
         state: settled
       failed_when: false  # the first error counts, and the next play tries again
-      when: aether__is_graceful and aether__finished | default('') != aether__step_id
+      when: member_step.graceful is truthy and aether__finished | default('') != member_step.built_at
 
     - name: End the maintenance of a member whose change has failed
       pragmatica.aether._aether_balancer:
         name: "{{ member_step.node }}"
         state: in
-        graceful: "{{ aether__graceful }}"
+        graceful: "{{ member_step.graceful }}"
         wait: false
-      when: aether__is_graceful and aether__finished | default('') != aether__step_id
+      when: member_step.graceful is truthy and aether__finished | default('') != member_step.built_at
 
 - name: Remove the note that a restart goes on with this member
   ansible.builtin.file:
     path: "{{ aether__restart_note }}"
     state: absent
-  when: aether__earlier.restart_since | length > 0
+  when: member_step.ends_paused_restart

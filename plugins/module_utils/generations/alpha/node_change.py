@@ -101,9 +101,9 @@ class NodeChange:
         starts = state != "stopped" and not session.check_mode
         leads = self.may_go_ahead() and not session.check_mode
         numbers = step.numbers if step.count else wanted_numbers(session.last)
-        if step.reboot == "before":
+        if step.reboot and state == "stopped":
             return self.stop_for_reboot(leads)
-        if step.reboot == "after":
+        if step.reboot:
             done = self.start_after_reboot()
         elif state == "restarted" and (leads or self.not_drained):
             done = self.stop_then_start(leads)
@@ -164,7 +164,7 @@ class NodeChange:
     def may_go_ahead(self) -> bool:
         """Prepare, drain, and check the step. True if the node leads."""
         session, step = self.session, self.step
-        if step.reboot == "after":  # it is down, so a start can only help
+        if step.reboot and self.state != "stopped":  # it is down, so a start can only help
             return False
         # In check mode, a plan has checked the JARs.
         if step.action != "stop" and not (session.check_mode and step.count):
@@ -185,7 +185,7 @@ class NodeChange:
         session, step = self.session, self.step
         if not (step.graceful and session.dialect.CAN_APPLY) or session.check_mode:
             return None
-        return Eviction(session, self.name, len(step.peers), float(step.graceful["timeout"]))
+        return Eviction(session, self.name, len(step.peers), step.graceful.timeout)
 
     def prepare(self) -> None:
         """Provide the JARs, and start instances that the product has given up.

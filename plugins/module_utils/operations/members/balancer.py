@@ -8,15 +8,15 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from dataclasses import asdict, dataclass, fields
+from dataclasses import asdict
 from pathlib import Path
-from typing import Any
 from urllib.parse import quote
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.files import read_json
 from ...basics.options import options, required
-from ...cluster.balancers import CHECKS_TO_RISE, Balancer, Records, are_all_out, expected_on
+from ...cluster.balancers import Balancer, Records, are_all_out, expected_on
+from ...cluster.member_step import Graceful
 from ...saving import stored
 from ..session import Session
 from .health_checks import HealthChecks
@@ -28,24 +28,9 @@ ARGUMENT_SPEC = {
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
 
 
-@dataclass(frozen=True)
-class Settings:
-    """What a graceful step has to know about the load balancers."""
-
-    mark: str  # the path of the maintenance mark
-    keeper_port: int = 0  # 0 without a keeper
-    delay: int = 0  # aether_balancer_delay
-    checks: int = CHECKS_TO_RISE  # aether_balancer_checks
-
-    @classmethod
-    def from_data(cls, graceful: Mapping[str, Any]) -> Settings:
-        numbers = {field.name for field in fields(cls)} - {"mark"}
-        return cls(graceful["mark"], **{n: int(graceful[n]) for n in numbers & graceful.keys()})
-
-
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``last_in_balancer``, ``not_in_balancer``, ``not_changed``."""
-    place = PlaceInBalancer(session, params["name"], Settings.from_data(params["graceful"]))
+    place = PlaceInBalancer(session, params["name"], Graceful.from_data(params["graceful"]))
     if session.check_mode:
         return {"changed": False}
     if params["state"] == "out":
@@ -61,7 +46,7 @@ def run(params: Options, session: Session) -> Data:
 class PlaceInBalancer:
     """The member on the host of the task, as the load balancers see it."""
 
-    def __init__(self, session: Session, member: str, settings: Settings):
+    def __init__(self, session: Session, member: str, settings: Graceful):
         self._session = session
         self._member = member
         self._settings = settings

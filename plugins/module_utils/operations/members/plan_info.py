@@ -33,7 +33,7 @@ from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
 from .other_releases import later_releases, other_releases
 from .plan_checks import interrupted, migrating, obstacles, running_twice, silent, too_busy
-from .resume import restart_began, seconds_since
+from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
 
@@ -150,9 +150,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         crosses = generation is not session.generation
         if want.maintenance and not generation.node.RETURNS:
             raise refused([Finding("no_rolling_reboot", NO_ROLLING_REBOOT)])
-        order = generation.members.order(
-            look, replace(want, restarted_within=within, crosses=crosses)
-        )
+        resumed = replace(want, restarted_within=within, unmaintained=unmaintained(began, hosts))
+        order = generation.members.order(look, replace(resumed, crosses=crosses))
         # A node that has ended during this wait does not run, whatever its host has shown before.
         ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
         stays_down = not generation.members.RESTARTS_HELP
@@ -195,7 +194,7 @@ def _as_data(
     summary = plan.summary() + effect_on_clients(session, plan, hosts)
     if plan.steps and want.change == "restart":
         text = (
-            "This restart began at %s, and members that have started since then are left out. If"
+            "This restart began at %s, and members that were done since then are left out. If"
             " this run ends early, continue with -e aether_since=%s. To restart every member again,"
             " give the present time there."
         )

@@ -45,6 +45,21 @@ def restart_began(since: str, hosts: Sequence[Host], look: Look) -> str:
     return since or max(notes, default="")
 
 
+def unmaintained(began: str, hosts: Sequence[Host]) -> list[str]:
+    """List the members whose maintenance has not succeeded since ``began``.
+
+    A recent start proves nothing: a member also starts after failed patches, or after a crash.
+    """
+    return [host.id for host in hosts if host.maintenance and not _is_maintained(host, began)]
+
+
+def _is_maintained(host: Host, began: str) -> bool:
+    try:
+        return seconds_of(host.state.maintained_at) >= seconds_of(began)
+    except ValueError:  # a new restart, or no usable note
+        return False
+
+
 def canary(order: Sequence[Step], want: Want, hosts: Sequence[Host]) -> tuple[Step | None, str]:
     """The step with the trial, and its ``untried``: the first restart, if others follow it.
 

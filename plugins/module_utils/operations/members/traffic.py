@@ -15,6 +15,7 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.answers import measure
 from ...cluster.balancers import checking
 from ...cluster.host import Host
+from ...cluster.member_step import MemberStep
 from ...cluster.plan import Plan
 from ..session import Session
 from .health_checks import HealthChecks
@@ -68,15 +69,16 @@ def with_traffic(params: Options, session: Session, change: Callable[[], Data]) 
 
     Raises AetherError (``not_serving``).
     """
-    node, step = params["name"], params["step"]
+    node = params["name"]
+    step = MemberStep.from_data(params["step"])
     path, headers = application_of(params)
-    if session.check_mode or step.get("action") == "form":
+    if session.check_mode or step.action == "form":
         return change()
     members = applications(session) if path and session.observe().reliable else []
     others = [endpoint for endpoint in members if endpoint.name != node]
     with Requests(session.client, others, path, headers) as probes:
         result = change()
-        if step.get("graceful") and params["state"] != "stopped" and session.last.leader:
+        if step.graceful and params["state"] != "stopped" and session.last.leader:
             # A path that fails everywhere, as with a database that is down, is not its fault.
             works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))
             _wait_until_serving(session, node, path if works else "", headers)

@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Collection, Mapping
 from contextlib import ExitStack
+from dataclasses import replace
 from typing import Any
 
 from ...api.application import Requests, checked_headers
@@ -21,13 +22,14 @@ from ...cluster.answers import measure as counted
 from ...cluster.failures import lasting_failures
 from ...cluster.load import Load
 from ...cluster.look import Look
+from ...cluster.member_step import MemberStep
 from ...cluster.model import ACTIVE
 from ..applications.configured import member_settings
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
 from ..via_leader import able
-from .balancer import PlaceInBalancer, Settings
+from .balancer import PlaceInBalancer
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
 # A trouble that lasts so long is no accident. Longer than WINDOW, so that one bad answer passes.
@@ -49,18 +51,17 @@ class Canary:
         self._session = session
         self._member = params["name"]
         self._application = application_of(params)
-        self._graceful = params["step"].get("graceful") or {}
+        self._step = MemberStep.from_data(params["step"])
         self._place: PlaceInBalancer | None = None  # once it is back in the balancer
 
     def watch(self, seconds: float) -> None:
         """Watch it under traffic. Raises AetherError: ``worse``, ``not_in_balancer``."""
-        if self._graceful.get("has_after_hook"):
+        if self._step.graceful and self._step.after_hook:
             self._session.say(f"{self._member} gets traffic only after its trial and after-hook.")
-        elif self._graceful:
+        elif self._step.graceful:
             # Clients must not meet a fault that probes can find.
             try_out(self._session, self._member, 0.0, *self._application)
-            settings = Settings.from_data(self._graceful)
-            self._place = PlaceInBalancer(self._session, self._member, settings)
+            self._place = PlaceInBalancer(self._session, self._member, self._step.graceful)
             self._place.remove_mark()
             self._place.wait_for_traffic()
         try_out(self._session, self._member, seconds, *self._application)
@@ -126,19 +127,19 @@ def after_trial(params: Options, session: Session) -> Options:
 
     Returns the options of aether_node for the rest of the step.
     """
-    step = params["step"]
-    if not step.get("untried") or session.check_mode:
+    step = MemberStep.from_data(params["step"])
+    if not step.untried or session.check_mode:
         return params
     try:
-        try_out(session, step["untried"], step["trial"], *application_of(params))
+        try_out(session, step.untried, step.trial, *application_of(params))
     except AetherError as error:
         text = (
             " %s has the new Aether version from an earlier run, and keeps it. No other member was"
             " changed. To roll back, run upgrade.yml -e aether_release=%s."
         )
-        error.message += text % (step["untried"], step.get("former") or "ID")
+        error.message += text % (step.untried, step.former or "ID")
         raise
-    return {**params, "step": {**step, "trial": 0.0}}
+    return {**params, "step": replace(step, trial=0.0).as_data()}
 
 
 def _worse(node: str, why: str) -> AetherError:

@@ -5,11 +5,11 @@
 - name: Pause between two members
   ansible.builtin.pause:
     seconds: "{{ omit if aether_pause == 'key' else aether_pause }}"
-  when: hostvars | pragmatica.aether.pauses(inventory_hostname, aether_play | default(1))
+  when: hostvars | pragmatica.aether.pauses(inventory_hostname, member_step.play)
 
 - name: Find out what is left
   ansible.builtin.set_fact:
-    aether__left: "{{ hostvars | pragmatica.aether.steps_left(inventory_hostname, aether_play | default(1)) }}"
+    aether__left: "{{ hostvars | pragmatica.aether.steps_left(inventory_hostname, member_step.play) }}"
 
 # Then the same command leaves out the members that have restarted already.
 - name: Note when the restart began
@@ -22,14 +22,3 @@
 - name: End the changes outside of aether_window
   ansible.builtin.meta: end_play
   when: aether__left | length > 0
-
-- name: Renew the cluster's lock
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_lock
-    tasks_from: keep.yml
-  when: aether__earlier.lock | length > 0
-
-- name: Start a scratch node with the new configuration
-  pragmatica.aether.aether_scratch:
-    step: "{{ member_step }}"
-  when: aether__tries

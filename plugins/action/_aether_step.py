@@ -1,0 +1,62 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Builds the host's step for role aether_step, and says that it begins."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+from ansible.utils.display import Display
+
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.cluster.member_step import MemberStep
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.variables import Variables
+from ..plugin_utils.plain import plain
+from ..plugin_utils.report.terminal import fitted
+from ..plugin_utils.run.build_step import build_rest_of_step, build_step
+from ..plugin_utils.run.steps_left import steps_left
+from ..plugin_utils.run_state import RunState
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        inventory = Inventory(task_vars, self._templar.template)
+        run = RunState(inventory.hostvars, inventory.here.host)
+        if self._task.args.get("unfinished"):
+            step = self._unfinished_step(run, inventory.here)
+        else:
+            step = self._planned_step(run, inventory.here)
+        return {"changed": False, "step": plain(step.as_data()) if step else {}}
+
+    def _planned_step(self, run: RunState, variables: Variables) -> MemberStep:
+        planned = run.plan.step_of(run.host, int(variables.get("aether_play") or 1))
+        if planned is None:
+            message = (
+                f"{run.host} has no step. Run role aether_plan first, and take the hosts of this"
+                " play from the filter pragmatica.aether.planned."
+            )
+            raise AnsibleActionFail(with_code(message, "bad_input"))
+        step = build_step(run, planned, variables)
+        is_postponed = step.waits and steps_left(run.hostvars, run.host, step.play)
+        if not is_postponed:
+            verb = "maintain" if step.reboot else step.hook_action
+            self._say(f"Starting step {step.number} of {step.count}: {verb} {step.node}")
+        return step
+
+    def _unfinished_step(self, run: RunState, variables: Variables) -> MemberStep | None:
+        step = build_rest_of_step(run, variables)
+        if step:
+            self._say(f"Finishing the step of {step.node} that an earlier run began")
+        return step
+
+    def _say(self, line: str) -> None:
+        if not self._task.check_mode:
+            Display().display(fitted(f"    {line}"), stderr=True)

@@ -1,0 +1,40 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_step
+short_description: Private - build a host's step from the plan and the inventory
+version_added: 0.7.0
+description:
+  - Role C(aether_step) reads the result. It runs on the controller. Any version may change it.
+options:
+  unfinished:
+    description: Build what an earlier run has left of the host's step, not a step of the plan.
+    type: bool
+    default: false
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Find out what an earlier run has left
+  pragmatica.aether._aether_step:
+    unfinished: true
+"""
+
+RETURN = r"""
+step:
+  description: The fields of C(MemberStep) in C(module_utils/cluster/member_step.py), or none.
+  returned: success
+  type: dict
+"""

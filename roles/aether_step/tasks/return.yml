@@ -1,0 +1,36 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Run the tasks of aether_after_member
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_hooks
+    rolespec_validate: false
+  vars:
+    aether__hook_file: "{{ member_step.after_hook }}"
+    aether_hook: after
+  when: member_step.after_hook is truthy
+
+- name: Put the member back into the load balancer
+  pragmatica.aether._aether_balancer:
+    name: "{{ member_step.node }}"
+    state: in
+    graceful: "{{ member_step.graceful }}"
+    wait: "{{ member_step.waits_for_balancer }}"
+  when: member_step.graceful is truthy
+
+- name: Remove the note of the unfinished step
+  ansible.builtin.file:
+    path: "{{ aether__step_note }}"
+    state: absent
+  when: member_step.unfinished_at_start is truthy and member_step.unfinished_at_end is falsy
+
+- name: Note what this run cannot finish
+  ansible.builtin.lineinfile:
+    path: "{{ aether__step_note }}"
+    regexp: ^
+    line: "{{ member_step.unfinished_at_end }}"
+    create: true
+    mode: "0644"
+  diff: false
+  when: member_step.unfinished_at_end is truthy

@@ -1,0 +1,119 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What a member's step consists of, and what a later run does with an unfinished one."""
+
+from __future__ import annotations
+
+import time
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step import (
+    build_rest_of_step,
+    build_step,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
+
+THREE = ("n1", "n2", "n3")
+GRACEFUL = {"aether_graceful": "yes"}
+HOOK = {"aether_after_member": "hook.yml"}
+BOTH = {**GRACEFUL, **HOOK}
+
+
+def planned(node="n2", action="restart"):
+    running = tuple(member for member in THREE if action != "join" or member != node)
+    return Step(node, action, host=node, running=running, drain=action != "join")
+
+
+def run_with(*steps, note="", runs=True, lock_age=0, **plan):
+    """The run as n2 has it."""
+    plan.update(steps=[step.as_data() for step in steps], baseline=THREE if runs else ())
+    results = {
+        "aether__plan": {"plan": {"change": "restart", **plan}},
+        "aether__host": {"unfinished_step": note, "active": runs},
+        "aether__lock_verdict": {"run": "r", "at": time.time() - lock_age},
+    }
+    return RunState({"n2": results}, "n2")
+
+
+def built(variables, action="restart", **run):
+    return build_step(run_with(**run), planned(action=action), variables)
+
+
+@pytest.mark.parametrize(
+    ("variables", "field"),
+    [
+        (GRACEFUL, "leaves_balancer"),
+        (HOOK, "after_hook"),
+        ({"aether_before_member": "hook.yml"}, "before_hook"),
+        ({"aether_drain": "when_possible"}, "drains_first"),
+        ({"aether__reboots": True}, "reboot"),
+        ({"aether_pause": "5"}, "waits"),
+        ({"aether_check_path": "/cart"}, "counts_probes"),
+        ({"aether_lock_seconds": 100}, "renews_lock"),
+    ],
+)
+def test_each_setting_adds_its_part_to_a_plain_step(variables, field):
+    assert built({}, lock_age=60).is_plain
+    step = built(variables, lock_age=60)
+    assert getattr(step, field) and not step.is_plain
+    assert MemberStep.from_data(step.as_data()) == step
+
+
+def test_a_dry_run_and_a_full_restart_keep_no_traffic():
+    assert built({**GRACEFUL, "aether_pause": "5", "ansible_check_mode": True}).is_plain
+    assert built({**BOTH, "aether__reboots": True}, "form", anew=True).is_plain
+
+
+def test_a_step_knows_the_hosts_that_the_play_has_lost():
+    assert built({"ansible_play_hosts_all": THREE, "ansible_play_hosts": THREE[1:]}).lost == ("n1",)
+
+
+@pytest.mark.parametrize(
+    ("action", "state", "note"),
+    [
+        ("restart", "restarted", "restart after-hook balancer"),
+        ("join", "started", "start after-hook"),
+        ("stop", "stopped", "stop after-hook"),
+    ],
+)
+def test_a_step_notes_what_has_to_follow_the_change(action, state, note):
+    step = built(BOTH, action)
+    assert (step.state, step.unfinished_at_start, step.unfinished_at_end) == (state, note, "")
+
+
+def test_a_run_without_the_hook_keeps_its_note():
+    note = "restart after-hook balancer"
+    assert built(GRACEFUL, note=note).unfinished_at_end == "restart after-hook"
+    rest = build_rest_of_step(run_with(note=note), GRACEFUL)
+    assert rest.unfinished_at_end == "restart after-hook"
+    assert build_rest_of_step(run_with(note=note), {}) is None
+
+
+@pytest.mark.parametrize(
+    ("steps", "note", "runs", "action"),
+    [
+        ([], "reboot after-hook", True, "reboot"),
+        ([planned("n3"), planned()], "reboot after-hook", True, "reboot"),
+        ([planned(), planned("n3")], "reboot after-hook", True, None),  # its own step does it
+        ([planned("n3", "join")], "reboot after-hook", True, None),  # no hook blocks a repair
+        ([], "start after-hook", False, None),  # a new node that has not joined
+        ([], "stop after-hook", False, "stop"),
+        ([], "stop after-hook", True, "start"),  # it stays after all
+        ([], "{{damaged}} after-hook", True, None),
+    ],
+)
+def test_the_next_run_makes_up_for_the_after_hook(steps, note, runs, action):
+    rest = build_rest_of_step(run_with(*steps, note=note, runs=runs), HOOK)
+    assert (rest and rest.hook_action) == action
+
+
+@pytest.mark.parametrize(("change", "waits"), [("upgrade", True), ("add", True), ("start", False)])
+def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
+    run = run_with(note="restart after-hook balancer", change=change)
+    assert build_rest_of_step(run, BOTH).waits_for_balancer is waits
