@@ -17,6 +17,11 @@
   gather_facts: false
   vars:
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
+    aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
+    aether__may_restart: "{{ aether_graceful | default(false) | bool and not (aether__is_scheduled or ansible_check_mode) }}"
+    aether__is_stuck: "{{ aether__scaled.failure.kind | default('routes_at_risk') == 'routes_at_risk' }}"
+    aether__member: "{{ aether__scaled.restart | default('') }}"
+    aether__to_restart: "{{ aether__member if aether__may_restart and aether__is_stuck else '' }}"
   tasks:
     - name: Check that a slice or a blueprint is named
       ansible.builtin.assert:
@@ -52,23 +57,13 @@
       run_once: true
 
     - name: Scale the slice or apply the blueprint
-      pragmatica.aether.aether_blueprint:
-        src: "{{ aether__blueprint or omit }}"
-      vars:
-        aether__options:
-          - aether_artifact
-          - aether_instances
-          - aether_prune
-          - aether_allow_downtime
-          - aether_allow_lost_routes
-          - aether_allow_swap
-          - aether_allow_unplaceable
-          - aether_allow_starting
-          - aether_rollback_on_failure
-          - aether_scale_timeout
-          - aether_cli
-      run_once: true
-      register: aether__scaled
+      ansible.builtin.import_tasks: tasks/scale.yml
+
+    - name: Restart members whose routes are forgotten, and continue
+      ansible.builtin.include_tasks: tasks/restart_for_routes.yml
+      loop: "{{ [4, 3, 2, 1, 0] if aether__to_restart else [0] }}"
+      loop_control: {loop_var: aether__restarts_left}
+      when: aether__to_restart is truthy
 
     - name: Look at the cluster
       pragmatica.aether.aether_info:

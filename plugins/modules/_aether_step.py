@@ -12,6 +12,10 @@ version_added: 0.7.0
 description:
   - Role C(aether_step) reads the result. It runs on the controller. Any version may change it.
 options:
+  restart:
+    description: Build a restart that changes no file, and needs no plan.
+    type: bool
+    default: false
   unfinished:
     description: Build what an earlier run has left of the host's step, not a step of the plan.
     type: bool

@@ -76,6 +76,13 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     )
 
 
+def build_plain_restart(run: RunState, variables: Variables) -> MemberStep:
+    """Build a restart without a plan. The node keeps its files, and is not drained."""
+    node = str(variables.get("aether_node_id") or run.host)
+    step = build_step(run, Step(node, "restart", host=run.host, running=(node,)), variables)
+    return replace(step, repositories=None)
+
+
 def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None:
     """Build what an earlier run has left of the host's step. None if this run does none of it."""
     note = UnfinishedStep.from_line(run.own.state.unfinished_step)

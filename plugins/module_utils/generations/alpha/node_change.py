@@ -170,9 +170,13 @@ class NodeChange:
         if step.action != "stop" and not (session.check_mode and step.count):
             self.prepare()
         leads = self.check()
-        if not (step.drain and self.eviction and session.last.witness.targets):
+        is_unplanned = not step.count
+        if not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
-        self.not_drained = self.eviction.run()
+        if step.drain:
+            self.not_drained = self.eviction.run()
+        else:
+            self.eviction.guard.before_drain(self.name, keep_room=False)
         if self.not_drained:
             session.say(NOT_DRAINED % (self.name, self.not_drained))
         if leads:

@@ -117,7 +117,10 @@ class RouteGuard(routes.RouteGuard):
         if lost:
             sentences.append(f"One more instance would repair the lost routes of {_names(lost)}.")
         if lowered:
-            sentences.append(f"{_names(lowered)} would go down one instance at a time.")
+            sentences.append(
+                f"{_names(lowered)} would go down one instance at a time, which may need the"
+                " restart of a member."
+            )
         if exposed:
             sentences.append(f"Requests to {_names(exposed)} may fail for a few seconds.")
         if sentences:

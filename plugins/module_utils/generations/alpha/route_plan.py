@@ -112,7 +112,11 @@ class RoutePlanner:
         """Name the member whose restart brings these counts nearer. Empty if none does."""
         exposed = set().union(*map(self.exposed_by_unload, self.above(counts)))
         members = self._forgotten_hosts(exposed)
-        return min(members, key=lambda member: len(self.exposed_by_drain(member)), default="")
+
+        def harm(member: str) -> tuple[int, bool]:
+            return len(self.exposed_by_drain(member)), member == self.layout.witness
+
+        return min(members, key=harm, default="")
 
     # --- where the slices are
 

@@ -510,6 +510,7 @@ class Change:
             return common
         hosts, plan, after = self.seen.hosts, self.plan, self.picture(predicted)
         since = max(0.0, round(self.waited.seconds - self.request.stable_for, 2))
+        only_grows = self.request.instances > plan.before.get(self.request.artifact, 0)
         state = "present" if after["slices"] else "absent"
         return dict(
             common,
@@ -520,7 +521,7 @@ class Change:
             },
             true_after=since if plan.changes and self.waited.met else None,
             rolled_back=self.rolled_back,
-            restart=self.guard.member_to_restart(),
+            restart="" if only_grows else self.guard.member_to_restart(),
             diff={"before": self.before, "after": after},
         )
 

@@ -1,0 +1,54 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plays on a cluster whose route tables another application has emptied."""
+
+import json
+
+import pytest
+from client import failure
+from lab import Lab
+from routed import artifact, blueprint
+
+THREE = ["n1", "n2", "n3"]
+TO_TWO = ("-e", f"aether_artifact={artifact('cart')}", "-e", "aether_instances=2")
+
+
+@pytest.fixture(scope="module")
+def lab(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("routes")
+    switches = {"formation": "ok", "routed": "org.example"}
+    with Lab("t-routes", THREE, folder, time_factor=0.2, **switches) as made:
+        made.play("site", THREE)
+        made.apply(THREE, blueprint("shop", cart=2))
+        made.apply(THREE, blueprint("blog", posts=3))
+        made.wait(lambda: made.active("n1") == 5, "both applications")
+        yield made
+
+
+def failing(lab):
+    return [host for host in THREE if failure(f"{lab.ips[host]}:8070", "GET", "/cart")]
+
+
+def test_verify_fails_and_site_repairs(lab):
+    lab.request("DELETE", "n1", f"/api/blueprint/{artifact('blog')}")
+    lab.wait(lambda: failing(lab), "a lost route")
+    text = lab.play("verify", THREE, ok=False).text
+    assert f"404 on {failing(lab)[0]} for GET /cart" in text and "[lost_routes]" in text
+    assert "cart has 3 instances instead of 2" in lab.play("site", THREE).text
+    assert not failing(lab)
+
+
+def test_only_a_graceful_scaling_restarts_a_member(lab):
+    starts = sum(map(lab.starts, THREE))
+    text = lab.play("scale_slices", THREE, *TO_TWO, ok=False).text
+    assert "[routes_at_risk]" in text and "-e aether_allow_lost_routes=true" in text
+    assert sum(map(lab.starts, THREE)) == starts
+
+    (lab.folder / "hook.yml").write_text(json.dumps([{"debug": {"msg": "{{ aether_hook }} it"}}]))
+    graceful = {"aether_graceful": True, "aether_balancer_delay": 1}
+    result = lab.play("scale_slices", THREE, *TO_TWO, aether_after_member="hook.yml", **graceful)
+    assert "restarts first" in result.text and "after it" in result.text
+    assert sum(map(lab.starts, THREE)) > starts
+    assert lab.active("n1") == 2 and not failing(lab)
