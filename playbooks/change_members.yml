@@ -23,6 +23,10 @@
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_plan
         rolespec_validate: false  # check_inventory.yml has done that
+      vars: {aether__has_play_for_old_host: true}
+
+- name: Stop the member that is replaced
+  ansible.builtin.import_playbook: stop_old_member.yml
 
 - name: Form the cluster anew
   ansible.builtin.import_playbook: form_anew.yml

@@ -18,7 +18,12 @@ from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import Variables
 from ..plugin_utils.plain import plain
 from ..plugin_utils.report.terminal import fitted
-from ..plugin_utils.run.build_step import build_plain_restart, build_rest_of_step, build_step
+from ..plugin_utils.run.build_step import (
+    build_plain_restart,
+    build_rest_of_step,
+    build_step,
+    build_step_of_old_host,
+)
 from ..plugin_utils.run.steps_left import steps_left
 from ..plugin_utils.run_state import RunState
 
@@ -34,6 +39,9 @@ class ActionModule(ActionBase):
             step = self._unfinished_step(run, inventory.here)
         elif self._task.args.get("restart"):
             step = build_plain_restart(run, inventory.here)
+        elif run.own.planned_on:
+            step = build_step_of_old_host(run, inventory.here)
+            self._say(f"Stopping {step.node} on its old host {run.host}")
         else:
             step = self._planned_step(run, inventory.here)
         return {"changed": False, "step": plain(step.as_data()) if step else {}}

@@ -17,7 +17,7 @@ from ..module_utils.generations.session import Session
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.newest_state import newest_state
-from ..plugin_utils.hosts.old_host import wrong_old_host
+from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
 from ..plugin_utils.inventory.cluster_group import watching
@@ -103,6 +103,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     preflight_hosts,
     results_of,
     retired,
+    shared_variables,
     starts_at_once,
     shows_state,
     steps_left,

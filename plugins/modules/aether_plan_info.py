@@ -57,7 +57,7 @@ options:
     elements: str
     default: []
   to_fence:
-    description: For O(change=replace) in check mode, accept that the member to replace still runs, because the real run stops it first.
+    description: For O(change=replace), accept that the member to replace still runs, because the play stops it before the first step.
     type: bool
     default: false
     version_added: 0.3.2

@@ -174,6 +174,18 @@ class HostResults:
         data = self._result(variable).get("plan")
         return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
 
+    # --- the old host of a member that is replaced
+
+    @property
+    def planned_on(self) -> str:
+        """A host of the cluster, which has the plan."""
+        return str(self._variables.get("aether__planned_on") or "")
+
+    @property
+    def present_hosts(self) -> Sequence[str]:
+        """The hosts of the members before the replacement."""
+        return self._variables.get("aether__present_hosts") or []
+
     # --- the steps, and the end of a change
 
     @property

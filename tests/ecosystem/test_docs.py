@@ -19,7 +19,7 @@ from environments import ROOT
 
 
 # Playbooks that only others import, and those of release 0.1.0.
-PARTS = ("change_members", "change_one_by_one", "check_inventory", "form_anew", "remove_one", "remove_plan", "require_cluster", "verify")
+PARTS = ("change_members", "change_one_by_one", "check_inventory", "form_anew", "remove_one", "remove_plan", "require_cluster", "stop_old_member", "verify")
 
 
 class Page(HTMLParser):

@@ -6,15 +6,13 @@
 
 import re
 
-import yaml
-from ansible_collections.pragmatica.aether.plugins.modules.aether_node import EXAMPLES
-from lab import Lab
+from lab import Lab, examples_of
 
 THREE = ["n1", "n2", "n3"]
 
 
 def test_the_examples_restart_stop_and_start_a_member(tmp_path):
-    restart, stop, start = [task for task in yaml.safe_load(EXAMPLES) if task.get("become")]
+    restart, stop, start = [task for task in examples_of("aether_node") if task.get("become")]
     with Lab("t-nodeex", THREE, tmp_path) as lab:
         lab.variables["aether_keeper"] = False
         lab.play("site")

@@ -54,7 +54,9 @@ def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_
 
         refused = move("n1", ["n2", "n3", "n4"], ok=False, **NEW_SECRET)
         assert "[other_secret]" in refused.text and lab.runs("n1"), refused.tail()
-        assert "[cannot_replace]" in move("n1", ["n2", "n3", "n4"]).text
+        moved = move("n1", ["n2", "n3", "n4"]).text
+        assert "[cannot_replace]" in moved
+        assert moved.index("while the old member still serves") < moved.index("Stopping n1 on")
         assert lab.node_id("n4") == "n4-2" and lab.is_cluster(["n2", "n3", "n4"])
         refused = move("n2", ["n3", "n4", "n5"], ids={"n5": "n2"}, ok=False)
         assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()

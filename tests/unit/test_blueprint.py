@@ -760,5 +760,5 @@ def test_every_example_changes_nothing_in_check_mode_nor_the_second_time(own, tm
         assert not answer(own, name, options)["changed"]
         changed.append(done["changed"])
     assert written == []
-    # The fourth of a blueprint only checks it, and aether_info never changes anything.
-    assert changed == [True, True, True, True, False, True, False, False, False]
+    # The fifth of a blueprint only checks it, and aether_info never changes anything.
+    assert changed == [True, True, True, True, True, False, True, False, False, False]

@@ -416,3 +416,18 @@ def test_no_member_is_drained_that_could_not_come_back(formed):
 def test_the_leader_is_drained_if_the_product_can(formed):
     assert formed(leader_in_lifecycle=True).task(drain, name="n1")["changed"]
     assert "no leader" in failure(formed().task, drain, name="n1").message
+
+
+@pytest.mark.parametrize("old", ["n1", "n3"], ids=["leader", "follower"])
+def test_a_member_hands_its_seat_over_to_another_host(formed, old):
+    site = formed()
+    before = site.names
+    after = site.names = [name for name in (*before, "n4") if name != old]
+    (join,) = site.plan("replace", replace=old, confirmed_dead=[old], to_fence=True)["steps"]
+    site.names = before
+    stop = site.task(node, name=old, state="stopped", step={"successor": join["node_id"]})
+    assert stop["actions"][0]["path"] == f"/api/v1/nodes/replace/{old}-1"
+    assert site.world.exit_code(old) == (143 if old == "n1" else 2)  # no leader can be drained
+    site.names = after
+    assert site.step(join)["actions"] == []
+    assert site.is_whole()

@@ -68,6 +68,7 @@ class Step:
     # Where each process has a fresh id:
     ids: tuple[str, ...] = ()  # those of ``peers``
     has_started: bool = False  # an earlier run has started ``node_id``; this step waits for it
+    successor: str = ""  # for a stop: the id to reserve first, which starts on another host
     seats: int = 0  # how many voters the cluster has, with dead ones
 
     def as_data(self) -> Data:

@@ -2,16 +2,20 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds out whether an old host runs the member that a new host replaces."""
+"""The old host of a member that is replaced: whether it is the right one, and its variables."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from ansible.errors import AnsibleError
+
 from ...module_utils.generations.rc4.ids import name_of
 from ...module_utils.host.belonging import names_one_of
+from ..ansible_compat.variables import Rendered, loader_of, raw_variables
 from ..inventory.cluster import Inventory, members
+from ..run_state import PRIVATE
 
 
 def wrong_old_host(
@@ -38,3 +42,21 @@ def wrong_old_host(
     if facts.get("active") and not (node and peers):
         return "The service on %s does not tell its node id and its peer list." % host
     return ""
+
+
+def shared_variables(hostvars: Any, hosts: Sequence[str], old_host: str) -> list[str]:
+    """Name the variables that ``old_host`` lacks, and that have one value on all ``hosts``."""
+    of_hosts = [raw_variables(hostvars, host) for host in hosts]
+    names = set(of_hosts[0]).intersection(*of_hosts)
+    names -= {*raw_variables(hostvars, old_host), *of_hosts[0].get("ansible_facts", ())}
+    own_names = [name for name in sorted(names) if not name.startswith(("ansible_", PRIVATE))]
+    rendered = [Rendered({**raw, "hostvars": hostvars}, loader_of(hostvars)) for raw in of_hosts]
+    return [name for name in own_names if name.isidentifier() and _is_shared(name, rendered)]
+
+
+def _is_shared(name: str, of_hosts: Sequence[Rendered]) -> bool:
+    try:
+        first, *others = [variables[name] for variables in of_hosts]
+    except AnsibleError:  # it may be meant for other plays
+        return False
+    return first is not None and all(value == first for value in others)

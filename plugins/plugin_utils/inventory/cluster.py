@@ -25,6 +25,7 @@ from ...module_utils.basics.names import is_host, is_node_id
 from ..legacy.names import name_in_use
 from ..plain import plain
 from ..report.option_names import option_of
+from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
 from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
 
@@ -77,7 +78,7 @@ class Inventory:
         self.variables_of = cache(partial(HostVariables, self.hostvars))
         self.groups = task_vars.get("groups") or {}
         self.group = cluster_group(self.variable("aether_group"), self.groups, host)
-        self.hosts = list(self.groups.get(self.group, ()))
+        self.hosts = list(HostResults(task_vars).present_hosts or self.groups.get(self.group, ()))
 
     @property
     def nodes(self) -> list[HostVariables]:

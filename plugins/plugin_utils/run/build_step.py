@@ -83,6 +83,18 @@ def build_plain_restart(run: RunState, variables: Variables) -> MemberStep:
     return replace(step, repositories=None)
 
 
+def build_step_of_old_host(run: RunState, variables: Variables) -> MemberStep:
+    """Build the stop of the member that is replaced, which comes before the steps of the plan."""
+    plan = RunState(run.hostvars, run.own.planned_on).plan
+    node = str(variables["aether_replace"])
+    running = tuple(sorted({node, *plan.baseline}))
+    successors = [step.node_id for step in plan.steps if step.new or step.node == node]
+    planned = Step(node, "stop", peers=running, host=run.host, drain=True, running=running)
+    if any(successors):  # such a drain ends the process, so it follows the reservation
+        planned = replace(planned, drain=False, successor=successors[0])
+    return build_step(run, planned, variables)
+
+
 def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None:
     """Build what an earlier run has left of the host's step. None if this run does none of it."""
     note = UnfinishedStep.from_line(run.own.state.unfinished_step)

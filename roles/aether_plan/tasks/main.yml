@@ -54,7 +54,7 @@
   pragmatica.aether.aether_plan_info:
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__gone }}"
-    to_fence: "{{ aether__fences and ansible_check_mode }}"
+    to_fence: "{{ aether__hands_over or (aether__fences and ansible_check_mode) }}"
     trial_seconds: "{{ aether_trial_seconds | default(60 if aether_change == 'upgrade' else 0) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
@@ -161,3 +161,7 @@
     name: pragmatica.aether.aether_install
     tasks_from: needrestart.yml
   when: aether__host.active | default(false) or aether__starts
+
+- name: Prepare the step of the old host
+  ansible.builtin.include_tasks: hand_over.yml
+  when: aether__hands_over

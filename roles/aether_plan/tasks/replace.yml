@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Two nodes with one id must never run. So the old one is stopped for good, before the new one starts.
+# A member that still serves stops as late as possible, in playbooks/stop_old_member.yml.
 - name: Refuse an unknown old host
   ansible.builtin.assert:
     that: aether_old_host in groups['all'] | difference(groups[aether__group])
@@ -12,9 +13,19 @@
     quiet: true
   run_once: true
 
+# It has left the group, but its node still runs with the group's ports, TLS and folders.
+- name: Give the old host the variables of the cluster
+  ansible.builtin.set_fact:
+    "{{ item }}": "{{ lookup('ansible.builtin.vars', item) }}"  # noqa: var-naming[no-jinja]
+  loop: "{{ hostvars | pragmatica.aether.shared_variables(groups[aether__group], aether_old_host) }}"
+  delegate_to: "{{ aether_old_host }}"
+  delegate_facts: true
+  run_once: true
+  no_log: true
+
 - name: Look at the old host
   pragmatica.aether.aether_host_info:
-    service: &old "{{ hostvars[aether_old_host].aether_service_name | default('aether') }}"
+    service: "{{ aether__old_service }}"
     refuse_foreign: true
   delegate_to: "{{ aether_old_host }}"
   run_once: true
@@ -70,7 +81,9 @@
   check_mode: true
   changed_when: false
   run_once: true
-  when: aether__old.last_id | default('') | length > 0
+  when:
+    - aether__old.last_id | default('') | length > 0
+    - not aether__hands_over  # else the plan does it
 
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
@@ -85,31 +98,13 @@
   run_once: true
   when: aether__old.last_id | default('') | length > 0
 
-# The plan would refuse this only when the old node is stopped.
-- name: Check that the members have the JARs of their slices
-  pragmatica.aether.aether_slice_jars:
-  run_once: true
+- name: Stop the old node now, if it gets no step of its own
+  when: not aether__hands_over
+  block:
+    # The plan would refuse this only when the old node is stopped.
+    - name: Check that the members have the JARs of their slices
+      pragmatica.aether.aether_slice_jars:
+      run_once: true
 
-# systemd refuses to start the service as long as this file is there. Role aether_step removes it.
-- name: Stop the old node and block the service
-  pragmatica.aether.aether_service:
-    service: *old
-    node_id: "{{ aether_replace }}"
-    state: stopped
-    enabled: false
-    files:
-      - path: "{{ aether__fence }}"
-        content: "[Unit]\nAssertPathExists=!{{ aether__fence }}\n"
-  vars:
-    aether__fence: /etc/systemd/system/{{ hostvars[aether_old_host].aether_service_name | default('aether') }}.service.d/replaced.conf
-  delegate_to: "{{ aether_old_host }}"
-  run_once: true
-
-# It would still write to the cluster.
-- name: Stop the keeper of the old host
-  pragmatica.aether.aether_service:
-    service: "{{ hostvars[aether_old_host].aether_keeper_service_name | default('aether-keeper') }}"
-    state: stopped
-    enabled: false
-  delegate_to: "{{ aether_old_host }}"
-  run_once: true
+    - name: Stop the old node for good
+      ansible.builtin.import_tasks: fence.yml

@@ -5,6 +5,7 @@
 - name: Run the tasks of aether_after_member
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_hooks
+    apply: {throttle: 1}  # the nodes of a new cluster may start at once
     rolespec_validate: false
   vars:
     aether__hook_file: "{{ member_step.after_hook }}"

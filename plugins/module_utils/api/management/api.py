@@ -97,6 +97,10 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
         """The nodes to which a member has been connected, even for a moment. Empty if unknown."""
         return set()
 
+    def as_leader(self, client: Client, endpoint: Endpoint, view: View) -> View:
+        """Add to a member's view what is read only from the leader. Raises EndpointTrouble."""
+        return view
+
     def glance(self, client: Client, endpoint: Endpoint) -> str:
         """A text that changes when the member shows another state or other members.
 

@@ -155,9 +155,13 @@ class Rc4(Applications):
             replace(instance, node=names.get(instance.node, instance.node))
             for instance in state["instances"]
         )
-        if leader == known.own:
-            state["processes"] = replace(known, replacements=self._replacements(client, endpoint))
-        return replace(view, leader=names.get(leader, leader), loaded=loaded, **state)
+        view = replace(view, leader=names.get(leader, leader), loaded=loaded, **state)
+        return self.as_leader(client, endpoint, view) if leader == known.own else view
+
+    def as_leader(self, client: Client, endpoint: Endpoint, view: View) -> View:
+        known = view.processes or Processes("")
+        records = self._replacements(client, endpoint)
+        return replace(view, processes=replace(known, replacements=records))
 
     def _replacements(self, client: Client, endpoint: Endpoint) -> tuple[Replacement, ...] | None:
         """None if the release lacks the request."""

@@ -75,7 +75,7 @@ class NodeChange:
             text = "%s failed or is unreachable. No further host is changed."
             raise AetherError("lost_host", text % ", ".join(step.lost))
         if self.state == "stopped":
-            text = self.stop()
+            text = self.hand_over() if step.successor else self.stop()
         elif not step.node_id:
             if self.state != "started" or self.name not in self.observe().seated:
                 raise AetherError("cannot", NEEDS_PLAN % self.name)
@@ -154,6 +154,25 @@ class NodeChange:
         text = "%s %s stopped. Only site.yml starts it again, under a fresh id."
         return text % (self.name, "would be" if self.session.check_mode else "is")
 
+    def hand_over(self) -> str:
+        """Reserve the member's seat for its successor on another host, then drain and stop it."""
+        session, successor = self.session, self.step.successor
+        if self.name not in self.observe().seated:
+            return self.stop()
+        old = self.wait_for_turn(successor)
+        with finished_first():
+            self.reserve(old, successor)
+            self.drain(old)
+            self.on_host("stopped")
+        if session.check_mode:
+            return f"{self.name} would be stopped."
+
+        def is_vacant() -> Polled:
+            return old in self.observe().dead, f"The leader has to notice the end of {old}."
+
+        session.wait(is_vacant, TURN_TIMEOUT, longest_pause=SOON)
+        return f"{old} is stopped. Its seat is reserved for {successor}."
+
     def voters_of_any(self) -> set[str]:
         known = (view.processes for view in self.seats.look.answering)
         return {voter for processes in known if processes for voter in processes.voters}
@@ -211,7 +230,7 @@ class NodeChange:
             self.on_host("restarted")
         elif self.observe().ids.get(self.name) != step.node_id and not step.has_started:
             self.provide_jars()
-            old = self.wait_for_turn()
+            old = self.wait_for_turn(step.node_id)
             self.swap(old)
         if session.check_mode:
             return "%s would start as %s." % (self.name, step.node_id)
@@ -231,7 +250,7 @@ class NodeChange:
     @finished_first()
     def swap(self, old: str) -> None:
         """Successor and member have the same ports, so one ends before the other starts."""
-        self.reserve(old)
+        self.reserve(old, self.step.node_id)
         if old and self.seats.ids.get(self.name) == old:
             self.drain(old)
         try:
@@ -268,14 +287,14 @@ class NodeChange:
         for finding in refusals:
             self.session.say(finding.sentence)
 
-    def wait_for_turn(self) -> str:
+    def wait_for_turn(self, new: str) -> str:
         """The voter to replace. The reservation and the stop follow the last look at once."""
         session, turn, stays, settled = self.session, Turn(), Lasting(), False
 
         def poll() -> Polled:
             nonlocal turn, settled
             seats = self.observe()
-            turn = turn_of(seats, self.name, self.step.node_id, time.time())
+            turn = turn_of(seats, self.name, new, time.time())
             other = turn.other
             if other and seats.can_settle(other) and not settled:
                 settled = True
@@ -303,8 +322,7 @@ class NodeChange:
 
         write_through(self.session, rc4.keep_new(record.old), why, has_moved)
 
-    def reserve(self, old: str) -> None:
-        new = self.step.node_id
+    def reserve(self, old: str, new: str) -> None:
         if not old or self.seats.record_of(new):  # in check mode, the turn may not have come
             return
 

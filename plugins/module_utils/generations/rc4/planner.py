@@ -271,6 +271,8 @@ class Planner:
             refuse([refusal("cannot_replace", NO_REQUEST)])
         if record and record.phase == KEPT_BOTH and not seats.can_settle(record):
             refuse([never_ends(record)])
+        if record and self.want.to_fence and seats.is_used_up():
+            refuse([never_ends(record)])
         if not record or record.phase not in WAITS_FOR_NODE or record.new in seats.voters:
             return {}  # the step waits until it has ended
         name = seats.name(record.new)

@@ -31,6 +31,7 @@ from .adopting import adoption_notes, as_it_runs, lost_jars
 from .compared_plan import drift
 from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
+from .old_member import after_its_stop, with_next_leader
 from .other_releases import later_releases, other_releases
 from .plan_checks import interrupted, migrating, obstacles, running_twice, silent, too_busy
 from .resume import restart_began, seconds_since, unmaintained
@@ -87,6 +88,8 @@ def run(params: Options, session: Session) -> Data:
 
     look, order, of_cluster, began, generation = _order(session, want, hosts, params["since"])
     steps = steps_for(generation.members, order.steps, look, want, hosts)
+    if want.to_fence and session.check_mode:
+        steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
     running = [artifact for artifact in look.layout.targets if look.layout.active(artifact)]
     refusals = [
@@ -144,6 +147,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if polls and not polls[-1].look.answering:  # nodes that were starting show it only now
             session.generation = session.recognise()
         look = without_dead(session, session.look(), dead)
+        if want.to_fence:
+            look = with_next_leader(session, look, want.replace)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
         look, generation = _to_start(session, look, hosts, want.change)

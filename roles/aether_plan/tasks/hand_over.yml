@@ -1,0 +1,24 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Start a scratch node on the new host while the old member still serves
+  pragmatica.aether.aether_scratch:
+    step: "{{ aether__first_step }}"
+  vars:
+    aether__first_step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
+  when:
+    - aether__first_step.node_id | default('') is truthy
+    - aether_scratch_node | default(true) | bool
+
+- name: Name the old host for the next play
+  ansible.builtin.add_host:
+    name: "{{ aether_old_host }}"
+    groups: aether__replaced
+    aether_node_id: "{{ aether_replace }}"
+    aether__planned_on: "{{ inventory_hostname }}"
+    aether__present_hosts: "{{ groups[aether__group] | reject('in', aether__new_hosts) | list + [aether_old_host] }}"
+  vars:
+    aether__new_ids: "{{ aether__plan.plan.new + [aether_replace] }}"
+    aether__new_hosts: "{{ aether__members | selectattr('id', 'in', aether__new_ids) | map(attribute='host') | list }}"
+  changed_when: false
