@@ -19,9 +19,13 @@ from typing import List, Optional
 
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 import hosts as sandbox  # noqa: E402
+from client import REQUESTS_PER_SECOND, Ask, Requests  # noqa: E402
+from example_shop import build_shop  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
 HOME = ROOT / ".dev" / "quickstart"
+SHOP = HOME / "shop.toml"
+APPLICATION_PORT = 8070
 POOL = "quickstart"
 V1, RUNBOOK = "v1", "runbook"
 APRIL, RC4 = "april-candidate", "rc4"
@@ -47,7 +51,7 @@ def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -
         # The finished steps are on stderr, among the lines about what a play waits for.
         with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output if brief else None, stderr=subprocess.PIPE, text=True) as process:
             for line in process.stderr:
-                if line.lstrip().startswith("Step "):
+                if line.lstrip().startswith("Step " if brief else ("Step ", "Starting step ")):
                     print("  " + line.strip(), flush=True)
                 else:
                     hidden.append(line)
@@ -60,16 +64,18 @@ def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -
             )
 
 
-def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str, tls: bool) -> tuple[Path, Path]:
+def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str, tls: bool, release: str) -> tuple[Path, Path]:
     """three.json and five.json: the same hosts, before and after growing. With a secret nobody else can read them."""
     HOME.mkdir(mode=0o700, parents=True, exist_ok=True)
     # All hosts share the processors of this machine, so their load says nothing.
     variables = {"aether_jar": str(jar), "aether_heap": "256m", "aether_allow_overload": True}
-    variables.update(aether_graceful=True, aether_balancer_delay=0)  # there is no balancer to wait for
+    variables.update(aether_graceful=True)
     if api != V1:
         variables["aether_api"] = api
     if real:
         variables.update(aether_gc="g1", aether_java_options=["-XX:TieredStopAtLevel=1"])  # nodes start sooner
+    if tls and not real and release == APRIL:  # unlike real ones, they can form with TLS
+        variables["aether_extra_env"] = {"AETHER_SIM_TLS_FORMS": "true"}
     if secret:
         variables.update(aether_tls=tls, aether_cluster_secret=secret)
     paths = []
@@ -99,13 +105,65 @@ def of_another_kind(found, api: str, tls: bool) -> bool:
     return found is not None and (found.get("aether_api", V1), bool(found.get("aether_tls"))) != (api, tls)
 
 
-def speaks_tls(options) -> bool:
-    """By default not with real nodes, which never form a cluster with TLS (docs/product.md 7), nor where the runbook's own commands are to work."""
-    return options.tls if options.tls is not None else not options.jar and options.api == V1
+def has_shop(options) -> bool:
+    """Whether the cluster gets the example application, which only simulated nodes can run."""
+    return not (options.jar or options.blueprint) and options.api == V1
+
+
+def prepare_application(options) -> list[str]:
+    """Builds the example application if it is used. Returns the routes that clients ask."""
+    if has_shop(options):
+        return build_shop(HOME, "blueprint-rc4.toml" if options.release == RC4 else "blueprint.toml")
+    return [options.path] if options.path else []
+
+
+def deploy(inventory: Path, options) -> None:
+    own_play = "tests/sandbox/playbooks/blueprint.yml"
+    if has_shop(options):
+        blueprint = f"aether_blueprint={SHOP.relative_to(ROOT)}"
+        play(inventory, "pragmatica.aether.deploy", "-e", blueprint, brief=True)
+    elif options.blueprint:
+        blueprint = f"sandbox_blueprint_file={Path(options.blueprint).resolve()}"
+        play(inventory, own_play, "-e", blueprint, brief=True)
+    elif options.jar:
+        print("  Without slices: a real node needs real ones, --blueprint FILE.")
+    else:
+        play(inventory, own_play, brief=True)
+
+
+def grow(inventory: Path, options) -> None:
+    arguments = []
+    if options.release == RC4:  # it has a downtime, so the play asks, and saves the state
+        arguments += ["-e", "aether_yes=true"]
+        if options.blueprint:
+            arguments += ["-e", f"aether_blueprint_files={options.blueprint}"]
+    play(inventory, "pragmatica.aether.add_node", *arguments)
+
+
+def grow_under_traffic(pool: sandbox.Pool, inventory: Path, paths: list[str], options) -> str:
+    """Grows the cluster while a client asks ``paths``. Returns what the client has seen."""
+    if options.tls or not paths:
+        grow(inventory, options)
+        reason = "the client has no TLS" if options.tls else "no route is known (--path)"
+        return f"No requests were sent, because {reason}."
+    print(f"  A client sends {REQUESTS_PER_SECOND} requests a second through HAProxy, without retries.")
+    members = [f"{pool.ip(host)}:{APPLICATION_PORT}" for host in FIVE]
+    with Requests(members, asks=[Ask(path) for path in paths]) as requests:
+        grow(inventory, options)
+    nodes = "real" if options.jar else "simulated"
+    count = f"{requests.failed} of {requests.sent} requests failed during add_node, on {nodes} nodes."
+    if not requests.failed:
+        return count
+    if options.release == RC4:
+        return f"1.0.0-rc4 stops all nodes to grow. The play switchover avoids that.\n{count}"
+    return f"The first failed request: {requests.failures[0][1]}\n{count}"
 
 
 def up(options) -> None:
-    found, tls = before(), speaks_tls(options)
+    found = before()
+    if options.tls is None:  # as the cluster that is there; a new one gets none
+        options.tls = bool(found and found.get("aether_tls"))
+    tls = options.tls
     if of_another_kind(found, options.api, tls):
         sys.exit("quickstart: the hosts run nodes with another API, or %s TLS; take them down first: bin/quickstart --down" % ("without" if tls else "with"))
     release = HOME / "release"
@@ -120,31 +178,27 @@ def up(options) -> None:
     pool = sandbox.Pool(POOL)
     progress.step("Start five hosts")
     print("  " + ", ".join("%s %s" % (host, facts["ip"]) for host, facts in pool.up(FIVE).items()))
-    three, five = inventories(pool, jar, bool(options.jar), options.api, secret, tls)
+    three, five = inventories(pool, jar, bool(options.jar), options.api, secret, tls, options.release)
     release.write_text(options.release, encoding="utf-8")
+    paths = prepare_application(options)
     if grown(pool):
         progress.step("Form a cluster of three: there is one already")
     else:
         progress.step("Form a cluster of three, %s TLS" % ("with" if tls else "without"))
         play(three, "pragmatica.aether.site", brief=True)
-        if options.jar and not options.blueprint:
-            print("  Without slices: a real node needs real ones, --blueprint FILE.")
-        else:
-            progress.step("Deploy two slices")
-            slices = ["-e", "sandbox_blueprint_file=%s" % Path(options.blueprint).resolve()] if options.blueprint else []
-            slices += ["-e", "sandbox_example=blueprint-rc4.toml"] if is_rc4 else []
-            play(three, "tests/sandbox/playbooks/blueprint.yml", *slices, brief=True)
+        progress.step("Deploy an application")
+        deploy(three, options)
     progress.step("Grow the cluster to five")
-    # On rc4 it has a downtime, so it asks, and saves the state with the blueprint's file.
-    anew = ["-e", "aether_yes=true", "-e", "aether_blueprint_files=" + (options.blueprint or "tests/sandbox/blueprint-rc4.toml")]
-    play(five, "pragmatica.aether.add_node", *(anew if is_rc4 else []))
+    outcome = grow_under_traffic(pool, five, paths, options)
     print(NEXT.format(five=five.relative_to(ROOT)), end="")
     if options.api == RUNBOOK:
         print("The runbook's own commands: %s --host %s:8080 -c 'slices list'" % (sandbox.CLI.relative_to(ROOT), pool.ip("n1")))
+    print(f"\n{outcome}")
 
 
 NEXT = """
-Try next: stop a node, look at the cluster, and fix it. First run '. .dev/venv/bin/activate'.
+Try next: stop a node, look at the cluster, and fix it.
+In a shell of root, first run '. .dev/venv/bin/activate'.
 
     tests/sandbox/hosts.py exec quickstart n3 systemctl stop aether
     ansible-playbook -i {five} pragmatica.aether.status
@@ -170,14 +224,17 @@ def main(argv: List[str]) -> int:
     parser = argparse.ArgumentParser(prog="bin/quickstart", description="A cluster of five Aether nodes on disposable hosts, from nothing.")
     parser.add_argument("--api", choices=[V1, RUNBOOK], default=V1, help="which API the nodes have; by default %(default)s")
     parser.add_argument("--release", choices=[APRIL, RC4], default=APRIL, help="which Aether the nodes are; by default %(default)s")
-    parser.add_argument("--tls", action=argparse.BooleanOptionalAction, help="with TLS; by default for simulated nodes with the API v1")
+    parser.add_argument("--tls", action=argparse.BooleanOptionalAction, help="with TLS, which real nodes of the April builds cannot run")
     parser.add_argument("--jar", metavar="PATH", help="a real aether-node.jar instead of the simulated node")
     parser.add_argument("--blueprint", metavar="FILE", help="the blueprint (TOML) to give the cluster; with --jar its artifacts must be resolvable")
+    parser.add_argument("--path", help="with --blueprint: a route to GET while the cluster grows")
     parser.add_argument("--down", action="store_true", help="remove the hosts and every file of the quickstart")
     parser.add_argument("--cache", action="store_true", help="with --down: also what was kept for next time")
     options = parser.parse_args(argv)
     if options.cache and not options.down:
         parser.error("--cache goes with --down")
+    if options.path and not (options.blueprint and options.path.startswith("/")):
+        parser.error("--path begins with /, and goes with --blueprint")
     if options.tls and options.api != V1:
         parser.error("--tls goes with --api v1: with TLS the runbook's own commands would not work")
     if options.release == RC4 and options.api != V1:

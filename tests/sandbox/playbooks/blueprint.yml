@@ -9,7 +9,7 @@
   hosts: aether_nodes[0]
   gather_facts: false
   vars:
-    sandbox_file: "{{ sandbox_blueprint_file | default(playbook_dir ~ '/../' ~ sandbox_example | default('blueprint.toml')) }}"
+    sandbox_file: "{{ sandbox_blueprint_file | default(playbook_dir ~ '/../blueprint.toml') }}"
     sandbox_read: "import json, sys, tomllib; print(json.dumps(tomllib.load(open(sys.argv[1], 'rb'))['slices']))"
     sandbox_slices: "{{ lookup('ansible.builtin.pipe', ansible_playbook_python ~ ' -c ' ~ (sandbox_read | quote) ~ ' ' ~ (sandbox_file | quote)) | from_json }}"
     sandbox_jar: "{{ lookup('ansible.builtin.env', 'TMPDIR') | default('/tmp', true) }}/aether-slice.jar"
