@@ -23,6 +23,7 @@ PUBLIC_IMPORTS = (
     "ansible.plugins.callback.",
     "ansible.plugins.loader.lookup_loader",
     "ansible.plugins.loader.test_loader",
+    "ansible.plugins.lookup.LookupBase",
     "ansible.release.",
     "ansible.template.Templar",
     "ansible.utils.display.Display",

@@ -15,6 +15,7 @@ import pytest
 
 FILES = {
     "inventory.ini": f"""
+balancer ansible_connection=local
 [aether_nodes]
 n1 ansible_host=127.0.0.1 ansible_connection=local ansible_become=false
 [aether_nodes:vars]
@@ -39,6 +40,11 @@ ansible_python_interpreter={sys.executable}
   delegate_to: "{{ aether_member }}"
 - debug: {msg: "={{ ansible_facts.system }}"}
   delegate_to: "{{ target }}"
+- raw: "true"
+  delegate_to: balancer
+  register: without_sudo
+  ignore_errors: true
+- assert: {that: without_sudo is failed}
 - import_role: {name: beside}
 - import_tasks: first.yml
 - include_tasks: reboot.yml
@@ -69,6 +75,6 @@ def test_a_hook_has_facts_roles_handlers_and_delegation(tmp_path):
         capture_output=True,
         text=True,
     )
-    assert done.returncode == 0 and "ignored=0" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0 and "ignored=1" in done.stdout, done.stdout + done.stderr
     said = [part.partition('"')[0] for part in done.stdout.split('"msg": "=')[1:]]
     assert said == ["planned", os.uname().sysname, "beside", "handler of n1", "stopped"]

@@ -50,6 +50,14 @@ def rendered_in_task(hostvars: Any, host: str, task: Any) -> Rendered:
     return Rendered(found, loader_of(hostvars))
 
 
+def delegated_host(task_vars: Any) -> str:
+    """Return the host that a task is delegated to. Empty if there is none.
+
+    No template can do this: ansible-core 2.18 would render all variables of that host.
+    """
+    return str(next(iter(task_vars.get("ansible_delegated_vars") or ()), ""))
+
+
 def variables_in_play(play: Any, **of: Any) -> Rendered:
     """A callback is given none. ``of``: host=HOST."""
     return Rendered(play.get_variable_manager().get_vars(play=play, **of), play.get_loader())

@@ -4,7 +4,7 @@
 ---
 # Runs aether__hook_file. Keep this folder small: an include_tasks in that file looks here first.
 - name: Run your tasks as root, except on the controller
-  become: "{{ aether__delegated_to | intersect(aether__controller) | length == 0 }}"
+  become: "{{ not lookup('pragmatica.aether._on_controller') }}"  # rendered for each task
   block:
     # Without the loop, ansible-core 2.18 fails at an import_tasks in the file.
     - name: Run your tasks

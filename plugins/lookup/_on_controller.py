@@ -1,0 +1,39 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _on_controller
+short_description: Private - whether the current task is delegated to the controller
+version_added: 0.7.0
+description:
+  - Role C(aether_hooks) decides about C(become) with it. Any version may change it.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Run a command as root, except on the controller
+  ansible.builtin.command: id
+  become: "{{ not lookup('pragmatica.aether._on_controller') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: One value, true if C(delegate_to) is C(localhost) or its address.
+  type: list
+  elements: bool
+"""
+
+from typing import Any
+
+from ansible import constants as C
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils.ansible_compat.variables import delegated_host
+
+
+class LookupModule(LookupBase):
+    def run(self, terms: Any, variables: Any = None, **kwargs: Any) -> list[bool]:
+        return [delegated_host(variables) in C.LOCALHOST]
