@@ -232,6 +232,7 @@ class Drain:
 
         def lacks() -> Sequence[str]:
             nonlocal halted
+            self.guard.start_repair(self.look.layout.on(node))
             found = why_not_drained(self.look, node)
             is_stuck = plan_drain(self.look, node, make_room).scale
             is_halted = found and (is_stuck or self.moves.states(node) == {ON_DUTY})

@@ -93,7 +93,7 @@ class Eviction:
                 self._make_room(counts)
             if self._protection_takes_room():
                 raise AetherError("not_drained", LOSES_ROUTES)
-            if self.moves.empty(self.node, self.timeout):
+            if self.guard.empty(self.node, self.timeout):
                 return
         raise AetherError("not_drained", "No other member stays free for its slices.")
 

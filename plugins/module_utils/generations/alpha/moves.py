@@ -100,20 +100,24 @@ class Moves:
         if not is_on_duty():
             self.write(self.session.dialect.activate(member), f"put {member} on duty", is_on_duty)
 
-    def empty(self, member: str, timeout: float = 0.0) -> bool:
+    def empty(self, member: str, timeout: float, meanwhile: Callable[[], None]) -> bool:
         """Drain the member until it runs nothing. False if a slice has no room.
 
-        Raises AetherError (``not_drained``) when the time is over.
+        ``timeout``: 0 for the default. Raises AetherError (``not_drained``) when the time is over.
         """
 
         def is_off_duty() -> bool:
             return self.leaders_view().lifecycle.get(member) in OFF_DUTY
 
+        def poll() -> Polled:
+            meanwhile()
+            return progress.poll()
+
         progress = _DrainProgress(self, member)
         if not is_off_duty():
             self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
         timeout = timeout or PATIENCE + PER_SLICE * len(progress.left)
-        waited = wait_until(progress.poll, timeout, self.session.say, longest_pause=SOON)
+        waited = wait_until(poll, timeout, self.session.say, longest_pause=SOON)
         if progress.left and not waited.met:
             raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
         return not progress.left

@@ -53,8 +53,9 @@ def drained(host: KeeperHost) -> Iterator[None]:
 def _drain(moves: Moves) -> None:
     log(f"The keeper drains {moves.node}.")
     try:
-        RouteGuard(moves.session, moves).before_drain(moves.node, keep_room=True)
-        if not moves.empty(moves.node):
+        guard = RouteGuard(moves.session, moves)
+        guard.before_drain(moves.node, keep_room=True)
+        if not guard.empty(moves.node):
             log(f"{moves.node} still runs slices: no other member is free for them.")
     except (AetherError, EndpointTrouble) as error:
         log(f"{moves.node} is not drained: {error}")

@@ -19,6 +19,7 @@ from functools import cached_property
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting
+from ...cluster.drain_plan import GONE
 from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
 from ...cluster.model import DRAINING
 from ...cluster.report import short, some
@@ -173,6 +174,17 @@ class RouteGuard(routes.RouteGuard):
             raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
         self._announce_gap(planner.exposed_by_drain(member))
 
+    def empty(self, member: str, timeout: float = 0.0) -> bool:
+        """As Moves.empty. A busy leader may move a slice twice, and unload another instance."""
+        expected = set().union(*self._reading().routing.routes.values())
+
+        def repair_if_needed() -> None:
+            table = self.session.ask_witness(self.session.dialect.route_table)
+            if expected.difference(table or ()):
+                self.start_repair(self.session.observe().layout.on(member))
+
+        return self._moves.empty(member, timeout, repair_if_needed)
+
     def _announce_gap(self, exposed: Collection[str]) -> None:
         if exposed:
             self.session.say(
@@ -290,7 +302,9 @@ class RouteGuard(routes.RouteGuard):
         extras = self.extras()
         wanted = {**layout.targets, **wanted_counts(extras)}
         for artifact in artifacts:
-            extras[artifact] = Extra(wanted[artifact], len(layout.hosts[artifact]) + 1)
+            live = [entry for entry in layout.hosts[artifact].values() if entry.state not in GONE]
+            count = max(len(live), layout.targets[artifact]) + 1
+            extras[artifact] = Extra(wanted[artifact], count)
         self._note(extras)
         for artifact in artifacts:
             self._moves.set_count(artifact, extras[artifact].running)
@@ -314,7 +328,7 @@ class RouteGuard(routes.RouteGuard):
             self._intents.store(self._intents.make(member, {}, hold=False))
         is_empty = False
         with suppress(AetherError, EndpointTrouble):
-            is_empty = self._moves.empty(member)
+            is_empty = self.empty(member)
         if not is_empty:
             self._undrainable.add(member)
         self.session.observe()
