@@ -48,7 +48,7 @@ table.docutils td pre { white-space: pre-wrap; }
 table.docutils td:first-child code { overflow-wrap: anywhere; }
 table.docutils td:first-child code:first-of-type { white-space: nowrap; }
 """
-LINK = re.compile(r"(?<!!)\[([^\]]+)\]\((?!https?:|#)([^)#]+)(#[^)]*)?\)")
+LINK = re.compile(r"(?<!!)\[([^\]]+)\]\(([\w./-]+)(#[^)]*)?\)")
 
 
 def for_sphinx(page: Path) -> str:
