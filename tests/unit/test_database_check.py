@@ -145,7 +145,9 @@ def test_the_journal_has_no_password(tmp_path):
     journal = tmp_path / "journal"
     stub = "import builtins\nLOG_INFO = LOG_USER = 0\ndef openlog(*_): pass\n"
     stub += "def syslog(*words): print(*words, file=builtins.open(%r, 'a'))\n" % str(journal)
-    (tmp_path / "syslog.py").write_text(stub)
+    # Debian's Python has syslog built in, so a file of that name would not replace it.
+    stub += "import sys\nsys.modules['syslog'] = sys.modules[__name__]\n"
+    (tmp_path / "sitecustomize.py").write_text(stub)
     told("report", stub=tmp_path)
     logged = journal.read_text()
     assert "async_url" in logged and "ord" not in logged.replace("passwords=", "")
