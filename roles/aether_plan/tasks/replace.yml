@@ -98,7 +98,7 @@
   run_once: true
   when: aether__old.last_id | default('') | length > 0
 
-- name: Stop the old node now, if it gets no step of its own
+- name: Stop an old node that gets no step
   when: not aether__hands_over
   block:
     # The plan would refuse this only when the old node is stopped.

@@ -15,14 +15,14 @@ aether__has_downtime: "{{ aether__plan.plan.anew and aether_change != 'start' }}
 aether__fences: "{{ aether_change == 'replace' and aether_old_host is defined }}"
 aether__old_service: "{{ hostvars[aether_old_host].aether_service_name | default('aether') }}"
 # The old node gets a step of its own: it runs, its successor does not, and a later play reaches its host.
-aether__hands_over: >-
-  {{ aether__fences and aether__has_play_for_old_host | default(false)
-     and aether__old.active and aether__idle_successors | length > 0
-     and aether_old_host in query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')) }}
-aether__possible_successors: "{{ aether__members | selectattr('id', 'eq', aether_replace) | list or aether__members }}"
-aether__idle_successors: >-
-  {{ aether__possible_successors | map(attribute='host') | map('extract', hostvars)
-     | map(attribute='aether__host.active', default=true) | reject | list }}
+aether__hands_over: "{{ aether__fences and aether__old_still_serves and aether__old_is_reached }}"
+aether__old_still_serves: "{{ aether__old.active and not aether__successors_run is all }}"
+aether__old_is_reached: "{{ aether__has_play_for_old_host is defined and aether_old_host in aether__in_limit }}"
+aether__in_limit: "{{ query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')) }}"
+aether__successors: "{{ aether__members | selectattr('id', 'eq', aether_replace) | list or aether__members }}"
+aether__successors_run: "{{ aether__successor_states | map(attribute='active', default=true) }}"
+aether__successor_states: "{{ aether__successor_hosts | map('extract', hostvars, 'aether__host') }}"
+aether__successor_hosts: "{{ aether__successors | map(attribute='host') }}"
 aether__gone: "{{ aether_replace if aether__fences else aether_confirm_dead | default('') }}"
 aether__group: "{{ aether_group | default('aether_nodes') }}"
 aether__members: "{{ hostvars | pragmatica.aether.members(groups[aether__group]) }}"
