@@ -10,6 +10,14 @@ every play:
     type: str
     default: aether_nodes
     description: The group of the inventory that holds the cluster. With it one inventory can have several clusters.
+  aether_instance:
+    type: str
+    default: blue
+    choices: [blue, green]
+    version_added: 0.7.0
+    description: >-
+      For two clusters on the same hosts. V(blue) has the usual ports, services, folders and lock. V(green) has ports that are 200 higher, and
+      C(aether-green) in place of C(aether) in the names. A variable that you set yourself wins.
   aether_via:
     type: str
     description: >-
@@ -214,6 +222,40 @@ deploy:
     elements: str
     default: []
     description: Codes of refusals that become warnings, such as V(no_section). The refusal names this variable if it helps.
+  aether_allow_standby:
+    type: bool
+    default: false
+    version_added: 0.7.0
+    description: Whether to deploy to a cluster that a switchover has left in standby, where no client sees the new version.
+switchover:
+  aether_from:
+    type: str
+    version_added: 0.7.0
+    description: The inventory group of the source, the cluster that has the traffic.
+  aether_to:
+    type: str
+    version_added: 0.7.0
+    description: The inventory group of the target, the cluster that gets the traffic.
+  aether_stop_before_switch:
+    type: bool
+    default: false
+    version_added: 0.7.0
+    description: Whether to end when the target is built and checked. It stays in standby, for your own tests.
+  aether_keep_source:
+    type: bool
+    default: false
+    version_added: 0.7.0
+    description: Whether the source keeps running in standby after the switch, for a rollback.
+  aether_rollback:
+    type: bool
+    default: false
+    version_added: 0.7.0
+    description: Whether to return the traffic to a cluster that was kept running. It serves with its own state.
+  aether_observe_seconds:
+    type: float
+    default: 30
+    version_added: 0.7.0
+    description: Seconds after the switch in which the traffic returns by itself if the target turns bad.
 scale_slices:
   aether_artifact:
     aliases: [artifact]

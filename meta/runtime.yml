@@ -38,6 +38,7 @@ plugin_routing:
     aether_reach_info: *host
     aether_support_info: *host
     aether_uninstall: *host
+    _aether_standby: *host
     aether_start_info:
       redirect: pragmatica.aether.aether_service
   filter:

@@ -8,7 +8,7 @@
   ansible.builtin.import_playbook: check_inventory.yml
 
 - name: Plan the change
-  hosts: "{{ aether_group | default('aether_nodes') }}"
+  hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -24,6 +24,12 @@
         name: pragmatica.aether.aether_plan
         rolespec_validate: false  # check_inventory.yml has done that
       vars: {aether__has_play_for_old_host: true}
+
+    - name: Leave a cluster alone that a switchover has stopped
+      ansible.builtin.set_fact:
+        aether__stays_stopped: true
+      run_once: true
+      when: aether__plan.plan.stays_stopped
 
 - name: Stop the member that is replaced
   ansible.builtin.import_playbook: stop_old_member.yml
@@ -57,6 +63,8 @@
 
 - name: Keep the cluster's state on the hosts
   ansible.builtin.import_playbook: keeper.yml
+  when: aether__stays_stopped is not defined
 
 - name: Verify the cluster
   ansible.builtin.import_playbook: verify.yml
+  when: aether__stays_stopped is not defined

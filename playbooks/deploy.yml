@@ -9,7 +9,7 @@
   ansible.builtin.import_playbook: check_inventory.yml
 
 - name: Release the application
-  hosts: "{{ aether_group | default('aether_nodes') }}"
+  hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -25,9 +25,10 @@
       run_once: true
 
     # It would not find the JARs where they are copied to.
-    - name: Refuse a node that the collection has not installed
+    - name: Refuse a node in standby, or one that the collection has not installed
       pragmatica.aether.aether_host_info:
         refuse_foreign: true
+        refuse_standby: "{{ not aether_allow_standby | default(false) | bool }}"
       become: true
       any_errors_fatal: true
       vars:
@@ -54,6 +55,7 @@
     - name: Release the new version
       pragmatica.aether.aether_deploy:
         src: "{{ aether__blueprint }}"
+        has_clients: "{{ aether__has_clients | default(true) }}"
       vars:
         aether__options:
           - aether_jars

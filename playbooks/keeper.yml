@@ -10,7 +10,7 @@
     aether__new_hosts: true
 
 - name: Keep the cluster's state on the hosts
-  hosts: "{{ [] if aether__postponed else aether__nodes }}"
+  hosts: "{{ [] if aether__postponed else aether__hosts | default(aether__nodes) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0

@@ -9,7 +9,7 @@
   ansible.builtin.import_playbook: check_inventory.yml
 
 - name: Verify the cluster
-  hosts: "{{ aether_group | default('aether_nodes') }}"
+  hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0

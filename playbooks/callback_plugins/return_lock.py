@@ -59,6 +59,7 @@ class CallbackModule(TaskResults):
     _task: Any = None  # the last one about the lock
     _previous: Any = None  # the one before it
     _end_run: Any = None  # Ansible's handler of Ctrl-C
+    _locked: tuple[str, ...] = ()  # hosts; a switchover locks two clusters
     _is_forking = False
 
     def __init__(self) -> None:
@@ -111,6 +112,10 @@ class CallbackModule(TaskResults):
         if self._end_run is None and task.action.endswith(("aether_lock", "aether_plan_info")):
             self._catch_signals()
 
+    def v2_runner_on_start(self, host: Any, task: Any) -> None:
+        if task.action.endswith("aether_lock"):
+            self._locked += (host.get_name(),)
+
     def v2_runner_on_skipped(self, result: Any) -> None:
         """Such a task does not count. Check mode and ``aether_lock: false`` skip all of them."""
         if parts_of(result)[0].action.endswith("aether_lock"):
@@ -149,7 +154,9 @@ class CallbackModule(TaskResults):
         action = action_for(self._task, self._context)
         task, self._task = self._task, None
         known, template = self.variables()
-        hosts = known["groups"].get(template(known.get("aether_group", "aether_nodes")), ())
+        group = known["groups"].get(template(known.get("aether_group", "aether_nodes")), ())
+        hosts = list(dict.fromkeys([*group, *self._locked]))
+        self._locked = ()
         variables = {host: rendered_in_task(known["hostvars"], host, task) for host in hosts}
         deadline = time.monotonic() + PATIENCE
 

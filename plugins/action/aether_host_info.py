@@ -93,7 +93,8 @@ def databases(inventory: Inventory) -> Data:
     named = generations.of_inventory(variables, looks).get("generation")
     generation = named or generations.of_hosts(looks)
     own, connections = databases_of(variables, generation), Counter[Any]()
-    for node in inventory.nodes if own else ():
+    others = map(inventory.variables_of, HostResults(inventory.here).hosts_of_other_cluster)
+    for node in (*inventory.nodes, *others) if own else ():
         for one in databases_of(node, generation):
             for limit in limits_of(one).items():
                 connections[limit] += one.connections

@@ -172,6 +172,9 @@ class ActionModule(ActionBase):
         for variables in hosts:
             for name, value in variables.additions(names).items():
                 self._set(variables.host, name, value)
+        for variables in inventory.nodes:
+            for name, value in variables.of_instance.items():
+                self._set(variables.host, name, value)
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

@@ -11,6 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.inventory.cluster import refuse_defaults_of_roles
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
 
@@ -19,6 +20,7 @@ class ActionModule(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
+        refuse_defaults_of_roles(task_vars or {})
 
         def visit(lock: Data) -> Data:
             result = dict(self._execute_module(None, lock, task_vars=task_vars))

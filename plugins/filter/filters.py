@@ -32,6 +32,7 @@ from ..plugin_utils.run.once_per_task import once_per_task
 from ..plugin_utils.run.rollback import note_for_way_back, way_back
 from ..plugin_utils.run.steps_left import pauses, planned, starts_at_once, steps_left
 from ..plugin_utils.run_state import HostResults
+from ..plugin_utils.switchover.running import switchover_hosts
 
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:
@@ -107,6 +108,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     starts_at_once,
     shows_state,
     steps_left,
+    switchover_hosts,
     unchecked,
     uninstall_plan,
     uses_facts,

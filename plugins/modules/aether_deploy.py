@@ -65,6 +65,11 @@ options:
         one, it comes back in any case.
     type: bool
     default: true
+  has_clients:
+    description: Whether to announce an outage. The target of a switchover has no clients yet.
+    type: bool
+    default: true
+    version_added: 0.7.0
   stand_in:
     description:
       - Let a copy of the previous version serve while the new one replaces it, so that hardly any

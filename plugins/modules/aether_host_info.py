@@ -13,6 +13,11 @@ description:
   - Returns Java, user, directories, versions, service, peer list, the running process, and the load
     of the host. Changes nothing, and needs no library.
 options:
+  refuse_standby:
+    description: Whether to fail if a switchover has left the node without traffic.
+    type: bool
+    default: false
+    version_added: 0.7.0
   refuse_foreign:
     description: Fail if there are RV(foreign) files, or if the node runs an Aether version that the
       collection cannot operate.
@@ -240,6 +245,19 @@ has_drains:
   returned: always
   type: bool
   version_added: 0.6.0
+standby:
+  description: >-
+    Where the node stands in a switchover. C(phase) is V(active), V(standby), V(promoted), V(kept)
+    or V(stopped), and C(other) is the group of the other cluster.
+  returned: always
+  type: dict
+  version_added: 0.7.0
+other_nodes:
+  description: The services of other clusters' nodes that run on the host.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.7.0
 has_states:
   description: Whether O(state_dir) exists. A keeper makes it when it first starts.
   returned: always
@@ -290,11 +308,12 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
+from ..module_utils.basics.standby import Standby
 from ..module_utils.host.inspection import OPTIONS, inspect_host
 from ..module_utils.host.node_jar import of_jar
 from ..module_utils.host.running import refuse_foreign
 
-ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False)}
+ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False, refuse_standby=False)}
 
 
 def main() -> None:
@@ -306,6 +325,13 @@ def main() -> None:
         why = refusal("The node runs", jar)
         if why and state.active:
             module.fail_json(msg=with_code(why, "release"), failure={"kind": "release"})
+    standby = Standby.from_data(state.standby)
+    if module.params["refuse_standby"] and not standby.gets_traffic:
+        message = (
+            f"No changes were made. {standby.sentence()} Use -e aether_group={standby.other}, or"
+            " -e aether_allow_standby=true to change this cluster."
+        )
+        module.fail_json(msg=with_code(message, "standby"), failure={"kind": "standby"})
     module.exit_json(changed=False, **vars(state))
 
 

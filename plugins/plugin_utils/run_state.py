@@ -228,6 +228,35 @@ class HostResults:
     def rollback_failure(self) -> str:
         return str(self._variables.get("aether__back_failure") or "")
 
+    # --- a switchover
+
+    @property
+    def side_facts(self) -> Result:
+        return self._result("aether__side_facts").get("found") or {}
+
+    @property
+    def side_survey(self) -> Result:
+        """Only the first host of each cluster has it."""
+        return self._result("aether__side_survey").get("survey") or {}
+
+    @property
+    def switchover(self) -> Result:
+        """The plan, once the user has confirmed it."""
+        return self._result("aether__switchover")
+
+    @property
+    def passed_stages(self) -> Sequence[str]:
+        return self._variables.get("aether__passed") or []
+
+    @property
+    def stage_problems(self) -> Sequence[str]:
+        return self._variables.get("aether__problems") or []
+
+    @property
+    def hosts_of_other_cluster(self) -> Sequence[str]:
+        """A task sets this if two clusters will use the same databases."""
+        return self._variables.get("aether__other_hosts") or []
+
     # --- other plays
 
     @property

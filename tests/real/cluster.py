@@ -99,6 +99,7 @@ class Cluster:
         self.members: Dict[str, str] = {}
         self.has_state = False
         self.deployed: Optional[Application] = None  # the version that serving.py has deployed
+        self.pair = None  # the two clusters that switchover.py has left on the hosts
         self.turns: Counter = Counter()  # for scenarios that do something else each time
         self.blueprint = lab.folder / "blueprint.toml"
         self.blueprint.write_text(BLUEPRINT % slice_.artifact, encoding="utf-8")
@@ -121,6 +122,9 @@ class Cluster:
         self.members = members
 
     def wipe(self) -> None:
+        if self.pair:
+            self.pair.sides.wipe()
+            self.pair = None
         self.lab.empty()
         self.members, self.has_state = {}, False
         self.deployed = None
@@ -315,7 +319,7 @@ class Cluster:
         (folder / "seen.txt").write_text(text, encoding="utf-8")
         for host in filter(self.lab.pool.powered, self.lab.hosts):
             journal = self.lab.pool.exec(
-                host, "journalctl", "--unit=aether", "--unit=aether-keeper", "--output=short", check=False
+                host, "journalctl", "--unit=aether*", "--output=short", check=False
             )
             (folder / ("journal-%s.txt" % host)).write_text(journal.stdout, encoding="utf-8")
 

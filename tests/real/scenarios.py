@@ -20,6 +20,7 @@ import graceful
 import judge
 import large
 import several_slices
+import switchover
 import unloading
 from adopt import adopt
 from bad_restart import restart_refused, restart_undone
@@ -340,6 +341,7 @@ SCENARIOS = {
         *graceful.SCENARIOS,
         *unloading.SCENARIOS,
         random_plays,
+        *switchover.SCENARIOS,
         *large.SCENARIOS,
     )
 }

@@ -18,6 +18,8 @@ from pathlib import Path
 
 CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
 KEEPER_PORT = 9186
+GREEN_PORT = ":8270"  # with aether_instance: green
+GREEN_KEEPER_PORT = 9386
 SERVER_HEADER = "X-Server"  # tells a client the address of the member that got its request
 FIRST_CHECKS = 1.5  # seconds; until its first check, a server counts as up
 
@@ -40,10 +42,13 @@ def has_keeper(member: str) -> bool:
 @contextlib.contextmanager
 def haproxy(members: Sequence[str]) -> Iterator[str]:
     """Yields its HOST:PORT. Without keepers it checks what the nodes offer themselves."""
-    text = re.sub(r"    server .*\n", "", CONFIG.read_text(encoding="utf-8"))
+    green = [member for member in members if member.endswith(GREEN_PORT)]
+    config = CONFIG.with_name("haproxy_blue_green.cfg") if green else CONFIG
+    text = re.sub(r"    server .*\n", "", config.read_text(encoding="utf-8"))
     text += f"    http-after-response set-header {SERVER_HEADER} %si\n"
     text += "".join("    server s%d %s\n" % entry for entry in enumerate(members))
-    if not any(map(has_keeper, members)):
+    text = text.replace(f"{GREEN_PORT}\n", f"{GREEN_PORT} port {GREEN_KEEPER_PORT}\n")
+    if not green and not any(map(has_keeper, members)):
         text = text.replace("/ready", "/health/ready").replace(str(KEEPER_PORT), "8080")
     with socket.create_server(("127.0.0.1", 0)) as port, tempfile.NamedTemporaryFile("w") as file:
         file.write(text.replace("bind :80", "bind fd@%d" % port.fileno()))

@@ -185,11 +185,14 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_slice_routes_at_risk",
         "aether_member_ended",
         "aether_cluster_halted",
+        "aether_cluster_stopped",
     }
 
 
 class KeeperOfAll(BaseHTTPRequestHandler):
     """Here all members have one host, so one keeper answers for each."""
+
+    phase = "active"
 
     def do_GET(self):
         text = json.dumps(
@@ -199,6 +202,7 @@ class KeeperOfAll(BaseHTTPRequestHandler):
                 "at": "2026-12-17T18:20:16Z",
                 "digest": "d",
                 "confirmed_seconds_ago": 60,
+                "standby": {"phase": self.phase},
             }
         ).encode()
         self.send_response(200)
@@ -226,6 +230,23 @@ def test_the_age_of_the_saved_state_is_told(exporter, three):
     assert numbers("aether_state_saved_timestamp_seconds", node="n2") == 1797531616
     assert 50 < time.time() - numbers("aether_state_confirmed_timestamp_seconds", node="n2") < 90
     assert told["table"][-1] == "Saved state: version 3 of 2026-12-17T18:20:16Z, on n1, n2, n3."
+
+
+def test_a_cluster_that_a_switchover_has_stopped_is_no_outage(exporter, three, monkeypatch):
+    monkeypatch.setattr(KeeperOfAll, "phase", "stopped")
+    for node in ("n1", "n2", "n3"):
+        three.kill(node)
+    with ThreadingHTTPServer(("127.0.0.1", 0), KeeperOfAll) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        numbers = scrape(exporter, watch(exporter, three, keeper_port=server.server_port))
+        told = run(info, three, keeper_port=server.server_port)
+        server.shutdown()
+    assert {name for name in numbers.names() if "exporter" not in name} == {
+        "aether_cluster_stopped"
+    }
+    assert numbers("aether_exporter_failures_total") == 0
+    assert told["attention"] == []
+    assert "is stopped after a switchover" in told["table"][0]
 
 
 def test_a_frozen_member_is_seen_at_the_next_scrape_and_keeps_nobody_elses_numbers_back(

@@ -352,3 +352,14 @@ def test_a_member_that_is_down_starts_although_the_others_are_busy(monkeypatch):
         made.stop("n3")
         hosts = [host(made, "n1"), host(made, "n2"), host(made, "n3", **ABSENT)]
         assert [s["node"] for s in planned(made, "start", hosts=hosts)["steps"]] == ["n3"]
+
+
+def test_no_plan_starts_a_cluster_that_a_switchover_has_stopped():
+    note = {"phase": "stopped", "other": "green"}
+    with SimCluster(3) as made:
+        hosts = [host(made, node, standby=note, **ABSENT) for node in THREE]
+        plan = planned(made, "start", hosts=hosts)
+        assert plan["stays_stopped"] and plan["steps"] == []
+        assert "green has the traffic" in " ".join(plan["summary"])
+        with pytest.raises(AetherError, match=r"\[standby\]"):
+            planned(made, "upgrade", hosts=hosts)

@@ -50,6 +50,15 @@ def test_a_mark_counts_until_it_expires_and_again_after_a_reboot(hosts):
     assert "in maintenance" in why_not(hosts, "n2")
 
 
+def test_standby_never_expires(hosts):
+    note = hosts.folder / "standby.json"
+    note.write_text('{"phase": "kept", "other": "green"}')
+    age(note)
+    assert "in standby" in why_not(hosts, "n2")
+    note.write_text('{"phase": "promoted", "other": "green"}')
+    assert why_not(hosts, "n2") == ""
+
+
 def test_the_others_stay_ready_without_their_leader(hosts):
     answers = set()
 

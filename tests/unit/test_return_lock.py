@@ -221,8 +221,9 @@ def test_every_play_that_takes_the_lock_returns_it_at_a_good_end():
     takes = {name for name, text in plays.items() if "pragmatica.aether.aether_lock" in text}
     ends = {name for name, text in plays.items() if "tasks_from: free.yml" in text}
     assert len(takes) > 4
-    # It goes on with plays that end in verify.yml.
-    assert takes - ends == {"form_anew.yml"}
+    # These are parts of other plays.
+    assert takes - ends == {"form_anew.yml", "switchover_plan.yml"}
+    assert "switchover.yml" in ends
     assert "import_playbook: verify.yml" in plays["change_members.yml"]
     assert "import_playbook: change_members.yml" in plays["replace_node.yml"]
 

@@ -30,6 +30,7 @@ class HostState:
     obstacles: Sequence[Mapping[str, str]] = ()
     shared_folders: Sequence[str] = ()
     left_behind: Sequence[str] = ()
+    other_nodes: Sequence[str] = ()
     # The installed JARs
     release: str = ""
     releases: Sequence[str] = ()
@@ -57,6 +58,7 @@ class HostState:
     # What earlier runs have left
     has_drains: bool = False
     has_states: bool = False
+    standby: Mapping[str, str] = field(default_factory=dict)
     last_id: str = ""
     full_restart: str = ""
     restart_since: str = ""

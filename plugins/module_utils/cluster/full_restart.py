@@ -20,6 +20,7 @@ from .situation import Situation
 # Phases of an interrupted full restart in which the saved state may be the only one.
 # ``stopped`` was noted by the first release, after ``stopping``.
 UNFINISHED = ("stopping", "stopped", "formed")
+AVOID_DOWNTIME = "To avoid the downtime, use the play switchover, which moves to a second cluster."
 
 
 def plan_full_restart(cluster: Situation) -> Plan:
@@ -68,6 +69,8 @@ def plan_full_restart(cluster: Situation) -> Plan:
         "If that fails, the Aether version and configuration are rolled back where possible.",
         "If this run ends early, run the same command again, on any controller.",
     )
+    if save and has_majority:
+        story += (AVOID_DOWNTIME,)
     if not steps:
         story = ("The nodes have restarted, and none stops again.",) if unfinished else ()
     return Plan(

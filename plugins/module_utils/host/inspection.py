@@ -29,6 +29,7 @@ from .relocation import configured_ports, left_behind
 from .running import what_runs
 from .runtimes import find_java, find_python
 from .sections import repositories_in
+from .standby import read_note
 from .unit import FENCE, UNIT, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
@@ -60,6 +61,13 @@ def described(module: Any, path: str) -> str:
     owner = name_of(found.st_uid, pwd.getpwuid), name_of(found.st_gid, grp.getgrgid)
     line = "%s %s:%s %04o" % (kind, *owner, stat.S_IMODE(found.st_mode))
     return line + " " + module.sha256(path) if is_file else line
+
+
+def other_nodes(service: str) -> list[str]:
+    """List the services of other clusters' nodes that run on this host."""
+    starts = glob("/run/systemd/units/invocation:*.service")
+    running = {path.partition(":")[2].removesuffix(".service") for path in starts} - {service}
+    return sorted(name for name in running if "Description=Aether node " in read_text(UNIT % name))
 
 
 def inspect_host(module: Any) -> HostState:
@@ -107,6 +115,8 @@ def inspect_host(module: Any) -> HostState:
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
         has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
         has_states=os.path.exists(given["state_dir"]),
+        standby=vars(read_note(given["install_dir"])),
+        other_nodes=other_nodes(service),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
         machine={

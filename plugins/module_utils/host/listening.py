@@ -42,7 +42,7 @@ def listen(ports: Iterable[Data], seconds: float, askers: int) -> list[Data]:
     errors, opened = [], []
     for port in ports:
         try:
-            opened.append(_opened(port))
+            opened.append(open_port(port))
         except OSError as error:
             errors.append({"name": port["name"], "error": os.strerror(error.errno or 0)})
             port["state"] = "other"
@@ -59,7 +59,7 @@ def listen(ports: Iterable[Data], seconds: float, askers: int) -> list[Data]:
     return errors
 
 
-def _opened(port: Mapping[str, Any]) -> socket.socket:
+def open_port(port: Mapping[str, Any]) -> socket.socket:
     """A socket that is bound to the port on all IPv4 and IPv6 addresses."""
     is_tcp, has_ipv6 = port["protocol"] == "tcp", socket.has_dualstack_ipv6()
     made = socket.socket(

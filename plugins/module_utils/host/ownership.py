@@ -19,11 +19,12 @@ from typing import Any
 
 from . import notes
 from .running import ENVIRONMENT_FILES
+from .standby import NOTE, PROOF
 from .unit import UNIT
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
 # Beside the releases.
-PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance", *notes.OF_STEPS)
+PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance", *notes.OF_STEPS, NOTE, PROOF)
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")

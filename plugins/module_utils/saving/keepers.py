@@ -12,6 +12,7 @@ from typing import Any
 
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
+from ..basics.standby import Standby
 from ..cluster.balancers import Balancer, Records
 from . import stored
 from .versions import Keepers, Report, mark, version_from
@@ -23,6 +24,7 @@ FORM = {
     "versions": ([{}],),
     "run": (str,),
     "generation": (str,),
+    "standby": ({str: str},),
     "damaged": ([str],),
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
@@ -100,6 +102,7 @@ def report_from(data: Any) -> Report | None:
         bool(data.get("short_interval")),
         is_old="versions" not in data,
         generation=data.get("generation") or "",
+        standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
     )
 
 

@@ -21,6 +21,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any, NamedTuple
 
+from ..basics.standby import Standby
 from ..cluster.quorum import majority
 from . import stored
 
@@ -81,6 +82,7 @@ class Report:
     short_interval: bool = False
     is_old: bool = False
     generation: str = ""
+    standby: Standby | None = None  # None from a keeper that is too old for a switchover
 
     @property
     def version(self) -> Version | None:

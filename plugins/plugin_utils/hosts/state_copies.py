@@ -24,7 +24,8 @@ from .disks import HostDisks
 def kept_for_later(job: Job, disks: HostDisks | None, outcome: Data) -> Data:
     """The result of a task that has saved a state. In a job, the hosts get a copy."""
     path = outcome.get("path", "")
-    is_own = "packed" in outcome  # of a full restart, which copies it by itself
+    # A full restart copies it by itself, and a switchover needs it only for this run.
+    is_own = "packed" in outcome or os.path.dirname(path) == C.DEFAULT_LOCAL_TMP
     if not job.name or is_own or outcome.get("failed") or not os.path.isdir(path):
         return outcome
     ending = INCOMPLETE if outcome.get("missing_jars") else ""

@@ -37,6 +37,7 @@ MEMBER_VARIABLES = (
     "aether_address",
     "ansible_host",
     "aether_cluster_port",
+    "aether_instance",
     "aether_management_port",
     "aether_node_id",
     "aether_tls",
@@ -62,6 +63,22 @@ def needed(change: bool) -> Collection[str]:
     return [*dict.fromkeys([*MEMBER_VARIABLES, *of_nodes()])] if change else MEMBER_VARIABLES
 
 
+def refuse_defaults_of_roles(task_vars: Mapping[str, Any]) -> None:
+    """Raise AnsibleError if a role would use the service or the folders of the other instance.
+
+    Its defaults do not follow aether_instance. check_inventory.yml sets variables that win.
+    """
+    if "aether_instance" not in task_vars:
+        return
+    host = HostVariables(task_vars.get("hostvars") or {}, task_vars.get("inventory_hostname", ""))
+    if any(task_vars.get(name) == options()[name]["default"] for name in host.of_instance):
+        message = (
+            f"No changes were made. {host.host} has aether_instance, and the defaults of a role"
+            " hide its settings. Import pragmatica.aether.check_inventory before this play."
+        )
+        raise AnsibleError(with_code(message, "bad_inventory"))
+
+
 class Inventory:
     """The inventory as one task sees it.
 
@@ -79,6 +96,7 @@ class Inventory:
         self.groups = task_vars.get("groups") or {}
         self.group = cluster_group(self.variable("aether_group"), self.groups, host)
         self.hosts = list(HostResults(task_vars).present_hosts or self.groups.get(self.group, ()))
+        refuse_defaults_of_roles(task_vars)
 
     @property
     def nodes(self) -> list[HostVariables]:

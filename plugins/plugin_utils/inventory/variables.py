@@ -32,6 +32,7 @@ from ...module_utils.host.state_folder import unit_lines
 from ...module_utils.host.systemd import PLAIN, PLAIN_FORM
 from ..ansible_compat.variables import is_from_ansible, loader_of, raw_variables
 from ..plain import plain
+from .instance import instance_settings
 from .java_options import java_options
 from .normalize import checksum, without_additions
 from .window import checked_pause, checked_window
@@ -272,6 +273,7 @@ class HostVariables(UserDict[str, Any]):
 
     Reading one that cannot be used raises AnsibleError. ``lacks_facts``: whether one that was read
     needs facts of the host that were not gathered. Without ``facts``, none were.
+    ``of_instance``: those that are not set, and follow from aether_instance.
     """
 
     lacks_facts = False
@@ -291,6 +293,10 @@ class HostVariables(UserDict[str, Any]):
             self._template = Templar(loader=loader_of(hostvars), variables=self.data).template
         else:
             self.data = hostvars.get(host) or {}
+        self.of_instance: Data = {}
+        if "aether_instance" in self.data and not self.wrong("aether_instance"):
+            self.of_instance = instance_settings(self["aether_instance"], self.data)
+            self.data = {**self.data, **self.of_instance}
 
     def __getitem__(self, name: str) -> Any:
         wrong = None if name in self._typed else self.wrong(name)

@@ -34,6 +34,7 @@ READ = (
     "plan",
     "quorum",
     "starts",
+    "switchover",
     "table",
     "unfinished",
 )
@@ -86,6 +87,7 @@ class Report:
         self._clock, self._start = clock, clock()
         self._begun: dict[str, float] = {}  # host -> when its task began
         self._has_changed = False
+        self._switchover: Data = {}  # its plan; the steps are those that form the target
         self.play = ""  # empty while hosts have their steps
         self.data: Data = {
             "format": 1,
@@ -134,10 +136,15 @@ class Report:
             self._current_step[host] = self._step(host, "left")
         elif problem and not self.play and host in self._current_step:
             self._failed_steps.append(self._current_step[host])
+        self._has_changed |= module == "_aether_standby" and bool(self._switchover)
         if problem:
             data["problems"].append({"at": now, "host": host, "task": task, "lines": problem})
+        elif "switchover" in result:
+            self._switchover = result["switchover"]
+            data["change"] = "switchover"
         elif plan:
-            data["change"], data["steps"] = plan["change"], [{**s, **STEP} for s in plan["steps"]]
+            data["change"] = "switchover" if self._switchover else plan["change"]
+            data["steps"] = [{**step, **STEP} for step in plan["steps"]]
             data["since"] = plan["since"] if plan["change"] == "restart" else ""
         data["table"] = result.get("table") or data["table"]
         left = HostResults(result.get("ansible_facts", {})).steps_left
@@ -183,6 +190,8 @@ class Report:
             step["outcome"] = "failed"
         outcomes = [step["outcome"] for step in self.data["steps"]]
         known = "paused" if "left" in outcomes else "done" if outcomes else "nothing"
+        if self._switchover.get("stages"):
+            known = "paused" if self._switchover["is_paused"] else "done"
         if self.data["problems"]:
             known = "stopped" if self._has_changed else "refused"
         self.data["outcome"] = outcome or known

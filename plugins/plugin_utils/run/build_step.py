@@ -10,6 +10,7 @@ import time
 from dataclasses import replace
 from types import MappingProxyType
 
+from ...module_utils.basics.standby import Standby
 from ...module_utils.basics.times import utc
 from ...module_utils.cluster.member_step import Graceful, MemberStep
 from ...module_utils.cluster.plan import Step
@@ -36,7 +37,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     adoption = run.own.adopted_nodes.get(run.host, {}) if plan.change == "adopt" else {}
     waits = _waits(variables)
     tries_scratch_node = _tries_scratch_node(planned, variables)
-    graceful = _graceful(variables) if planned.action != "form" else None
+    graceful = _graceful(variables) if planned.action != "form" and _gets_traffic(run) else None
     leaves_balancer = graceful is not None and planned.node in planned.running
     waits_for_balancer = leaves_balancer and planned.action != "stop"
     before_hook = _hook(run, "aether_before_member", variables)
@@ -104,7 +105,7 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
     if not (is_member or has_left) or _first_step_goes_first(run):
         return None
     # The play site repairs keepers later, and without them no health check succeeds.
-    may_wait = is_member and run.plan.change != "start"
+    may_wait = is_member and run.plan.change != "start" and _gets_traffic(run)
     graceful = _graceful(variables) if BALANCER in note.parts and may_wait else None
     after_hook = _hook(run, "aether_after_member", variables) if AFTER_HOOK in note.parts else ""
     own_parts = _parts(after_hook, graceful is not None)
@@ -175,7 +176,12 @@ def _drains_first(variables: Variables) -> bool:
 
 def _hook(run: RunState, name: str, variables: Variables) -> str:
     """Return the hook's file. While the whole cluster is down, there is no traffic to keep."""
-    return "" if run.plan.anew else str(value_of(name, variables))
+    return "" if run.plan.anew or not _gets_traffic(run) else str(value_of(name, variables))
+
+
+def _gets_traffic(run: RunState) -> bool:
+    """A member in standby is in no load balancer, and no hook may put it there."""
+    return Standby.from_data(run.own.state.standby).gets_traffic
 
 
 def _hook_action(planned: Step, variables: Variables) -> str:

@@ -77,6 +77,10 @@ class Keeper:
 
         Returns whether the state is saved. Raises AetherError and OSError for temporary errors.
         """
+        standby = self.host.standby()
+        if standby.is_stopped:
+            self.host.say(standby.sentence())
+            return False
         session, now = self.host.to_read(), time.monotonic()
         check(session)
         try:

@@ -2,8 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Check mode takes no lock.
-aether__lock_wanted: "{{ aether_lock | bool and not ansible_check_mode }}"
+# Check mode takes no lock. A switchover holds it for the plays that it imports.
+aether__lock_wanted: "{{ aether_lock | bool and not ansible_check_mode and aether__is_locked is not defined }}"
 # Every cluster of an inventory has a lock of its own.
 aether__cluster_hosts: "{{ groups[aether_group | default('aether_nodes')] }}"
 # Each host of the play does the work for itself, the first one also for those that are not in the play: --limit leaves them out,

@@ -26,7 +26,7 @@ SILENT = "%s does not answer. Start its host, or run replace_node if that is los
 OPEN = "The cluster replaces %s by %s (%s), and takes no other replacement until %s at the latest."
 BLOCKS = (
     "The cluster's replacement is used up: its record of %s and %s stays open (%s). A member that"
-    " ends cannot come back until the next full restart. Plan that downtime."
+    " ends cannot come back until the next full restart. Plan that downtime, or a switchover."
 )
 # Findings whose sentence says what to do.
 OF_SETUP = ("unauthorized", "tls", "not_aether", "release", "foreign", "wrong_id", "runs_twice")

@@ -15,7 +15,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from ...cluster.full_restart import UNFINISHED
+from ...cluster.full_restart import AVOID_DOWNTIME, UNFINISHED
 from ...cluster.look import Look
 from ...cluster.model import LOCKED
 from ...cluster.plan import Plan, Step, Want
@@ -39,7 +39,7 @@ UNPROVEN = (
 )
 USES_UP = (
     "The cluster probably takes only one replacement, which goes to %s. Any other member that is"
-    " down, now or later, then needs full_restart, with a downtime."
+    " down, now or later, then needs full_restart, with a downtime, or a switchover."
 )
 LOST = "What entities and streams hold is lost."
 DOWNTIME = "There is a downtime: every node stops, and with them every slice. " + LOST
@@ -195,6 +195,7 @@ class Planner:
             *first,
             "Then %s start as a new cluster, and the state is restored." % ids,
             "If this run ends early, run the same command again, on any controller.",
+            *([AVOID_DOWNTIME] if save else []),
         )
 
     # --- replace one after the other

@@ -10,7 +10,7 @@ from ...basics.findings import Finding
 from ...basics.times import utc
 from ...cluster.model import Replacement
 
-ANEW = "full_restart.yml restarts all members, with a downtime."
+ANEW = "full_restart.yml restarts all members, with a downtime. switchover has none."
 NO_REQUEST = "its Aether version has no request for that"
 
 REFUSALS = {

@@ -43,7 +43,7 @@ ARGUMENT_SPEC = {
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),
     **options(migration_timeout=600.0, auto_revert=True, stand_in=True, prune=False),
     **options(allow_downtime=False, allow_unplaceable=False, allow_starting=False),
-    **options(allow_closed_routes=False),
+    **options(allow_closed_routes=False, has_clients=True),
 }
 
 
@@ -149,12 +149,14 @@ def apply(release: Release) -> None:
 
 def outage(release: Release) -> list[str]:
     """The announcement, if slices are replaced and no copy can serve meanwhile."""
+    if not release.params["has_clients"]:
+        return []
     plan = release.plan
     replaced = [short(artifact) for artifact in plan.gone if plan.before[artifact]]
     if not replaced or release.params["stand_in"] and release.session.dialect.NEEDS_STAND_IN:
         return []
     text = "There is an outage: requests to %s fail until the new version has started."
-    return [text % some(replaced)]
+    return [text % some(replaced), "The play switchover deploys without one, on a second cluster."]
 
 
 def check_not_rolled_back(release: Release) -> None:

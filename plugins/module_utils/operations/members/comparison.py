@@ -155,6 +155,7 @@ def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
         text = (
             "the node runs with another aether_cluster_secret than the inventory has, and nodes"
             " with different secrets cannot connect. Only full_restart changes it, with a downtime."
+            " A switchover to a second cluster has none."
         )
         yield Finding("other_secret", text, node=node)
     answers = any(view.id == node for view in look.answering)

@@ -21,6 +21,7 @@ from ...cluster.look import Look
 from ...cluster.model import View
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
+from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config_rules import KEY_ROLES
 from ..generation import Generation
 from ..legacy_results import of_plan
@@ -58,7 +59,7 @@ PASSING |= {"in_between", "replacing"}
 PATIENCE = 30.0
 NO_ROLLING_REBOOT = (
     "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
-    " full_restart -e aether_reboot=always, which has a downtime."
+    " full_restart -e aether_reboot=always, which has a downtime, or a switchover to other hosts."
 )
 
 
@@ -79,6 +80,8 @@ def run(params: Options, session: Session) -> Data:
     """Look and plan. Raises AetherError (``refused``) with all refusals at once."""
     hosts = read_hosts(params["hosts"])
     want, adopted = wanted(params, hosts), []
+    if standby_of(hosts).is_stopped:
+        return _stays_stopped(session, want, hosts)
     if want.change == "adopt":
         hosts = [as_it_runs(host) for host in hosts]
         adopted = [host for host in hosts if host.adoption]
@@ -99,6 +102,7 @@ def run(params: Options, session: Session) -> Data:
         *lost_jars(running, adopted),
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps),
+        *standby_refusals(hosts, steps),
         *running_twice(session, look, hosts),
     ]
     warnings = later_releases(hosts, steps)
@@ -118,7 +122,7 @@ def run(params: Options, session: Session) -> Data:
         want.change,
         steps=() if refusals else steps,
         refusals=tuple(refusals),
-        notes=(*changed_jars(steps), *drifted.copies, *remaining),
+        notes=(*changed_jars(steps), *standby_notes(hosts), *drifted.copies, *remaining),
         story=order.story or (("No member changes.",) if has_only_drift else ()),
         save=order.save,
         restore=order.restore,
@@ -136,6 +140,17 @@ def run(params: Options, session: Session) -> Data:
     if refusals and params["on_refusal"] == "fail":
         raise refused(refusals, result=result)
     return result
+
+
+def _stays_stopped(session: Session, want: Want, hosts: Sequence[Host]) -> Data:
+    """The play site may run from a timer, so it succeeds. Other changes are refused."""
+    sentence = f"{standby_of(hosts).sentence()} Only a switchover to this cluster starts it again."
+    if want.change != "start":
+        raise refused([Finding("standby", sentence)])
+    look = session.look()
+    data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, utc())
+    data.update(generation="", remaining=[], copies_jars=False, moved=[])
+    return common_result(session, look, plan=data, slices={}, msg=sentence)
 
 
 def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> Ordered:
@@ -224,5 +239,6 @@ def _as_data(
             "save": plan.save,
             "anew": plan.anew,
             "done": plan.done,
+            "stays_stopped": standby_of(hosts).is_stopped,
         }
     )

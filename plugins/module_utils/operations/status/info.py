@@ -28,6 +28,7 @@ from ...cluster.placement import not_activated, unsettled, unsettled_line
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
+from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..members.comparison import Comparison, compare, play_for
@@ -197,6 +198,10 @@ def _result(
     )
     to_fix += _lowered(session, hosts)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
+    standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
+    is_stopped = standby.is_stopped and not look.answering
+    if is_stopped:
+        to_fix = []
     left_out = not_compared(hosts, bool(session.disks)) if params["compare"] else []
     release = _release(session, look, hosts)
     return common_result(
@@ -206,7 +211,8 @@ def _result(
         msg=look.why_not("majority")
         or holds(look, "complete" if document["complete"] else "majority"),
         table=[
-            *status_table(look),
+            *([] if is_stopped else status_table(look)),
+            *filter(None, [standby.sentence()]),
             *([VERSION_LINE % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
             *route_lines(routing, extras),

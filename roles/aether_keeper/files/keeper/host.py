@@ -17,6 +17,7 @@ from aether.api.endpoints import parse_endpoints
 from aether.basics.errors import AetherError
 from aether.basics.options import with_defaults
 from aether.basics.release import refusal
+from aether.basics.standby import Standby
 from aether.basics.waiting import wait_for
 from aether.cluster.look import Look
 from aether.generations.session import Session as AnySession
@@ -24,6 +25,7 @@ from aether.generations.upkeep import Upkeeps
 from aether.host.booting import is_locked
 from aether.host.disk import Disk, OwnDisks
 from aether.host.node_jar import of_jar
+from aether.host.standby import read_note
 from aether.operations.applications.jars import upload_through
 from aether.operations.session import Session
 from aether.operations.state import state
@@ -110,6 +112,10 @@ class Host:
             raise AetherError("release", "%s The keeper leaves it alone." % why)
         self._upkeep = self._upkeeps.of(session.dialect, own)
         return self._upkeep
+
+    def standby(self) -> Standby:
+        """Read the note of a switchover, which is beside the maintenance mark."""
+        return read_note(os.path.dirname(self.config.maintenance))
 
     def run_of_node(self) -> str:
         """A text that changes with each start of the own node: systemd's id of that start."""

@@ -35,6 +35,8 @@ class Readiness:
     def why_not(self) -> str:
         """Empty if the member should get traffic."""
         config = self._host.config
+        if not self._host.standby().gets_traffic:
+            return "the cluster is in standby"
         if is_marked(config.maintenance, config.node_run):
             return "the member is in maintenance"
         if self._host.is_leaving:

@@ -32,6 +32,7 @@ def report(host: Host) -> dict[str, Any]:
         "damaged": sorted(found.damaged),
         "cluster": found.cluster,
         "member": host.me,
+        "standby": vars(host.standby()),
         "generation": host.generation,
         "confirmed_seconds_ago": found.confirmed,
         "trouble": host.has_trouble or host.cannot_copy,

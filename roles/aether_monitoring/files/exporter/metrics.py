@@ -48,6 +48,7 @@ BY_LABELS = {
         "aether_cluster_can_lose_members": "Number of members that it can lose",
         "aether_cluster_quorum": "1: a majority is in sync and has a quorum",
         "aether_cluster_complete": "1: every member is healthy, and all agree",
+        "aether_cluster_stopped": "1: a switchover has stopped the cluster; else absent",
         "aether_cluster_halted": "1: no node runs, and only a play starts them",
         "aether_cluster_leaderless_since_timestamp_seconds": "Since when no leader",
         "aether_exporter_observation_seconds": "Duration of the last look at the cluster",

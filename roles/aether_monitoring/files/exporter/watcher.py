@@ -24,6 +24,7 @@ from aether.basics.errors import AetherError
 from aether.cluster.failures import Event
 from aether.cluster.model import View
 from aether.cluster.routes import MemberRoutes, routing_of
+from aether.cluster.standby import prevailing
 from aether.generations.session import Session
 from aether.saving.keepers import ask_keepers
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
@@ -34,6 +35,7 @@ from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
 RENEWAL = 600.0
+STOPPED = ("aether_cluster_stopped", True)
 
 
 class Watcher:
@@ -95,7 +97,10 @@ class Watcher:
                 samples = self._ask()
         except AetherError as error:
             self._report({"cluster": error.message})
-        if ("aether_member_up", True) in [sample[:2] for sample in samples]:
+        if STOPPED in samples:
+            self._last_success = time.time()
+            self._born = -RENEWAL  # it may come back with another API
+        elif ("aether_member_up", True) in [sample[:2] for sample in samples]:
             self._last_success = time.time()
         else:
             self._failures += 1
@@ -154,6 +159,9 @@ class Watcher:
         for path in client.own_files:
             samples += of_certificate(by_hand(times_of(path)), file=path)
         reports = keepers.result() if keepers else {}
+        if not look.answering and prevailing(r.standby for r in reports.values()).is_stopped:
+            self._leaderless_since = None
+            return [STOPPED]  # without the other metrics, no alert fires
         if keepers:
             samples += of_keepers(look.ids, reports)
         if look.answering:

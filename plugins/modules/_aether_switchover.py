@@ -1,0 +1,42 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_switchover
+short_description: Private - check, plan or sum up a switchover
+version_added: 0.7.0
+description:
+  - Part of the play C(switchover). It runs on the controller. Any version may change it.
+options:
+  step:
+    description: Check the two groups, make the plan, or tell how the run has ended.
+    type: str
+    choices: [groups, plan, outcome]
+    required: true
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Changes nothing.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Check aether_from and aether_to
+  pragmatica.aether._aether_switchover:
+    step: groups
+"""
+
+RETURN = r"""
+summary:
+  description: The plan, as lines.
+  returned: with O(step=plan)
+  type: list
+  elements: str
+"""
