@@ -24,6 +24,11 @@ echo 'echo Authorised use only' > ~ansible/.bashrc
 """
     % SUDO_PASSWORD
 )
+# Ansible finds it under another path than on the other hosts, and theirs does not exist here.
+OTHER_PYTHON = """
+mv "$(readlink -f /usr/bin/python3)" /usr/bin/python3.10
+ln -sf python3.10 /usr/bin/python3
+"""
 
 
 def as_json(groups: dict, stem: Path) -> Path:
@@ -74,7 +79,11 @@ def _vault() -> bytes:
 
 
 def make_untidy(lab) -> None:
-    """Use ``as_project``, and a user whose shell greets and whose sudo wants a password."""
+    """Use ``as_project``, and a user whose shell greets and whose sudo wants a password.
+
+    The second host has another Python.
+    """
+    lab.pool.exec(lab.hosts[1], "sh", "-ec", OTHER_PYTHON)
     for host in lab.hosts:
         lab.pool.exec(host, "sh", "-ec", USER)
     (lab.folder / "vault-password").write_text(VAULT_PASSWORD, encoding="utf-8")

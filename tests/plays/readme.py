@@ -11,6 +11,7 @@ import re
 import shlex
 import sys
 
+from client import failure
 from lab import ROOT
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
@@ -83,7 +84,22 @@ class ReadmePlay:
         finally:
             self.lab.playbook = newest
         self.runs += 1
+        self._ask_every_route(hosts)
         return result
+
+    def _ask_every_route(self, hosts):
+        lab = self.lab
+        if not lab.routes:
+            return
+        members = [host for host in hosts if lab.pool.powered(host) and lab.runs(host)]
+        assert members, "No member runs"
+        unanswered = [
+            f"{path} on {host}: {why}"
+            for host in members
+            for path in lab.routes
+            if (why := failure(f"{lab.ips[host]}:8070", "GET", path))
+        ]
+        assert not unanswered, f"After {self.name}: {unanswered}"
 
     def _check(self, hosts, **variables):
         if not IS_THOROUGH:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import blog
 import by_hand
 import pytest
 from inventories import make_untidy
@@ -18,7 +19,7 @@ LIBRARY = "org/example/money/2.0.0/money-2.0.0.jar"
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("adopt")
-    with Lab("t-adopt", THREE, folder, time_factor=0.2, formation="ok", artifacts="none") as made:
+    with Lab("t-adopt", THREE, folder, **blog.SWITCHES, artifacts="none") as made:
         names = [entry["artifact"].split(":") for entry in SLICES]
         paths = ["org/example/{1}/{2}/{1}-{2}.jar".format(*name) for name in names]
         for host in THREE:
@@ -26,6 +27,7 @@ def lab(tmp_path_factory):
         by_hand.start(made, THREE)
         made.request("POST", "n1", "/api/blueprint", BLUEPRINT)
         made.wait(lambda: made.active("n1") == 5, "the slices to be active")
+        made.routes = ["/cart", "/checkout"]
         make_untidy(made)
         made.variables = {"aether_jar": ""}
         yield made

@@ -10,6 +10,7 @@ import json
 import re
 import sys
 
+import blog
 import pytest
 import test_adopt
 import test_plays_of_members
@@ -34,25 +35,33 @@ VARIABLES = {
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("applications")
-    with Lab("t-applications", MEMBERS, folder, time_factor=0.2, formation="ok") as made:
+    with Lab("t-applications", MEMBERS, folder, **blog.SWITCHES) as made:
         make_untidy(made)
         own = {"aether_bundle_dir": str(folder), "aether_state_dir": str(folder / "states")}
         made.variables = {**VARIABLES, **own}
         (folder / "shop.toml").write_text(SHOP)
         slice_jar(folder / "cart-1.0.0.jar", CART, routes=[("GET", "/notes/count", "public")])
         made.play("site", MEMBERS)
+        blog.start(made, MEMBERS)
         made.members = MEMBERS
         yield made
 
 
+def carts(lab, host):
+    """Count the active instances of the shop's slice."""
+    slices = [s for s in lab.get(host, "/api/slices")["slices"] if s["artifact"] == CART]
+    return sum(i["state"] == "ACTIVE" for entry in slices for i in entry["instances"])
+
+
 def test_deploy(lab, play):
+    lab.routes.append("/notes/count")
     play.works(MEMBERS)
-    assert lab.active("app-03") == 2
+    assert carts(lab, "app-03") == 2
 
 
 def test_scale_slices(lab, play):
     play.works(MEMBERS)
-    assert lab.active("app-01") == 3
+    assert carts(lab, "app-01") == 3
 
 
 def test_rolling_reboot(lab, play):
@@ -66,7 +75,7 @@ def test_rolling_reboot(lab, play):
         text = play.works(MEMBERS, aether_after_member="hook.yml", **graceful)
     assert "after the reboot" in text
     assert requests.failures == [] and lab.pool.init_pid("app-01") != before
-    assert lab.active("app-02") == 3 and re.search(
+    assert carts(lab, "app-02") == 3 and re.search(
         r"\b0 of \d+ probes of /notes/count failed", text
     )
 
@@ -107,7 +116,7 @@ def test_keeper(play):
 def test_save_state(lab, play):
     play.works(MEMBERS, always="Save and verify the state")
     assert len(list((lab.folder / "states").iterdir())) == play.runs
-    jars = [jar.read_bytes() for jar in lab.folder.glob("states/*/artifacts/*.jar")]
+    jars = [jar.read_bytes() for jar in lab.folder.glob("states/*/artifacts/*cart*.jar")]
     assert jars == [(lab.folder / "cart-1.0.0.jar").read_bytes()] * play.runs
 
 
@@ -131,15 +140,17 @@ def test_monitoring(lab, play):
 def test_full_restart(lab, play):
     lab.request("POST", "app-01", "/api/scale", json.dumps({"artifact": CART, "instances": 2}))
     play.works_each_time(MEMBERS)
-    assert lab.active("app-01") == 2
+    assert carts(lab, "app-01") == 2
 
 
 def test_undeploy(lab, play):
+    lab.routes.remove("/notes/count")
     play.works(MEMBERS)
-    assert lab.active("app-01") == 0
+    assert carts(lab, "app-01") == 0
 
 
 def test_uninstall(lab, play):
+    lab.routes = []
     play.works(MEMBERS, monitoring=[WATCHER])
     left = "find /etc /opt /var/lib -maxdepth 3 -name 'aether*' ! -name aether-sim.json; pgrep java"
     found = {h: lab.pool.exec(h, "sh", "-c", left, check=False).stdout for h in (WATCHER, "app-01")}

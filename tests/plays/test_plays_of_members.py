@@ -9,6 +9,7 @@ A witness that shares no code with the collection watches its majority.
 
 from __future__ import annotations
 
+import blog
 import hosts as sandbox
 import pytest
 from inventories import make_untidy
@@ -31,7 +32,7 @@ VARIABLES = {
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("members")
-    with Lab("t-members", [*FIVE, "n6"], folder, time_factor=0.2, formation="ok") as made:
+    with Lab("t-members", [*FIVE, "n6"], folder, **blog.SWITCHES) as made:
         make_untidy(made)
         made.variables = VARIABLES
         yield made
@@ -50,7 +51,8 @@ def whole(lab, hosts, ids=None):
     members = sorted((ids or {}).get(host, host) for host in hosts)
     found = {host: lab.get(host, "/api/cluster/topology")["coreNodes"] for host in hosts}
     assert {host: sorted(peers) for host, peers in found.items()} == dict.fromkeys(hosts, members)
-    assert all(lab.has_state(host) for host in hosts) and lab.active(hosts[-1]) == 5
+    assert all(lab.has_state(host) for host in hosts)
+    assert lab.active(hosts[-1]) == 5 + blog.INSTANCES
 
 
 def test_preflight(play):
@@ -60,6 +62,7 @@ def test_preflight(play):
 def test_site(lab, play):
     play.works(THREE)
     lab.fill(THREE)
+    blog.start(lab, THREE, "/cart", "/checkout")
     whole(lab, THREE)
 
 

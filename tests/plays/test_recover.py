@@ -6,8 +6,8 @@
 
 from __future__ import annotations
 
+import blog
 import pytest
-from habits import keeps
 from inventories import as_ini
 from lab import Lab
 
@@ -21,13 +21,19 @@ VARIABLES = {
 }
 
 
+def has_saved(lab, host):
+    words = ("grep", "-rqs", "--include=state.json", "org.example:blog", "/var/lib/aether-state")
+    return lab.pool.exec(host, *words, check=False).returncode == 0
+
+
 @pytest.fixture
 def lab(tmp_path):
-    with Lab("t-recover", FIVE, tmp_path, time_factor=0.2, formation="ok") as made:
+    with Lab("t-recover", FIVE, tmp_path, **blog.SWITCHES) as made:
         made.variables, made.write_inventory = VARIABLES, as_ini
         made.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         made.form(FIVE)
-        made.wait(lambda: all(keeps(made, host) for host in FIVE), "the keepers to save the state")
+        blog.start(made, FIVE, "/cart", "/checkout")
+        made.wait(lambda: all(has_saved(made, host) for host in FIVE), "the keepers to save")
         made.members = FIVE  # while some are down, the keepers change the others
         yield made
 
@@ -39,4 +45,5 @@ def test_recover(lab, play):
     stop = "systemctl kill --signal=KILL aether; systemctl stop aether aether-keeper"
     lab.pool.exec("n3", "sh", "-c", stop)
     play.works(FIVE)
-    assert lab.lists(THREE) == {host: THREE for host in THREE} and lab.active("n1") == 5
+    assert lab.lists(THREE) == {host: THREE for host in THREE}
+    assert lab.active("n1") == 5 + blog.INSTANCES
