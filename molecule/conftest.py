@@ -20,6 +20,11 @@ class Member:
     def ask(self, path):
         return json.loads(self.host.check_output("curl -sf http://127.0.0.1:8080%s", path))
 
+    def status_of(self, path):
+        """The HTTP status of a GET on the application's port."""
+        url = f"http://127.0.0.1:8070{path}"
+        return int(self.host.check_output("curl -so /dev/null -w %s %s", "%{http_code}", url))
+
     def slices(self):
         """{artifact: states of its instances}."""
         return {entry["artifact"]: [i["state"] for i in entry.get("instances", [])] for entry in self.ask("/api/slices").get("slices", [])}

@@ -23,7 +23,8 @@ provisioner:
     defaults:
       host_key_checking: false
       forks: 10
-      interpreter_python: /usr/bin/python3
+      interpreter_python: auto_silent
+      internal_poll_interval: 0.01  # the default takes processor time from the hosts
     ssh_connection:
       pipelining: true
       ssh_args: >-
@@ -32,7 +33,7 @@ provisioner:
   inventory:
     group_vars:
       aether_nodes:
-        aether_jar: "${AETHER_SANDBOX_JAR}"
+        aether_jar: "{{ '${AETHER_SANDBOX_JAR}' or molecule_ephemeral_directory ~ '/aether-node.jar' }}"
         aether_heap: 128m
         aether_keeper: false  # its libraries would have to be installed on each new host
         aether_allow_overload: true  # the hosts of the sandbox share this machine's processors

@@ -13,7 +13,7 @@ provisioner:
   inventory:
     group_vars:
       aether_nodes:
-        aether_jar: "${AETHER_SANDBOX_RC4_JAR}"
+        aether_jar: "{{ '${AETHER_SANDBOX_RC4_JAR}' or molecule_ephemeral_directory ~ '/aether-node.jar' }}"
         aether_cluster_secret: a secret of the sandbox
 scenario:
   test_sequence: [destroy, syntax, create, converge, idempotence, verify, destroy]

@@ -10,12 +10,21 @@
     shared_sandbox: "{{ lookup('ansible.builtin.env', 'MOLECULE_PROJECT_DIRECTORY') }}/tests/sandbox/hosts.py"
     shared_pool: "mol-{{ lookup('ansible.builtin.env', 'MOLECULE_SCENARIO_NAME') }}"
     shared_factor: "{{ lookup('ansible.builtin.env', 'AETHER_SANDBOX_TIME_FACTOR') }}"
-    shared_switches: "echo '{\"time_factor\": {{ shared_factor }}}' > /etc/aether-sim.json"
+    shared_switches: "echo '{\"time_factor\": {{ shared_factor }}, \"formation\": \"ok\"}' > /etc/aether-sim.json"
   tasks:
     - name: Boot the hosts
       ansible.builtin.command:
         argv: "{{ [shared_sandbox, 'up', shared_pool] + (molecule_yml.platforms | map(attribute='name') | list) }}"
       register: shared_hosts
+      changed_when: true
+
+    - name: Build the simulated node's JAR
+      ansible.builtin.command:
+        argv:
+          - "{{ shared_sandbox }}"
+          - jar
+          - --release={{ 'rc4' if shared_pool == 'mol-rc4' else '' }}
+          - "{{ molecule_ephemeral_directory }}/aether-node.jar"
       changed_when: true
 
     - name: Make the simulated nodes quicker where that is wanted

@@ -55,6 +55,15 @@ def whole(lab, hosts, ids=None):
     assert lab.active(hosts[-1]) == 5 + blog.INSTANCES
 
 
+def has_the_variables(lab, host):
+    unit = lab.pool.exec(host, "cat", "/etc/systemd/system/aether.service").stdout
+    repository = "-Dmaven.repo.local=/var/lib/aether/repository"
+    words = ["java -Xmx128m -XX:+UseG1GC", repository, "-Xss512k -Dgreeting=hello -jar"]
+    assert " ".join(words) in unit
+    assert 'text = "Hello"' in lab.pool.exec(host, "cat", "/etc/aether/aether.toml").stdout
+    assert "GREET_PASSWORD" in lab.pool.exec(host, "cat", "/etc/aether/aether.env").stdout
+
+
 def test_preflight(play):
     assert "Ready" in play.looks(THREE)
 
@@ -64,24 +73,22 @@ def test_site(lab, play):
     lab.fill(THREE)
     blog.start(lab, THREE, "/cart", "/checkout")
     whole(lab, THREE)
+    has_the_variables(lab, "n3")
 
 
+def test_status(play):
+    assert "3 of 3 healthy" in play.looks(THREE)
+
+
+@pytest.mark.in_molecule
 @pytest.mark.usefixtures("watched")
 def test_add_node(lab, play):
     assert "Changed: added n4, n5; restarted n1, n2, n3." in play.works(FIVE)
     whole(lab, FIVE)
-    unit = lab.pool.exec("n4", "cat", "/etc/systemd/system/aether.service").stdout
-    repository = "-Dmaven.repo.local=/var/lib/aether/repository"
-    words = ["java -Xmx128m -XX:+UseG1GC", repository, "-Xss512k -Dgreeting=hello -jar"]
-    assert " ".join(words) in unit
-    assert 'text = "Hello"' in lab.pool.exec("n4", "cat", "/etc/aether/aether.toml").stdout
-    assert "GREET_PASSWORD" in lab.pool.exec("n4", "cat", "/etc/aether/aether.env").stdout
+    has_the_variables(lab, "n4")
 
 
-def test_status(play):
-    assert "5 of 5 healthy" in play.looks(FIVE)
-
-
+@pytest.mark.in_molecule
 @pytest.mark.usefixtures("watched")
 def test_remove_node(lab, play):
     play.works(FIVE)

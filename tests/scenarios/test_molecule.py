@@ -7,33 +7,75 @@
 from __future__ import annotations
 
 import os
+import re
 import subprocess
 import sys
+from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 
-import hosts as sandbox
 import pytest
+from hosts import Pool
+from sampler import Sampler
 
 ROOT = Path(__file__).resolve().parents[2]
-SCENARIOS = sorted(p.parent.name for p in (ROOT / "molecule").glob("*/molecule.yml"))
+SCENARIOS = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
+TIME_FACTOR = 0.2
 
 
-@pytest.mark.parametrize("scenario", SCENARIOS)
-def test_scenario(scenario, tmp_path):
+def molecule_test(scenario: str, folder: Path, *options: str) -> Iterator[str]:
+    """Yields the lines of its output as they come, and checks that it succeeds."""
     environment = dict(
         os.environ,
-        AETHER_SANDBOX_JAR=str(sandbox.jar()),
-        AETHER_SANDBOX_RC4_JAR=str(sandbox.jar("rc4")),
-        AETHER_SANDBOX_TIME_FACTOR="0.2",
-        MOLECULE_EPHEMERAL_DIRECTORY=str(tmp_path),
-        PATH="%s:%s" % (Path(sys.executable).parent, os.environ["PATH"]),
+        AETHER_SANDBOX_TIME_FACTOR=str(TIME_FACTOR),
+        MOLECULE_EPHEMERAL_DIRECTORY=str(folder),
+        PATH=f"{Path(sys.executable).parent}:{os.environ['PATH']}",
         # Two plugins for testinfra clash over one option where both are installed.
         PYTEST_ADDOPTS="-p no:pytest-ansible -p no:cacheprovider",
-        MOLECULE_GLOB="molecule/*/molecule.yml",
+        PYTHONUNBUFFERED="1",
         NO_COLOR="1",
         ANSIBLE_FORCE_COLOR="0",
     )
     environment.pop("ANSIBLE_CONFIG", None)
-    done = subprocess.run(["molecule", "-c", ".config/molecule/config.yml", "test", "-s", scenario], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
-    print("\n".join(line for line in done.stdout.splitlines() if "Executing" in line or "Executed" in line or " passed" in line or "PLAY RECAP" in line), flush=True)
-    assert done.returncode == 0, done.stdout[-6000:]
+    lines = []
+    with subprocess.Popen(
+        ["molecule", "-c", ".config/molecule/config.yml", "test", "-s", scenario, *options],
+        cwd=ROOT,
+        env=environment,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+    ) as process:
+        for line in process.stdout:
+            lines.append(line)
+            yield line
+    (folder / "molecule.log").write_text("".join(lines), encoding="utf-8")
+    assert process.returncode == 0, "".join(lines[-150:])
+
+
+@pytest.fixture
+def pool(scenario):
+    """The scenario's hosts, which it makes itself."""
+    hosts = Pool(f"mol-{scenario}")
+    hosts.down()
+    yield hosts
+    hosts.down()
+
+
+@pytest.mark.parametrize("scenario", ["runbook"])
+def test_the_main_job(scenario, pool, tmp_path):
+    """A witness watches the majority from the deployment on."""
+    with closing(molecule_test(scenario, tmp_path, "--destroy=never")) as output:
+        assert any("PLAY [Build the application]" in line for line in output)
+        urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts()}
+        with Sampler(urls, baseline=["n1", "n2", "n3"], time_factor=TIME_FACTOR) as witness:
+            text = "".join(output)
+    assert len(re.findall(r"\d+ passed", text)) == 3, "Molecule skips tests that it cannot find"
+    assert witness.report["majority_kept"], witness.table()
+
+
+@pytest.mark.parametrize("scenario", sorted(SCENARIOS - {"runbook"}))
+def test_scenario(scenario, pool, tmp_path):
+    assert " passed" in "".join(molecule_test(scenario, tmp_path))
+    assert not pool.exists

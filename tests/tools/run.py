@@ -26,6 +26,8 @@ QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.loo
 FAULTS = "docs/faults.md"
 LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
+RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
+SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK)
 LARGE = "tests/unit/test_large_cluster.py"
 
 
@@ -87,8 +89,8 @@ PARTS = (
     ),
     Part(
         "plays",
-        "each play of the manual once, on simulated nodes",
-        (*PLAYS, "-m", "not slow", *THREE_AT_A_TIME),
+        "the runbook in Molecule, and each other play of the manual once, on simulated nodes",
+        (RUNBOOK, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
         settings=(RETRY_MARKED,),
     ),
     Part(
@@ -120,8 +122,8 @@ PARTS = (
     ),
     Part(
         "faults",
-        "everything that may go wrong, the quickstart, and Molecule; writes docs/faults.md",
-        ("tests/scenarios", *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS),
+        "everything that may go wrong, the quickstart, more Molecule; writes docs/faults.md",
+        (*SCENARIOS, *FAULT_TESTS, *THREE_AT_A_TIME, "--faults-table=" + FAULTS),
         always=False,
     ),
     Part(

@@ -1,0 +1,39 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# Aether's scaling runbook: add nodes, scale a slice up and down, remove nodes.
+platforms:
+  - name: n1
+    groups: [aether_nodes]
+  - name: n2
+    groups: [aether_nodes]
+  - name: n3
+    groups: [aether_nodes]
+  - name: n4
+    groups: [spare]
+  - name: n5
+    groups: [spare]
+provisioner:
+  playbooks:
+    side_effect: scale_up.yml  # without a default, Molecule skips the named ones, too
+  inventory:
+    group_vars:
+      aether_nodes:
+        aether_balancer_delay: 0  # there is no load balancer
+        aether_min_healthy_time: 1
+        aether_yes: true
+scenario:
+  test_sequence:
+    - destroy
+    - create
+    - prepare
+    - converge
+    - idempotence
+    - side_effect scale_up.yml
+    - verify tests/grown
+    - side_effect scale_down.yml
+    - verify tests/scaled_down
+    - side_effect remove_nodes.yml
+    - verify tests/shrunk
+    - destroy
