@@ -228,8 +228,8 @@ def main(argv: list[str]) -> int:
     print("", *total.remarks(), sep="\n")
     for name, done in results.items():
         print(f"{name:<10} {done.seconds:5.0f} s  {done.outcome}")
-    print(f"{'together':<10} {time.monotonic() - start:5.0f} s")
-    print(total)
+    print(f"{'together':<10} {time.monotonic() - start:5.0f} s  {total}")
+    print(f"{total.passed} passed, {total.failed} failed")
     return 0 if total.passed and not total.failed else 1
 
 

@@ -115,7 +115,9 @@ def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tm
 
 
 def test_a_former_version_that_nobody_shows_is_not_unloaded():
-    planned = SimpleNamespace(plan=SimpleNamespace(gone=[]), params={"timeout": 0.1}, remarks=[])
+    planned = SimpleNamespace(
+        plan=SimpleNamespace(gone=[]), request=deploy.Request(timeout=0.1), remarks=[]
+    )
     with SimCluster(3) as silent:
         options = parameters(info, endpoints=silent.endpoint_list())
         with Session(options) as planned.session:

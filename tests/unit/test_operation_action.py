@@ -308,5 +308,5 @@ def test_inside_the_process_a_wait_says_live_what_it_waits_for(three, capfd):
     say = made._progress
     made._progress = lambda line: (say(line), seen.append(capfd.readouterr()))
     assert made.run(task_vars={})["failed"]
-    assert seen and all(re.fullmatch(r"     *\d+ s  n3: no connection to \S+ .*; is the node running\?.*\n", shown.err) for shown in seen), seen
+    assert seen and all(re.fullmatch(r"    n3: no connection to \S+ .*; is the node running\?.*\n", shown.err) for shown in seen), seen
     assert all(shown.out == "" for shown in seen)

@@ -346,7 +346,7 @@ def test_people_read_tables_and_one_line_for_each_reason(tmp_path):
     with members(tmp_path) as cluster:
         release(cluster)
         assert release(cluster, "1.1.0", check_mode=True)["msg"].splitlines() == [
-            "org.example:shop:1.1.0 would be released.",
+            "org.example:shop:1.1.0 would be deployed.",
             "SLICE   FROM   TO     INSTANCES",
             "front   1.0.0  1.1.0  3",
             "prices  1.0.0  1.1.0  3",

@@ -60,7 +60,9 @@ def group_once(lines: Sequence[str]) -> list[str]:
 def outcome(head: str, plan: SlicePlan, group: str) -> str:
     """One sentence for a few slices, else a table. ``head``: says the ``group``."""
     if len(plan.slices) < OFTEN:
-        return "%s: %s." % (head, "; ".join(plan.changes))
+        subject = head.partition(" ")[0]
+        changes = [change.removeprefix(f"{subject}: ") for change in plan.changes]
+        return f"{head}: {'; '.join(changes)}."
     return "\n".join([head + ".", *change_lines(plan, group)])
 
 

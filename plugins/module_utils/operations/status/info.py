@@ -194,7 +194,7 @@ def _result(
     routing = confirmed_routing(session)
     extras = guard.extras()
     to_fix = with_hosts(
-        [*of_routes(routing, guard.REPAIR), *to_fix, *advice.of_changes(look)], compared, look
+        [*to_fix, *of_routes(routing, guard.REPAIR), *advice.of_changes(look)], compared, look
     )
     to_fix += _lowered(session, hosts)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
