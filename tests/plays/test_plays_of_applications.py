@@ -38,7 +38,8 @@ def lab(tmp_path_factory):
     with Lab("t-applications", MEMBERS, folder, **blog.SWITCHES) as made:
         make_untidy(made)
         own = {"aether_bundle_dir": str(folder), "aether_state_dir": str(folder / "states")}
-        made.variables = {**VARIABLES, **own}
+        made.variables = {**VARIABLES, **own, "aether_blueprint_files": [str(folder / "blog.toml")]}
+        (folder / "blog.toml").write_text(blog.BLUEPRINT)
         (folder / "shop.toml").write_text(SHOP)
         slice_jar(folder / "cart-1.0.0.jar", CART, routes=[("GET", "/notes/count", "public")])
         made.play("site", MEMBERS)
@@ -81,7 +82,7 @@ def test_rolling_reboot(lab, play):
 
 
 def test_slices(play):
-    assert CART in play.looks(MEMBERS)
+    assert "cart:1.0.0" in play.looks(MEMBERS)
 
 
 def test_migrations(play):
@@ -158,6 +159,7 @@ def test_uninstall(lab, play):
 
 
 def test_no_play_of_readme_lacks_a_test():
+    """A switchover needs two clusters, and is in tests/faults/test_switchover.py."""
     modules = (test_adopt, test_plays_of_members, test_recover, sys.modules[__name__])
     tests = {name for m in modules for name, value in vars(m).items() if callable(value)}
-    assert {"test_" + play for play in commands()} - tests == set()
+    assert {"test_" + play for play in commands()} - tests == {"test_switchover"}
