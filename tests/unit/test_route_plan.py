@@ -128,6 +128,20 @@ def test_an_instance_is_added_only_where_it_outlasts_a_removal(stays, leaves, is
     assert bool(planner.before_removal()) is adds
 
 
+def test_a_slice_that_lacks_an_instance_can_still_get_one():
+    planner = Model("abcde", stock="ab").planner()
+    planner.layout.targets["stock"] = 3
+    assert planner.can_add("stock")
+
+
+@pytest.mark.parametrize("first", range(5))
+def test_the_repair_of_all_slices_leaves_a_member_to_drain(first):
+    model = shop(0)
+    turns = iter(("abcde" * 6)[first:])
+    order = model.planner().order_of_adding(model.hosts)
+    assert len({next(m for m in turns if m not in model.hosts[name]) for name in order}) < 5
+
+
 def test_lost_routes_and_those_at_risk():
     model = Model("abc", stock="ab", pay="ab", price="ab", single="a")
     model.known.update(stock={"c"}, pay={"a"})  # c does not run it

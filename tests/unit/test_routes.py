@@ -135,10 +135,11 @@ def test_a_new_version_on_every_member_announces_its_gap_and_repairs_it():
     said = []
     with routed_cluster(5, {"cart": 2}) as cluster:
         cluster.deploy("blog", posts=5)
-        text = blueprint("blog", "2.0.0", posts=3)
+        text = blueprint("blog", "2.0.0", posts=5)
         change(cluster, content=text, allow_swap=True, progress=said.append)
         assert not cluster.unreachable("cart", "posts")
         assert counts(cluster, "cart") == [2]
+        assert len(cluster.hosts("posts", "2.0.0")) == 5
     assert any("Requests to cart may fail for a few seconds" in line for line in said)
 
 

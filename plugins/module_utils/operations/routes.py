@@ -71,11 +71,12 @@ class RouteGuard:
 
     def before_removal(
         self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
-    ) -> None:
-        """Protect the other slices from the removal of these, or announce the gap.
+    ) -> bool:
+        """Protect the other slices from the removal of these, or announce a gap and return True.
 
         ``for_good``: no new version follows. ``fixed``: slices whose counts must not change.
         """
+        return False
 
     def start_repair(self, starting: Collection[str] = ()) -> list[str]:
         """Add an instance to each slice with lost routes at the last look, and return those.

@@ -19,8 +19,8 @@ from functools import cached_property
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting
-from ...cluster.drain_plan import GONE
 from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
+from ...cluster.look import Layout
 from ...cluster.model import DRAINING
 from ...cluster.report import short, some
 from ...cluster.routes import Routing, hosts_of
@@ -57,6 +57,17 @@ class _Reading:
         return read_routing(self._session)
 
     @cached_property
+    def layout(self) -> Layout:
+        """The leader counts stale entries, too, which a look leaves out."""
+        layout = self.look.layout
+        is_corrected = self._session.entries.notes and self.routing.routes
+        view = self._session.ask_witness(self._session.dialect.read_view) if is_corrected else None
+        if not (view and view.answers):
+            return layout
+        entries = {a: {entry.node: entry for entry in view.placed[a]} for a in view.placed}
+        return layout._replace(hosts={**layout.hosts, **entries})
+
+    @cached_property
     def overrides(self) -> Mapping[str, str | None]:
         return self._session.ask_witness(self._session.dialect.overrides) or {}
 
@@ -75,6 +86,7 @@ class RouteGuard(routes.RouteGuard):
         self._undrainable = {self._moves.node}
         self._seconds_left = MOVES_WITHIN
         self._added_at: dict[str, float] = {}
+        self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
         self._removing = Lasting()
         self._read = _Reading(session)
 
@@ -152,7 +164,7 @@ class RouteGuard(routes.RouteGuard):
 
     def before_removal(
         self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
-    ) -> None:
+    ) -> bool:
         def shrink(planner: RoutePlanner) -> Move | None:
             """With fewer instances, the members forget fewer hosts at once."""
             routed = planner.routing.routes.keys() & set(artifacts)
@@ -160,12 +172,13 @@ class RouteGuard(routes.RouteGuard):
             return planner.toward(lowest) if planner.exposed_by_removal() else None
 
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
-            return
+            return False
         if for_good:
             self._moves.allow(dict.fromkeys(artifacts, 1))
             self._follow(shrink, artifacts)
         planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
         self._announce_gap(planner.exposed_by_removal())
+        return bool(planner.exposed_by_removal())
 
     def before_drain(self, member: str, keep_room: bool) -> None:
         """Protect the slices that are known on this member only, or announce the gap."""
@@ -204,14 +217,16 @@ class RouteGuard(routes.RouteGuard):
         due = [a for a in sorted(lost) if planner.can_add(a) and not self._is_starting(a)]
         if due:
             self.session.say(f"start one more instance to repair the routes of {_names(due)}")
-            self._add(due)
+            self._add(planner.order_of_adding(due))
         return due
 
     def repair(self, ignored: Collection[str] = ()) -> None:
         def lacks() -> list[str]:
             self.start_repair(ignored)
-            lost = self._reading().routing.lost_slices().difference(ignored)
-            return [f"waiting for the routes of {_names(lost)}"] if lost else []
+            planner = self._planner()
+            lost = planner.routing.lost_slices().difference(ignored)
+            awaited = [a for a in lost if planner.can_add(a) or self._is_starting(a)]
+            return [f"waiting for the routes of {_names(awaited)}"] if awaited else []
 
         if not self._reading().routing.problems():
             return
@@ -229,6 +244,8 @@ class RouteGuard(routes.RouteGuard):
 
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
+        if self.session.actions:
+            self._unload_uncounted()
         planner = self._follow(next_move)
         extras = self.extras()
         if NOTE in self._overrides():
@@ -249,8 +266,10 @@ class RouteGuard(routes.RouteGuard):
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         drainable = set(look.healthy) - self._undrainable if may_drain else set()
-        routing = self._reading().routing
-        return RoutePlanner(routing, look.layout, look.layout.on_duty & drainable, leaving)
+        reading = self._reading()
+        return RoutePlanner(
+            reading.routing, reading.layout, look.layout.on_duty & drainable, leaving
+        )
 
     def _follow(
         self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
@@ -287,6 +306,14 @@ class RouteGuard(routes.RouteGuard):
                 lambda: waiting if self._is_short(move.subject) else [], STARTS_WITHIN
             )
 
+    def _unload_uncounted(self) -> None:
+        """Make the leader unload instances above a count now, not within 30 s after the play."""
+        planner = self._planner()
+        for artifact in planner.routing.routes:
+            count = planner.layout.targets[artifact]
+            if planner.counted(artifact) > count and DRAINING not in planner.layout.states.values():
+                self._moves.scale(artifact, count)
+
     def _unload(self, artifact: str) -> None:
         count = self.session.last.layout.targets[artifact] - 1
         self._moves.allow({artifact: count})
@@ -298,22 +325,24 @@ class RouteGuard(routes.RouteGuard):
 
     def _add(self, artifacts: Collection[str]) -> None:
         """Ask for one more instance of each slice."""
-        layout = self.session.last.layout
+        planner = self._planner()
+        targets = planner.layout.targets
         extras = self.extras()
-        wanted = {**layout.targets, **wanted_counts(extras)}
+        wanted = {**targets, **wanted_counts(extras)}
         for artifact in artifacts:
-            live = [entry for entry in layout.hosts[artifact].values() if entry.state not in GONE]
-            count = max(len(live), layout.targets[artifact]) + 1
+            count = max(planner.counted(artifact), targets[artifact]) + 1
             extras[artifact] = Extra(wanted[artifact], count)
         self._note(extras)
         for artifact in artifacts:
             self._moves.set_count(artifact, extras[artifact].running)
             self._added_at[artifact] = time.monotonic()
+            self._hosts_before[artifact] = planner.routing.hosts[artifact]
 
     def _is_short(self, artifact: str) -> bool:
+        """Whether the instance that was added is not active yet."""
         look = self.session.last
         running = hosts_of(look, artifact).intersection(look.layout.active(artifact))
-        return len(running) < look.layout.targets.get(artifact, 0)
+        return running <= self._hosts_before.get(artifact, frozenset())
 
     def _is_starting(self, artifact: str) -> bool:
         """Whether an instance that was just added may still announce the routes."""

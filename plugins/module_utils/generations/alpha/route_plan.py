@@ -11,12 +11,16 @@ that is safe only if it is safe for each of them.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
+from itertools import cycle, islice, permutations
 from typing import Literal
 
+from ...cluster.drain_plan import GONE
 from ...cluster.look import Layout
 from ...cluster.routes import Routing
+
+MOST_ORDERS = 120  # that are compared
 
 
 @dataclass(frozen=True)
@@ -30,7 +34,7 @@ class Move:
 @dataclass(frozen=True)
 class RoutePlanner:
     routing: Routing
-    layout: Layout
+    layout: Layout  # with the entries that the leader goes by, also stale ones
     drainable: Collection[str] = ()  # members that may be drained
     leaving: Collection[str] = ()  # slices that are being removed, and need no protection
 
@@ -130,9 +134,29 @@ class RoutePlanner:
         return self.layout.on_duty.difference(self.layout.hosts[artifact])
 
     def can_add(self, artifact: str) -> bool:
-        """Whether a member is free for the slice, and no instance is on its way already."""
-        is_complete = len(self.layout.hosts[artifact]) >= self.layout.targets[artifact]
-        return is_complete and bool(self.free_for(artifact))
+        has_room = self.layout.targets[artifact] < len(self.layout.on_duty)
+        return has_room and bool(self.free_for(artifact))
+
+    def counted(self, artifact: str) -> int:
+        """Count the instances as the leader does."""
+        return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
+
+    def order_of_adding(self, artifacts: Collection[str]) -> Sequence[str]:
+        """Order new instances so that they start on few members.
+
+        The leader takes the members in turn. If each became the only known host of a slice, none
+        could be drained any more.
+        """
+        members = sorted(self.layout.on_duty)
+
+        def members_used(order: Sequence[str], first: int) -> int:
+            turns = islice(cycle(members), first, None)
+            return len({next(m for m in turns if m in self.free_for(a)) for a in order})
+
+        def worst_cases(order: Sequence[str]) -> list[int]:
+            return sorted((members_used(order, i) for i in range(len(members))), reverse=True)
+
+        return min(islice(permutations(sorted(artifacts)), MOST_ORDERS), key=worst_cases)
 
     def _forgotten_hosts(self, artifacts: Collection[str]) -> list[str]:
         """Those that are forgotten for most of these slices first, and the leader last."""

@@ -218,8 +218,8 @@ class Change:
                 error.message = continued(error.message, second.message)
             raise
         self.remarks += self.guard.finish()
-        had_extras = self.applied not in (None, self.blueprint)
-        if had_extras and self.guarded.raised.keys().isdisjoint(self.guard.extras()):
+        self.guarded.expect_requested()
+        if self.applied not in (None, self.blueprint):  # it had interim counts
             follow_up(self.session, replace(self.request, blueprint=self.blueprint, stable_for=0.0))
 
     # --- before
@@ -361,12 +361,12 @@ class Change:
         session, why = self.session, "scale %s to %d instances" % (artifact, instances)
         if session.dialect.COMMANDS:
             self.said = scale_with_program(session, self.request.cli, artifact, instances)
-        elif artifact not in self.guarded.raised:
+        elif artifact not in self.guarded.interim:
             self.write(session.dialect.scale(artifact, instances), why)
 
     def apply(self, blueprint: Blueprint) -> None:
         dialect = self.session.dialect
-        blueprint = self.applied = with_counts(blueprint, self.guarded.raised)
+        blueprint = self.applied = with_counts(blueprint, self.guarded.interim)
         try:
             answer = self.write(dialect.apply(blueprint.text), "; ".join(self.plan.changes))
         except AetherError as error:

@@ -13,6 +13,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ...basics.errors import AetherError
+from ...cluster.report import short
 from ...cluster.slice_plan import SlicePlan
 from ..routes import RouteGuard
 from ..via_leader import write_through
@@ -33,7 +34,7 @@ class GuardedPlan:
         self.plan = plan
         self.request = request
         self.requested = {artifact: entry.instances for artifact, entry in plan.slices.items()}
-        self.raised: dict[str, int] = {}  # the counts that the plan expects instead
+        self.interim: dict[str, int] = {}  # the counts that the plan expects for now
         self._lowered: dict[str, int] = {}
 
     def note_counts(self) -> None:
@@ -49,7 +50,9 @@ class GuardedPlan:
         self._lowered = {a: count for a, count in self.requested.items() if a in extras and count}
         leaving = list(plan.before) if plan.step == "replace" else plan.gone
         is_for_good = plan.step == "delete" and not self.request.is_follow_up
-        self.guard.before_removal(leaving, for_good=is_for_good)
+        has_gap = self.guard.before_removal(leaving, for_good=is_for_good)
+        if has_gap and not self.request.is_follow_up:
+            self._keep_room()
         if is_for_good:  # the guard may have lowered the counts
             targets = self.guard.session.last.layout.targets
             plan.before = {artifact: targets.get(artifact, 0) for artifact in plan.before}
@@ -86,6 +89,16 @@ class GuardedPlan:
             self.plan.slices[artifact] = replace(self.plan.slices[artifact], minimum=0)
         return True
 
+    def _keep_room(self) -> None:
+        """Start new slices on all members but one: only drains remove what the repair adds."""
+        session = self.guard.session
+        room = len(session.last.layout.on_duty)
+        for artifact, entry in list(self.plan.slices.items()):
+            if entry.minimum < entry.instances == room and not self.plan.before[artifact]:
+                session.say(f"{short(artifact)} gets its last instance at the end")
+                self.interim[artifact] = room - 1
+                self._expect(artifact, room - 1)
+
     def _unload_at_once(self) -> None:
         session = self.guard.session
         session.say("Requests may fail until lost routes are repaired.")
@@ -93,10 +106,16 @@ class GuardedPlan:
             request = session.dialect.scale(artifact, count)
             write_through(session, request, f"{count} wanted", lambda: False)
 
+    def expect_requested(self) -> None:
+        """Make the plan show the final counts, for the result."""
+        for artifact in self.interim:
+            self._expect(artifact, self.requested[artifact])
+        self._expect_extras()
+
     def _expect_extras(self) -> None:
         for artifact, extra in self.guard.extras().items():
             if self.requested.get(artifact):
-                self.raised[artifact] = extra.running
+                self.interim[artifact] = extra.running
                 self._expect(artifact, extra.running)
 
     def _expect(self, artifact: str, count: int) -> None:
