@@ -138,7 +138,9 @@ def test_a_slice_that_lacks_an_instance_can_still_get_one():
 def test_the_repair_of_all_slices_leaves_a_member_to_drain(first):
     model = shop(0)
     turns = iter(("abcde" * 6)[first:])
-    order = model.planner().order_of_adding(model.hosts)
+    lost = list(model.hosts)
+    model.hosts["new"] = model.members - {"abcde"[first]}
+    order = model.planner().order_of_adding(lost, ["new"])
     assert len({next(m for m in turns if m not in model.hosts[name]) for name in order}) < 5
 
 

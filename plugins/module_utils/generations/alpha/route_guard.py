@@ -217,7 +217,7 @@ class RouteGuard(routes.RouteGuard):
         due = [a for a in sorted(lost) if planner.can_add(a) and not self._is_starting(a)]
         if due:
             self.session.say(f"start one more instance to repair the routes of {_names(due)}")
-            self._add(planner.order_of_adding(due))
+            self._add(planner.order_of_adding(due, starting))
         return due
 
     def repair(self, ignored: Collection[str] = ()) -> None:

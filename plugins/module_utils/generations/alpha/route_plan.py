@@ -141,20 +141,24 @@ class RoutePlanner:
         """Count the instances as the leader does."""
         return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
 
-    def order_of_adding(self, artifacts: Collection[str]) -> Sequence[str]:
+    def order_of_adding(
+        self, artifacts: Collection[str], started: Collection[str]
+    ) -> Sequence[str]:
         """Order new instances so that they start on few members.
 
         The leader takes the members in turn. If each became the only known host of a slice, none
-        could be drained any more.
+        could be drained any more. The next in turn is one that the ``started`` slices left free.
         """
         members = sorted(self.layout.on_duty)
+        skipped = {m for a in started if a in self.layout.targets for m in self.free_for(a)}
+        firsts = [members.index(member) for member in skipped or members]
 
         def members_used(order: Sequence[str], first: int) -> int:
             turns = islice(cycle(members), first, None)
             return len({next(m for m in turns if m in self.free_for(a)) for a in order})
 
         def worst_cases(order: Sequence[str]) -> list[int]:
-            return sorted((members_used(order, i) for i in range(len(members))), reverse=True)
+            return sorted((members_used(order, first) for first in firsts), reverse=True)
 
         return min(islice(permutations(sorted(artifacts)), MOST_ORDERS), key=worst_cases)
 
