@@ -47,8 +47,8 @@ failure:
   type: dict
 """
 
-from ..module_utils.operations.applications import repair_routes
+from ..module_utils.operations.applications import routes
 from ..module_utils.run_operation import run_module
 
 if __name__ == "__main__":
-    run_module(repair_routes)
+    run_module(routes)

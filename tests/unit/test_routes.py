@@ -26,7 +26,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint as blueprints,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    repair_routes,
+    routes as repair_routes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
