@@ -125,6 +125,9 @@ class Cluster:
         if self.pair:
             self.pair.sides.wipe()
             self.pair = None
+        forget = "systemctl stop aether-keeper.socket aether-keeper; rm -rf /var/lib/aether-state/*"
+        for host in filter(self.lab.pool.powered, self.lab.hosts):  # else site restores the state
+            self.lab.pool.exec(host, "sh", "-c", forget, check=False)
         self.lab.empty()
         self.members, self.has_state = {}, False
         self.deployed = None

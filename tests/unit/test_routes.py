@@ -212,6 +212,7 @@ def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path
         run(state, cluster, state="saved", allow=["blueprint"], path=str(tmp_path / "state"))
     saved = state.saved.read(str(tmp_path / "state")).state
     assert (saved.counts, saved.overrides) == ({artifact("cart"): 2}, {})
+    assert saved.blueprints[0].slices[0].instances == 2
 
 
 @pytest.mark.parametrize(

@@ -22,13 +22,17 @@ from ...basics.waiting import Lasting
 from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
 from ...cluster.look import Layout
 from ...cluster.model import DRAINING
+from ...cluster.placement import wanted_numbers
 from ...cluster.report import short, some
 from ...cluster.routes import Routing, hosts_of
 from ...operations import routes
-from ...operations.applications.released import write_note
+from ...operations.applications.released import read_documents, write_note
 from ...operations.routes import confirmed_routing, read_routing
 from ...operations.session import Session
+from ...saving.blueprint_files import from_note as from_file_note
+from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
+from .missing_instances import apply_again
 from .moves import Moves
 from .route_plan import Move, RoutePlanner
 
@@ -250,9 +254,26 @@ class RouteGuard(routes.RouteGuard):
         extras = self.extras()
         if NOTE in self._overrides():
             self._note(extras)
+            self._align_blueprints()
         if planner.routing.problems():
             super().finish()
         return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+
+    def _align_blueprints(self) -> None:
+        """Write lowered counts into their blueprints.
+
+        A new leader or a restore would start the higher number, and then unload the difference.
+        Only where the cluster keeps the file: else people must show the same file to save_state.
+        """
+        numbers = wanted_numbers(self.session.last)
+        reasons = {}
+        for document in read_documents(self.session):
+            file = from_file_note(self._overrides().get(note_of(document.id)))
+            for artifact in document.slices.keys() & numbers.keys():
+                count = numbers[artifact][0]
+                if file and not file.more and document.slices[artifact] > count:
+                    reasons[artifact] = f"{artifact} has {count} instances."
+        apply_again(self.session, numbers, reasons)
 
     # --- moving
 

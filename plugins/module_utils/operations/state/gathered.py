@@ -32,7 +32,7 @@ from ...cluster.look import Look
 from ...cluster.report import columns
 from ...saving import saved, stored
 from ...saving.agreement import agreement, continued
-from ...saving.blueprint_files import after_rollbacks, text_of, whole_file
+from ...saving.blueprint_files import after_rollbacks, from_note, note_of, text_of, whole_file
 from ...saving.difference import Difference, difference
 from ...saving.saved import Saved
 from ...saving.state import Kept, Part, State, as_data, dormant, summary
@@ -173,9 +173,10 @@ class Gathered:
         overrides = dialect.overrides(client, endpoint)
         extras = extra_instances.from_note(overrides, view.targets)
         overrides.pop(extra_instances.NOTE, None)
+        wanted = extra_instances.wanted_counts(extras)
         return State(
-            tuple(_kept(document, view.minimums) for document in shown),
-            None if is_hidden else {**view.targets, **extra_instances.wanted_counts(extras)},
+            tuple(_kept(_without_extras(d, wanted, overrides), view.minimums) for d in shown),
+            None if is_hidden else {**view.targets, **wanted},
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
             after_rollbacks(overrides, shown),
@@ -292,6 +293,20 @@ class Gathered:
             return node, quorum, "agreed", summary(state, SHOWN_PARTS)
         word = "another" if state.anything(self.defaults) else "nothing"
         return node, quorum, word, summary(state, SHOWN_PARTS)
+
+
+def _without_extras(
+    document: Document, wanted: Mapping[str, int], overrides: Mapping[str, str | None]
+) -> Document:
+    """Take out extra instances that a repair has written into a blueprint.
+
+    A file with further sections is only saved if it has the same counts, so those stay.
+    """
+    file = from_note(overrides.get(note_of(document.id))) if wanted else None
+    if file and file.more:
+        return document
+    slices = {a: min(count, wanted.get(a, count)) for a, count in document.slices.items()}
+    return replace(document, slices=slices)
 
 
 def _kept(document: Document, minimums: Mapping[str, int]) -> Kept:
