@@ -14,7 +14,7 @@ import json
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from .report import short
+from .report import short, some
 
 NOTE = "aether-extra-instances"
 
@@ -47,8 +47,13 @@ def wanted_counts(extras: Mapping[str, Extra]) -> dict[str, int]:
 
 
 def describe(extras: Mapping[str, Extra]) -> list[str]:
-    return [
-        f"{short(artifact)} has {extra.running} instances instead of {extra.wanted}, to keep routes"
-        " reachable."
-        for artifact, extra in sorted(extras.items())
-    ]
+    """Say it once for all slices with the same counts."""
+    sentences = []
+    for extra in sorted(set(extras.values())):
+        names = sorted(short(artifact) for artifact in extras if extras[artifact] == extra)
+        verb = "has" if len(names) == 1 else "have"
+        sentences.append(
+            f"{some(names)} {verb} {extra.running} instances instead of {extra.wanted}, to keep"
+            " routes reachable."
+        )
+    return sentences

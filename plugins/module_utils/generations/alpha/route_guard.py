@@ -18,11 +18,11 @@ from functools import cached_property
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
-from ...basics.waiting import Lasting
+from ...basics.waiting import Lasting, wait_for
 from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
 from ...cluster.look import Layout
 from ...cluster.model import DRAINING
-from ...cluster.placement import wanted_numbers
+from ...cluster.placement import unsettled, wanted_numbers
 from ...cluster.report import short, some
 from ...cluster.routes import Routing, hosts_of
 from ...operations import routes
@@ -33,7 +33,7 @@ from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
 from .missing_instances import apply_again
-from .moves import Moves
+from .moves import PER_SLICE, Moves
 from .route_plan import Move, RoutePlanner
 
 # All in seconds.
@@ -42,6 +42,7 @@ STARTS_WITHIN = 30.0  # for a new instance
 KNOWN_WITHIN = 5.0  # for its routes after that
 UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
 
+MOST_FAILED_DRAINS = 2  # of one member
 MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
 SIDE_EFFECTS = (
     "To keep routes reachable, members may be drained and put back on duty, and slices may get"
@@ -87,7 +88,8 @@ class RouteGuard(routes.RouteGuard):
         super().__init__(session)
         self._moves = moves or Moves(session)
         self._intents = intents or intents_of(session)
-        self._undrainable = {self._moves.node}
+        self._failed_drains: Counter[str] = Counter()
+        self._has_moved = False
         self._seconds_left = MOVES_WITHIN
         self._added_at: dict[str, float] = {}
         self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
@@ -286,7 +288,8 @@ class RouteGuard(routes.RouteGuard):
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
-        drainable = set(look.healthy) - self._undrainable if may_drain else set()
+        untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
+        drainable = untried - {self._moves.node} if may_drain else set()
         reading = self._reading()
         return RoutePlanner(
             reading.routing, reading.layout, look.layout.on_duty & drainable, leaving
@@ -303,7 +306,7 @@ class RouteGuard(routes.RouteGuard):
             if planner.routing.problems():
                 self.repair(leaving)
                 planner = self._planner(leaving)
-            move = choose(planner)
+            move = self._clearing(planner) or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
             situation = (move, str(sorted(planner.layout.targets.items())))
@@ -311,8 +314,15 @@ class RouteGuard(routes.RouteGuard):
             if tries[situation] > MOST_TRIES:
                 return planner
             self._make(move)
+            self._has_moved = True
             self._wait_until_announced(planner.routing)
             self._seconds_left -= time.monotonic() - began
+
+    def _clearing(self, planner: RoutePlanner) -> Move | None:
+        """Drain a member on which a move has left a stale entry, in place of an instance."""
+        stale = self.session.entries.not_running(0) if self._has_moved else ()
+        routed = planner.routing.routes.keys() - set(planner.leaving)
+        return planner.draining(sorted(member for artifact, member in stale if artifact in routed))
 
     def _make(self, move: Move) -> None:
         if move.kind == "drain":
@@ -371,20 +381,29 @@ class RouteGuard(routes.RouteGuard):
         return age < (STARTS_WITHIN if self._is_short(artifact) else KNOWN_WITHIN)
 
     def _drain(self, member: str) -> None:
-        """Move the member's instances, and put it back on duty. After a failure, leave it alone."""
-        self.session.say(f"move the instances of {member}, whose routes the others have forgotten")
+        """Move the member's instances, and put it back on duty."""
+
+        def is_over() -> bool:
+            """The leader moves stale entries, too, which removes them."""
+            view = self._moves.leaders_view()
+            return view.lifecycle.get(member) != DRAINING
+
+        self.session.say(f"move the instances of {member}, so that all members learn their routes")
         is_noted = bool(self._intents.get(member))  # by an earlier step, with counts to restore
         if not is_noted:
             self._intents.store(self._intents.make(member, {}, hold=False))
         is_empty = False
         with suppress(AetherError, EndpointTrouble):
             is_empty = self.empty(member)
+            wait_for(is_over, 2 * PER_SLICE if is_empty else 0)
         if not is_empty:
-            self._undrainable.add(member)
+            self._failed_drains[member] += 1
         self.session.observe()
         self._moves.activate(member)
         if not is_noted:
             self._intents.drop(member)
+        if not is_empty:  # the leader now unloads what the drain has started too many
+            self._moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN)
 
     def _wait_until_announced(self, before: Routing) -> None:
         """Wait until the tables have the instances that have started since ``before``."""

@@ -106,7 +106,11 @@ class RoutePlanner:
         """
         members = self._forgotten_hosts(artifacts)
         in_the_way = set().union(*map(self.exposed_by_drain, members))
-        for member in [*members, *self._forgotten_hosts(in_the_way)]:
+        return self.draining([*members, *self._forgotten_hosts(in_the_way)])
+
+    def draining(self, members: Sequence[str]) -> Move | None:
+        """Drain the first of these members for which that is possible and safe."""
+        for member in members:
             has_room = all(map(self.free_for, self.layout.on(member)))
             if member in self.drainable and has_room and not self.exposed_by_drain(member):
                 return Move("drain", member)
