@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import Counter
 from typing import Callable, List, Mapping, Sequence
 
 SHORTEST_START = 2.0  # seconds; a node that answers for less time is about to stop
@@ -51,8 +52,11 @@ def faults(
     if active < wanted:
         states = ", ".join(sorted("%s on %s" % (i["state"], i["nodeId"]) for i in others))
         found.append("%d of %d instances (%s)" % (active, wanted, states or "no other"))
-    shown = any(i["nodeId"] == own_id and i["state"] == "ACTIVE" for i in instances)
-    if shown and not get("/api/node/slices").get("slices"):
+    # An old entry beside the wanted number of instances does no harm.
+    runs = Counter(artifact for artifacts in running.values() for artifact in artifacts)
+    short = {s["artifact"] for s in slices if runs[s["artifact"]] < s["targetInstances"]}
+    shown = {i["slice"] for i in instances if i["nodeId"] == own_id and i["state"] == "ACTIVE"}
+    if (shown & short).difference(get("/api/node/slices").get("slices", [])):
         found.append("slice shown but not running")
     return found
 

@@ -34,6 +34,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving import blueprint_files
 from fakes import parameters, run
 from routed import artifact, blueprint
 
@@ -121,6 +122,24 @@ def test_a_lower_count_costs_no_route(how, tmp_path):
             run(operation, cluster, **options)
         assert counts(cluster, "cart", "news", "tax") == [1, 2, 2]
         assert not run(operation, cluster, **options)["changed"]
+
+
+def test_a_count_below_its_blueprint_is_restored_as_it_was_saved(tmp_path):
+    path = str(tmp_path / "state")
+    with routed_cluster(3, {"news": 3}) as cluster:
+        change(cluster, content=blueprint("blog", posts=3) + '[config]\ntitle = "Blog"\n')
+        note = blueprint_files.as_note(blueprint("shop", news=3))  # as deploy leaves it
+        key = blueprint_files.note_of(artifact("shop"))
+        cluster.post("n1", "/api/config", {"key": key, "value": note})
+        cluster.scale("news", 2)
+        cluster.scale("posts", 2)
+        run(state, cluster, state="saved", path=path)
+        for application, name in (("shop", "news"), ("blog", "posts")):
+            cluster.request("DELETE", "n1", f"/api/blueprint/{artifact(application)}")
+            cluster.wait_for_count(name, 0)
+        run(state, cluster, path=path, stable_for=0.0)
+        assert not cluster.unreachable("news", "posts")
+        assert not run(state, cluster, path=path, stable_for=0.0)["changed"]
 
 
 def test_removing_an_application_that_runs_everywhere_costs_no_route():
