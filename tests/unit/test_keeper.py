@@ -229,6 +229,23 @@ def test_nothing_is_put_back_while_a_play_changes_the_cluster(hosts):
     assert hosts.cluster.get("n1", "/api/blueprints") != {}
 
 
+def test_the_keeper_looks_at_the_members_as_soon_as_a_play_has_ended(hosts, monkeypatch):
+    hosts.settle()
+    keeper, looks = hosts.keepers["n1"], []
+    monkeypatch.setattr(keeper, "tend", lambda *seen: looks.append(seen) or True)
+    monkeypatch.setattr(hosts.program, "LOOK_EVERY", 1000)
+    monkeypatch.setattr(hosts.program, "LOOK_SOON", 1000)
+    lock = hosts.folder / "lock"
+    lock.write_text(json.dumps({"until": time.time() + 60}), encoding="utf-8")
+    keeper.round()
+    looks.clear()
+    keeper.round()
+    assert not looks
+    lock.unlink()
+    keeper.round()
+    assert len(looks) == 1
+
+
 @pytest.mark.parametrize(("version", "is_undone"), [("0.9.0", True), ("1.1.0", False)])
 def test_an_older_version_that_the_autoscaler_starts_is_replaced(
     hosts, monkeypatch, version, is_undone

@@ -25,6 +25,7 @@ from aether.api.client import HTTPX_ERROR, EndpointTrouble
 from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 from aether.cluster.look import Look
+from aether.host.booting import is_locked
 from aether.operations.session import Session
 from aether.operations.state.gathered import check
 from aether.saving.keepers import CONNECT_TIMEOUT
@@ -53,6 +54,7 @@ class Keeper:
         self.other_site = OtherSite(self.host)
         self._glanced: str | None = None  # what the own node showed when all was well
         self._looked = self._read = float("-inf")
+        self._is_locked = False
 
     def run(self, config_path: str, files: list[float]) -> None:
         """Run until the keeper's own files change, or the node must restart.
@@ -89,7 +91,10 @@ class Keeper:
             glance = ""  # the other members may still have a majority
         has_changed, saved = glance != self._glanced, self.saved_state
         look_after = LOOK_EVERY if saved.is_shared and saved.is_final else LOOK_SOON
-        if not has_changed and now - self._looked < look_after:
+        was_locked = self._is_locked
+        self._is_locked = is_locked(self.host.config.lock)
+        has_play_ended = was_locked and not self._is_locked  # repairs have waited for that
+        if not (has_changed or has_play_ended) and now - self._looked < look_after:
             return True
         self._glanced = None
         look = session.look()
