@@ -39,7 +39,7 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
             cluster.play_first("keeper", cluster.members)
         cluster.deployed = cluster.deployed or chosen(cluster)
         if not cluster.deployed.slices.items() <= counts(cluster).items():
-            cluster.play_first("deploy", cluster.members, *deploy_options(cluster.deployed))
+            deploy_afresh(cluster, cluster.deployed)
         yield
     except (AssertionError, OSError) as failure:
         if cluster.deployed and works_again(cluster):
@@ -47,6 +47,14 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
         raise ScenarioFailed(str(failure)) from failure
     finally:
         cluster.lab.variables = previous
+
+
+def deploy_afresh(cluster: Cluster, application: Application) -> None:
+    """Remove it first if it runs: extra instances of an earlier scenario may need restarts."""
+    if counts(cluster):
+        blueprint = extra_vars(aether_blueprint=application.blueprint["id"])
+        cluster.play_first("undeploy", cluster.members, *blueprint)
+    cluster.play_first("deploy", cluster.members, *deploy_options(application))
 
 
 def works_again(cluster: Cluster) -> bool:

@@ -10,10 +10,10 @@ The application has fewer instances than members. The second application is the 
 from __future__ import annotations
 
 import contextlib
+import json
 import time
 from collections import Counter
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 from built import Application
 from cluster import Cluster, ScenarioFailed
@@ -36,6 +36,7 @@ FEWEST = 2  # instances
 SECOND = "org.example:second:1.0.0"
 LONGEST_GAP = 5  # seconds with failed requests, while another application is unloaded
 REPAIRED_WITHIN = 30  # seconds
+LOCK = "/run/aether.lock"
 BALANCER_RISES = 3  # seconds until HAProxy uses a member that is ready again
 
 
@@ -76,19 +77,33 @@ def routes_new_version(cluster: Cluster) -> None:
 
 def routes_lost(cluster: Cluster) -> None:
     """a direct API call erases routes; status names them, and the keepers repair them"""
-    what = "no play: an API call erases routes; until the keepers have repaired them"
+    what = "no play: an API call erases routes; `status`, then the keepers' repair"
     with serving(cluster, MEMBERS), second_application(cluster), measured(cluster, what) as run:
-        with ThreadPoolExecutor() as background, run.disturbed():
-            cluster.lab.request("DELETE", cluster.members["n1"], f"/api/blueprint/{SECOND}")
-            cluster.lab.wait(lambda: any(unanswered(cluster)), "a route to be lost", 20)
-            status = background.submit(attention, cluster)
+        with run.disturbed():
+            with keepers_waiting(cluster):
+                cluster.lab.request("DELETE", cluster.members["n1"], f"/api/blueprint/{SECOND}")
+                cluster.lab.wait(lambda: any(unanswered(cluster)), "a route to be lost", 20)
+                status = attention(cluster)
             seconds = seconds_until_repaired(cluster)
             time.sleep(BALANCER_RISES)
-        print(f"    repaired after {seconds:.0f} s; status: {status.result()}", flush=True)
-        if "404" not in status.result():
+        print(f"    repaired after {seconds:.0f} s; status: {status}", flush=True)
+        if "404" not in status:
             run.faults.append("status did not name the lost routes")
         if seconds > REPAIRED_WITHIN:
             run.faults.append(f"repaired after {seconds:.0f} s")
+
+
+@contextlib.contextmanager
+def keepers_waiting(cluster: Cluster) -> Iterator[None]:
+    """Hold the cluster's lock. Else the keepers repair the routes before status has started."""
+    lock = json.dumps({"until": time.time() + 120})
+    for host in cluster.members.values():
+        cluster.lab.pool.exec(host, "sh", "-c", f"cat > {LOCK}", input=lock)
+    try:
+        yield
+    finally:
+        for host in cluster.members.values():
+            cluster.lab.pool.exec(host, "rm", LOCK)
 
 
 def seconds_until_repaired(cluster: Cluster) -> float:
