@@ -150,10 +150,25 @@ def test_removing_an_application_that_runs_everywhere_costs_no_route():
         assert counts(cluster, "cart", "news", "posts") == [3, 2, 0]
 
 
-def test_a_new_version_on_every_member_announces_its_gap_and_repairs_it():
+@pytest.mark.parametrize("minimum", [1, 3])
+def test_a_new_version_on_every_member_costs_other_slices_no_route(minimum):
+    with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
+        text = blueprint("blog", posts=5).replace("minAvailable = 1", f"minAvailable = {minimum}")
+        change(cluster, content=text)
+        text = text.replace("posts:1.0.0", "posts:2.0.0")
+        dry_run = change(cluster, content=text, allow_swap=True, check_mode=True)
+        assert "posts would be scaled down first" in dry_run["msg"]
+        with no_outage(cluster, "cart", "news"):
+            change(cluster, content=text, allow_swap=True)
+        assert counts(cluster, "cart", "news") == [3, 2]
+        assert len(cluster.hosts("posts", "2.0.0")) == 5
+
+
+def test_a_version_that_needs_every_member_announces_its_gap_and_repairs_it():
     said = []
     with routed_cluster(5, {"cart": 2}) as cluster:
-        cluster.deploy("blog", posts=5)
+        text = blueprint("blog", posts=5).replace("minAvailable = 1", "minAvailable = 5")
+        change(cluster, content=text)
         text = blueprint("blog", "2.0.0", posts=5)
         change(cluster, content=text, allow_swap=True, progress=said.append)
         assert not cluster.unreachable("cart", "posts")
@@ -167,7 +182,8 @@ def test_a_new_version_of_one_slice_keeps_the_others_of_its_blueprint():
         text = blueprint("shop", cart=3, news=2).replace("cart:1.0.0", "cart:2.0.0")
         with no_outage(cluster, "news"):
             result = change(cluster, content=text, allow_swap=True)
-        assert "news has 3 instances instead of 2" in result["msg"]
+        assert counts(cluster, "news") == [2]
+        assert result["msg"].split()[-4:] == ["cart", "1.0.0", "2.0.0", "3"]
 
 
 def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():

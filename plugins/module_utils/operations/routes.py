@@ -69,12 +69,16 @@ class RouteGuard:
     def lower(self, counts: Mapping[str, int]) -> None:
         """Unload instances one at a time. Raises AetherError (``routes_at_risk``)."""
 
-    def before_removal(
-        self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
-    ) -> bool:
+    def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
+        """Scale slices down until their removal costs no other one its routes.
+
+        They keep their minimums, unless they go ``for_good``, without a new version.
+        """
+
+    def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
         """Protect the other slices from the removal of these, or announce a gap and return True.
 
-        ``for_good``: no new version follows. ``fixed``: slices whose counts must not change.
+        ``fixed``: slices whose counts must not change.
         """
         return False
 

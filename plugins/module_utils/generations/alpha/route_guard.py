@@ -32,7 +32,7 @@ from ...operations.session import Session
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
-from .missing_instances import apply_again
+from .missing_instances import apply_again, start_missing
 from .moves import PER_SLICE, Moves
 from .route_plan import Move, RoutePlanner
 
@@ -141,7 +141,10 @@ class RouteGuard(routes.RouteGuard):
                 " restart of a member."
             )
         if exposed:
-            sentences.append(f"Requests to {_names(exposed)} may fail for a few seconds.")
+            sentences.append(
+                f"{_names(leaving)} would be scaled down first. If that is not enough, requests to"
+                f" {_names(exposed)} may fail for a few seconds."
+            )
         if sentences:
             sentences.append(SIDE_EFFECTS)
         if lowered and not planner.toward({a: counts[a] for a in lowered}, may_add=True):
@@ -168,20 +171,17 @@ class RouteGuard(routes.RouteGuard):
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
 
-    def before_removal(
-        self, artifacts: Collection[str], for_good: bool = False, fixed: Collection[str] = ()
-    ) -> bool:
-        def shrink(planner: RoutePlanner) -> Move | None:
-            """With fewer instances, the members forget fewer hosts at once."""
-            routed = planner.routing.routes.keys() & set(artifacts)
-            lowest = {artifact: planner.layout.minimums.get(artifact) or 1 for artifact in routed}
-            return planner.toward(lowest) if planner.exposed_by_removal() else None
-
+    def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
-            return False
+            return
+        self.session.say(f"scale {_names(artifacts)} down first, so that others keep their routes")
         if for_good:
             self._moves.allow(dict.fromkeys(artifacts, 1))
-            self._follow(shrink, artifacts)
+        self._follow(RoutePlanner.shrinking, artifacts)
+
+    def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
+        if not (artifacts and self._planner(artifacts).exposed_by_removal()):
+            return False
         planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
         self._announce_gap(planner.exposed_by_removal())
         return bool(planner.exposed_by_removal())
@@ -258,6 +258,7 @@ class RouteGuard(routes.RouteGuard):
             self._note(extras)
             self._align_blueprints()
         if planner.routing.problems():
+            start_missing(self.session, self.session.last)  # no count is left to raise
             super().finish()
         return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
 

@@ -86,6 +86,20 @@ class RoutePlanner:
                 return Move("add", artifact)
         return None
 
+    def shrinking(self) -> Move | None:
+        """Lower the leaving slices toward their minimums: the tables then forget fewer hosts.
+
+        At the minimums, announce the instances that would outlast the removal.
+        """
+        exposed = self.exposed_by_removal()
+        if not exposed:
+            return None
+        routed = self.routing.routes.keys() & set(self.leaving)
+        lowest = {artifact: self.layout.minimums.get(artifact) or 1 for artifact in routed}
+        erased = self._hosts_of_leaving()
+        outlasting = [member for member in self._forgotten_hosts(exposed) if member not in erased]
+        return self.toward(lowest) or self.draining(outlasting)
+
     def before_removal(self, fixed: Collection[str] = ()) -> Move | None:
         """Add an instance where it can outlast the removal. ``fixed``: counts that must stay.
 

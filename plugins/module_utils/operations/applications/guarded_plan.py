@@ -36,6 +36,7 @@ class GuardedPlan:
         self.requested = {artifact: entry.instances for artifact, entry in plan.slices.items()}
         self.interim: dict[str, int] = {}  # the counts that the plan expects for now
         self._lowered: dict[str, int] = {}
+        self._before = dict(plan.before)  # the guard may scale leaving slices down
 
     def note_counts(self) -> None:
         """Tell the guard what is requested. A rollback makes no extra instance a wanted one."""
@@ -49,13 +50,13 @@ class GuardedPlan:
         extras = self.guard.extras()
         self._lowered = {a: count for a, count in self.requested.items() if a in extras and count}
         leaving = list(plan.before) if plan.step == "replace" else plan.gone
-        is_for_good = plan.step == "delete" and not self.request.is_follow_up
-        has_gap = self.guard.before_removal(leaving, for_good=is_for_good)
-        if has_gap and not self.request.is_follow_up:
-            self._keep_room()
-        if is_for_good:  # the guard may have lowered the counts
+        if not self.request.is_follow_up:  # a rollback must be quick
+            self.guard.shrink(leaving, for_good=plan.step == "delete")
             targets = self.guard.session.last.layout.targets
-            plan.before = {artifact: targets.get(artifact, 0) for artifact in plan.before}
+            plan.before.update({a: targets.get(a, 0) for a in leaving if a in plan.before})
+        has_gap = self.guard.before_removal(leaving)
+        if leaving and (has_gap or self.guard.extras()) and not self.request.is_follow_up:
+            self._keep_room()
         self._expect_extras()
 
     def start_repair(self) -> None:
@@ -90,7 +91,7 @@ class GuardedPlan:
         return True
 
     def _keep_room(self) -> None:
-        """Start new slices on all members but one: only drains remove what the repair adds."""
+        """Start new slices on all members but one: only drains remove extra instances."""
         session = self.guard.session
         room = len(session.last.layout.on_duty)
         for artifact, entry in list(self.plan.slices.items()):
@@ -107,7 +108,8 @@ class GuardedPlan:
             write_through(session, request, f"{count} wanted", lambda: False)
 
     def expect_requested(self) -> None:
-        """Make the plan show the final counts, for the result."""
+        """Make the plan show the first and the final counts, for the result."""
+        self.plan.before.update({a: n for a, n in self._before.items() if a in self.plan.before})
         for artifact in self.interim:
             self._expect(artifact, self.requested[artifact])
         self._expect_extras()
