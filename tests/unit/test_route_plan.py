@@ -5,11 +5,15 @@
 """The planner of moves, against a model in which the leader chooses at random."""
 
 import random
+from dataclasses import replace
+from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.routes import (
     Routing,
+    hosts_of,
     route_name,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import route_plan
@@ -126,6 +130,26 @@ def test_an_instance_is_added_only_where_it_outlasts_a_removal(stays, leaves, is
     planner = Model("abcde", stock=stays, old=leaves).planner(leaving=["old"])
     assert bool(planner.exposed_by_removal()) is is_exposed
     assert bool(planner.before_removal()) is adds
+
+
+def test_a_member_is_drained_where_only_the_leader_counts_an_instance():
+    planner = Model("abcde", stock="ab", pay="cd").planner()
+    layout = planner.layout._replace(
+        hosts={
+            name: {member: Instance(name, member, "ACTIVE") for member in members}
+            for name, members in {"stock": "abc", "pay": "cd"}.items()
+        },
+        targets={"stock": 3, "pay": 2},
+    )
+    planner = replace(planner, layout=layout)
+    assert planner.lacking() == ["stock"]
+    assert planner.clearing() == route_plan.Move("drain", "c")
+
+
+def test_an_idle_member_is_no_host_by_a_stale_entry_on_another_one():
+    stale = Instance("stock", "b", "ACTIVE")
+    views = [View("", "a", instances=(stale,)), View("", "b")]
+    assert hosts_of(SimpleNamespace(reliable=views, answering=views), "stock") == set()
 
 
 def test_a_slice_that_lacks_an_instance_can_still_get_one():

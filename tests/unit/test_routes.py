@@ -202,6 +202,15 @@ def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():
         assert counts(cluster, "cart") == [2]
 
 
+def test_scaling_that_only_removes_extra_instances_says_what_it_did():
+    with routed_cluster(5, {"cart": 2, "news": 3}) as cluster:
+        note = extra_instances.as_note({artifact("news"): extra_instances.Extra(2, 3)})
+        cluster.post("n1", "/api/config", {"key": extra_instances.NOTE, "value": note})
+        result = change(cluster, artifact=artifact("cart"), instances=2)
+        assert result["msg"] == f"{artifact('cart')} is scaled to 2."
+        assert counts(cluster, "cart", "news") == [2, 2]
+
+
 def test_the_override_unloads_and_then_repairs():
     with routed_cluster(5, {"cart": 5}) as cluster:
         cluster.lose_routes()

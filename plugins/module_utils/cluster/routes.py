@@ -16,6 +16,7 @@ from dataclasses import dataclass, field, replace
 
 from ..basics.errors import Data
 from .look import Look
+from .model import View
 from .placement import FAILED, LEAVING, LOADED
 from .report import short
 
@@ -148,5 +149,11 @@ def hosts_of(look: Look, artifact: str) -> frozenset[str]:
     """Find the members that run a slice. Entries may be stale, so a node's own word counts more."""
     entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
     shown = frozenset(entry.node for entry in entries if entry.state not in NOT_SERVING)
-    denying = {v.id for v in look.answering if v.loaded is not None and artifact not in v.loaded}
-    return shown - denying
+    return shown - {view.id for view in look.answering if _denies(view, artifact)}
+
+
+def _denies(view: View, artifact: str) -> bool:
+    """A member that shows no instance of its own is not asked what it has loaded."""
+    if view.loaded is None:
+        return all(entry.node != view.id for entry in view.instances)
+    return artifact not in view.loaded

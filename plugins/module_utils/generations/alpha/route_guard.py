@@ -40,7 +40,9 @@ from .route_plan import Move, RoutePlanner
 MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
 STARTS_WITHIN = 30.0  # for a new instance
 KNOWN_WITHIN = 5.0  # for its routes after that
+RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
 UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
+NEVER = float("-inf")
 
 MOST_FAILED_DRAINS = 2  # of one member
 MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
@@ -89,7 +91,7 @@ class RouteGuard(routes.RouteGuard):
         self._moves = moves or Moves(session)
         self._intents = intents or intents_of(session)
         self._failed_drains: Counter[str] = Counter()
-        self._has_moved = False
+        self._moved_at = NEVER
         self._seconds_left = MOVES_WITHIN
         self._added_at: dict[str, float] = {}
         self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
@@ -240,19 +242,14 @@ class RouteGuard(routes.RouteGuard):
             self._moves.until(lacks, STARTS_WITHIN)
 
     def finish(self) -> list[str]:
-        """Also remove the extra instances, and leave no slice known on one host only."""
-
-        def next_move(planner: RoutePlanner) -> Move | None:
-            unloading = planner.toward(wanted_counts(self.extras()))
-            if unloading or not self.session.actions:  # a second run changes nothing
-                return unloading
-            return planner.announcing(planner.routing.at_risk())
-
+        """Also remove the extra instances, and announce slices that are known on one host only."""
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
         if self.session.actions:
             self._unload_uncounted()
-        planner = self._follow(next_move)
+        planner = self._remove_extras()
+        if self.session.actions:  # a second run changes nothing
+            planner = self._lower_risk(planner)
         extras = self.extras()
         if NOTE in self._overrides():
             self._note(extras)
@@ -260,7 +257,27 @@ class RouteGuard(routes.RouteGuard):
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
             super().finish()
-        return [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+        remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+        lacking = planner.lacking() if self._moved_at > NEVER else ()
+        if lacking:
+            remarks.append(f"Warning: an instance of {_names(lacking)} is missing. Run status.")
+        return remarks
+
+    def _remove_extras(self) -> RoutePlanner:
+        return self._follow(lambda planner: planner.toward(wanted_counts(self.extras())))
+
+    def _lower_risk(self, planner: RoutePlanner) -> RoutePlanner:
+        """Drain forgotten hosts as long as that helps: each drain may also leave stale entries."""
+        while self._seconds_left > 0 and not planner.routing.unread:
+            at_risk = planner.routing.at_risk()
+            move = planner.announcing(at_risk)
+            if move is None:
+                break
+            self._make(move, planner.routing)
+            planner = self._remove_extras()
+            if len(planner.routing.at_risk()) >= len(at_risk):
+                break
+        return planner
 
     def _align_blueprints(self) -> None:
         """Write lowered counts into their blueprints.
@@ -302,30 +319,23 @@ class RouteGuard(routes.RouteGuard):
         """Make moves until none is left. Returns the situation then."""
         tries: Counter[tuple[Move | None, str]] = Counter()
         while True:
-            began = time.monotonic()
             planner = self._planner(leaving)
             if planner.routing.problems():
                 self.repair(leaving)
                 planner = self._planner(leaving)
-            move = self._clearing(planner) or choose(planner)
+            clearing = planner.clearing() if self._moved_at > NEVER else None
+            move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
             situation = (move, str(sorted(planner.layout.targets.items())))
             tries[situation] += 1
             if tries[situation] > MOST_TRIES:
                 return planner
-            self._make(move)
-            self._has_moved = True
-            self._wait_until_announced(planner.routing)
-            self._seconds_left -= time.monotonic() - began
+            self._make(move, planner.routing)
 
-    def _clearing(self, planner: RoutePlanner) -> Move | None:
-        """Drain a member on which a move has left a stale entry, in place of an instance."""
-        stale = self.session.entries.not_running(0) if self._has_moved else ()
-        routed = planner.routing.routes.keys() - set(planner.leaving)
-        return planner.draining(sorted(member for artifact, member in stale if artifact in routed))
-
-    def _make(self, move: Move) -> None:
+    def _make(self, move: Move, before: Routing) -> None:
+        """Make a move, and wait until the tables show it."""
+        began = time.monotonic()
         if move.kind == "drain":
             self._drain(move.subject)
         elif move.kind == "unload":
@@ -337,6 +347,9 @@ class RouteGuard(routes.RouteGuard):
             self._moves.until(
                 lambda: waiting if self._is_short(move.subject) else [], STARTS_WITHIN
             )
+        self._moved_at = time.monotonic()
+        self._wait_until_announced(before)
+        self._seconds_left -= time.monotonic() - began
 
     def _unload_uncounted(self) -> None:
         """Make the leader unload instances above a count now, not within 30 s after the play."""
@@ -349,6 +362,8 @@ class RouteGuard(routes.RouteGuard):
     def _unload(self, artifact: str) -> None:
         count = self.session.last.layout.targets[artifact] - 1
         self._moves.allow({artifact: count})
+        # A count that is set during the recount is carried out twice.
+        time.sleep(max(0.0, self._moved_at + RECOUNTS_AFTER - time.monotonic()))
         try:
             self._moves.scale(artifact, count)
         except AetherError as error:
@@ -378,7 +393,7 @@ class RouteGuard(routes.RouteGuard):
 
     def _is_starting(self, artifact: str) -> bool:
         """Whether an instance that was just added may still announce the routes."""
-        age = time.monotonic() - self._added_at.get(artifact, float("-inf"))
+        age = time.monotonic() - self._added_at.get(artifact, NEVER)
         return age < (STARTS_WITHIN if self._is_short(artifact) else KNOWN_WITHIN)
 
     def _drain(self, member: str) -> None:

@@ -122,6 +122,19 @@ class RoutePlanner:
         in_the_way = set().union(*map(self.exposed_by_drain, members))
         return self.draining([*members, *self._forgotten_hosts(in_the_way)])
 
+    def clearing(self) -> Move | None:
+        """Drain a member where the leader counts an instance that does not run.
+
+        Else a slice lacks that instance for good, or the leader unloads another one later.
+        """
+        stale = {
+            member
+            for artifact in self.routing.routes.keys() - set(self.leaving)
+            for member in self.layout.active(artifact)
+            if member not in self.routing.hosts[artifact]
+        }
+        return self.draining(sorted(stale))
+
     def draining(self, members: Sequence[str]) -> Move | None:
         """Drain the first of these members for which that is possible and safe."""
         for member in members:
@@ -147,6 +160,12 @@ class RoutePlanner:
         targets = self.layout.targets
         artifacts = [a for a, count in counts.items() if targets.get(a, 0) > count]
         return sorted(artifacts, key=lambda artifact: (-targets[artifact], artifact))
+
+    def lacking(self) -> list[str]:
+        """List the slices with routes that run less often than wanted, although there is room."""
+        room = len(self.layout.on_duty)
+        hosts = self.routing.hosts
+        return [a for a in hosts if len(hosts[a]) < min(self.layout.targets[a], room)]
 
     def free_for(self, artifact: str) -> frozenset[str]:
         return self.layout.on_duty.difference(self.layout.hosts[artifact])

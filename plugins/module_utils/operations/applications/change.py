@@ -168,6 +168,8 @@ class Change:
             verb = "would be" if self.session.check_mode else "is"
             name = self.request.artifact or self.request.delete_id or self.id
             text = outcome(" ".join([name, verb, DONE[plan.step]]), plan, name.partition(":")[0])
+        elif self.request.artifact and self.session.actions:  # it has removed extra instances
+            text = f"{self.request.artifact} is scaled to {self.request.instances}."
         return self.result(text, predicted=self.session.check_mode)
 
     def carry_out(self) -> None:
