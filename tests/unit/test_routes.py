@@ -8,6 +8,7 @@ import contextlib
 import threading
 from functools import partial
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 import routed
@@ -20,6 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
     lost_routes,
+    upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -257,6 +259,25 @@ def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path
     saved = state.saved.read(str(tmp_path / "state")).state
     assert (saved.counts, saved.overrides) == ({artifact("cart"): 2}, {})
     assert saved.blueprints[0].slices[0].instances == 2
+
+
+@pytest.mark.parametrize("keeper", ["n1", "n3"])
+def test_no_keeper_makes_another_repair_while_routes_are_lost(keeper):
+    with routed_cluster(3, {"cart": 2}) as cluster:
+        cluster.lose_routes()
+        options = parameters(info, endpoints=cluster.endpoint_list())
+        connect = partial(any_api.Session, options, watches=True)
+        host = SimpleNamespace(me=keeper, connect=connect, may_change=bool, restarts=False)
+        host.other_keepers = {name: SimpleNamespace(trouble=False) for name in cluster.ids}.copy
+        duties = upkeep.Upkeep(host)
+        others = duties.node = duties.lost_parts = Mock(host=host)
+        with connect() as reading:
+            duties.after_saving(reading, reading.look())
+            assert others.method_calls == []
+            assert bool(cluster.unreachable("cart")) is (keeper != "n1")
+            run(repair_routes, cluster)
+            duties.after_saving(reading, reading.look())
+        others.try_again.assert_called_once()
 
 
 @pytest.mark.parametrize(

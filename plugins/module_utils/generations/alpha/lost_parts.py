@@ -66,8 +66,9 @@ class LostParts:
         if removed:
             self.host.restore(copy.path)
         with self.host.connect() as writing:
-            writing.last = look
-            for sentence in start_missing(writing, look) + apply_again(writing, numbers, replaced):
+            now = writing.look()  # older counts would unload what another keeper has just added
+            numbers = wanted_numbers(now)
+            for sentence in start_missing(writing, now) + apply_again(writing, numbers, replaced):
                 log(sentence)
 
     def _is_due(self, lacks: set[str]) -> bool:

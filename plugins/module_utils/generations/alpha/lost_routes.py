@@ -15,6 +15,7 @@ from collections.abc import Collection
 from ...cluster.failures import AUTOSCALED
 from ...cluster.look import Look
 from ...cluster.placement import wanted_numbers
+from ...cluster.routes import Routing
 from ...operations.routes import confirmed_routing
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
@@ -31,13 +32,21 @@ class RouteRepairs:
         self.host = host
         self._repairs: list[tuple[float, str]] = []  # when, and of which slice
 
-    def repair(self, session: Session, look: Look) -> None:
+    def repair(self, session: Session, look: Look) -> bool:
+        """Repair lost routes, or leave that to another keeper. True if a repair is going on.
+
+        A slice that is wanted on every member cannot get another instance. Other repairs help it.
+        """
         if not self.host.may_change(look):
-            return
+            return False
         routing = confirmed_routing(session)
-        lost = routing.lost_slices()
-        if not lost or not self._is_responsible(look):
-            return
+        layout = session.last.layout
+        lost = {a for a in routing.lost_slices() if layout.targets[a] < len(layout.on_duty)}
+        if lost and self._is_responsible(look):
+            self._add_instances(routing, lost)
+        return bool(lost)
+
+    def _add_instances(self, routing: Routing, lost: set[str]) -> None:
         contested = self._contested()
         if lost <= contested:
             self.host.say("Routes are lost again and again. The keeper waits before it repairs.")

@@ -36,7 +36,8 @@ class Upkeep:
         return not self.node.restart_if_out_of_sync(look)
 
     def after_saving(self, session: Session, look: Look) -> None:
-        self.routes.repair(session, look)
+        if self.routes.repair(session, look):
+            return  # a restart, or a blueprint that is applied again, would undo that
         self.lost_parts.upload_artifacts(look)
         self.node.restart_if_slices_are_lost(session, look)
         if self.node.host.restarts:
