@@ -152,6 +152,24 @@ def test_an_idle_member_is_no_host_by_a_stale_entry_on_another_one():
     assert hosts_of(SimpleNamespace(reliable=views, answering=views), "stock") == set()
 
 
+@pytest.mark.parametrize(
+    ("members", "known", "slices", "is_safe"),
+    [
+        ("abc", "abc", 2, True),
+        ("abc", "abc", 3, False),
+        ("abc", "ab", 2, False),
+        ("abcde", "abcde", 4, True),
+        ("abcde", "abcde", 5, False),
+        ("abc", "a", 1, True),
+    ],
+)
+def test_room_for_a_drain_is_only_begun_if_it_can_be_finished(members, known, slices, is_safe):
+    names = [f"slice{number}" for number in range(slices)]
+    model = Model(members, **dict.fromkeys(names, members))
+    model.known = {name: set(known) for name in names}
+    assert model.planner().can_lower_together(names) is is_safe
+
+
 def test_a_slice_that_lacks_an_instance_can_still_get_one():
     planner = Model("abcde", stock="ab").planner()
     planner.layout.targets["stock"] = 3

@@ -82,11 +82,15 @@ class Eviction:
             self._allow(counts)
             for artifact, count in counts.items():
                 self.moves.scale(artifact, count)
+            if counts:  # a leader that returns may go by the blueprints, and fill its member again
+                align_blueprints(self.session, {})
 
     def _evict(self) -> None:
         for _attempt in range(ATTEMPTS):
             self.session.observe()
             counts = without_room(self.moves.leaders_view(), self.node)
+            if not self.guard.can_lower_together(counts):
+                raise AetherError("not_drained", LOSES_ROUTES)
             self._allow(counts)
             if counts:
                 self.moves.activate(self.node)

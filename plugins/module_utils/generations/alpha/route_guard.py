@@ -160,6 +160,9 @@ class RouteGuard(routes.RouteGuard):
             [f"Only {member} is known to run {_names(exposed)}.", SIDE_EFFECTS] if exposed else []
         )
 
+    def can_lower_together(self, artifacts: Collection[str]) -> bool:
+        return self._planner().can_lower_together(artifacts)
+
     def lower(self, counts: Mapping[str, int]) -> None:
         planner = self._follow(lambda planner: planner.toward(counts, may_add=True))
         for artifact in planner.above(counts):

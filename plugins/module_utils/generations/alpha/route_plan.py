@@ -59,6 +59,18 @@ class RoutePlanner:
     def exposed_by_removal(self) -> set[str]:
         return self._newly_lost(self.routing.forgetting(self._hosts_of_leaving()))
 
+    def can_lower_together(self, artifacts: Collection[str]) -> bool:
+        """Tell whether each of these slices, which run on every member, can give up an instance.
+
+        No member can be drained before the last one has, and each unloading may cost all of them
+        another known host. Giving up halfway would leave the tables nearly empty.
+        """
+        routed = self.routing.routes.keys() & set(artifacts)
+        if len(routed) < 2:
+            return True  # a refusal comes before the first change
+        known = (self.routing.hosts[a] - self.routing.forgotten_hosts(a) for a in routed)
+        return min(map(len, known)) > len(routed)
+
     # --- the next move; None if no move helps
 
     def toward(self, counts: Mapping[str, int], may_add: bool = False) -> Move | None:
