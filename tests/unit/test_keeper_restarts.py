@@ -234,7 +234,7 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
 def test_a_stale_entry_harms_only_a_slice_that_lacks_instances(program, wanted, restarts):
     from aether.cluster.look import Layout
     from aether.cluster.model import Instance
-    from aether.generations.alpha.own_node import harmful
+    from aether.cluster.stale_entries import harmful
 
     entries = {node: Instance(CART, node, "ACTIVE") for node in ("n1", "n2")}
     layout = Layout("n1", frozenset(), {}, {CART: entries}, wanted, {})

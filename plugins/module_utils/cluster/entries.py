@@ -37,7 +37,8 @@ class Entries:
     ``missing``: (artifact, node) of instances that a majority takes for active, and that do not
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
     their nodes have unloaded them. ``lingering``: (artifact, node) of such instances that are
-    stuck in the middle of that. They count as gone.
+    stuck in the middle of that. They count as gone. ``shown_by``: (artifact, node) of old active
+    entries whose instances do not run -> the members that show them.
     """
 
     def __init__(self) -> None:
@@ -48,6 +49,7 @@ class Entries:
         self.unproven: set[str] = set()
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
+        self.shown_by: dict[tuple[str, str], set[str]] = {}
         self._since: dict[Instance, float] = {}
         self._gone_at: dict[Instance, float] = {}
         self._unwanted_since: dict[str, float] = {}
@@ -62,6 +64,7 @@ class Entries:
         self._note(told, now)
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
         self.lingering = set()
+        self.shown_by = {}
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         # Only a member that shows an instance of its own is asked what it has loaded.
         idle = {v.id for v in views if _shows_none_of_its_own(v)}
@@ -89,6 +92,8 @@ class Entries:
                 continue
             if state == ACTIVE and 2 * count > answering:
                 self.missing[place] = age
+            if state == ACTIVE and age >= OLD_AFTER:
+                self.shown_by[place] = {view.id for view in views if entry in view.instances}
             is_gone = state == ACTIVE or entry.artifact in self.unwanted or entry.node in departed
             is_proven = place in self.started if runs else is_gone
             # Only the node of an instance writes ACTIVE.

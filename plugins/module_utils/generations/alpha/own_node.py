@@ -7,13 +7,13 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Collection
 from dataclasses import replace
 from pathlib import Path
 
 from ...cluster.entries import OLD_AFTER
-from ...cluster.look import Layout, Look
+from ...cluster.look import Look
 from ...cluster.model import Trouble, View
+from ...cluster.stale_entries import harmful, shown_by_all
 from ...host.booting import is_locked
 from ...host.notes import RESTART_NODE
 from ...operations.session import Session
@@ -99,10 +99,11 @@ class OwnNode:
 
         This happens to a member that returns to the survivor of a lost majority, and the cluster
         starts no others (docs/product.md 5). When the members notice that the node is gone, they
-        remove these entries. One member after the other does that.
+        remove these entries. One member after the other does that. An entry that only some members
+        show may come back after each restart, and is left to a play.
         """
         me = self.host.me
-        missing = harmful(session.entries.not_running(OLD_AFTER), look.layout)
+        missing = harmful(shown_by_all(session.entries.shown_by, look), look.layout)
         if me != min((node for _artifact, node in missing), default=None):
             return
         lost = ", ".join(artifact for artifact, node in missing if node == me)
@@ -186,19 +187,6 @@ class OwnNode:
         if accepts:
             self._wrote = time.monotonic()
         return accepts
-
-
-def harmful(stale: Collection[tuple[str, str]], layout: Layout) -> list[tuple[str, str]]:
-    """The stale entries, each (artifact, node), that keep a wanted instance from starting.
-
-    That of a previous version does not, nor one beside as many instances as are wanted.
-    """
-
-    def lacks_instances(artifact: str) -> bool:
-        running = [node for node in layout.active(artifact) if (artifact, node) not in stale]
-        return len(running) < layout.targets.get(artifact, 0)
-
-    return sorted((artifact, node) for artifact, node in stale if lacks_instances(artifact))
 
 
 def turns_before(look: Look, me: str) -> int:

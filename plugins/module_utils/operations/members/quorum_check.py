@@ -14,10 +14,10 @@ from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.options import options
 from ...basics.waiting import Lasting, Polled
-from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
+from ...cluster.stale_entries import members_to_restart
 from ..session import Session, common_result
 from ..via_leader import accepts_writes
 
@@ -60,7 +60,7 @@ def run(params: Options, session: Session) -> Data:
         text += " " + make_whole(session, params["settle_timeout"])
         fail_if_removed(look, session.last)
         settled = not unsettled_line(session.last)
-        idle = {node for _artifact, node in session.entries.not_running(OLD_AFTER)}
+        idle = members_to_restart(session.entries.shown_by, session.last)
         if restarts_help:
             restart = oldest_if_writes_hang(session)
             restart = restart or sorted(idle.union(not_activated(session.last)))
