@@ -20,6 +20,7 @@ from ...api.reading import (
 )
 from ...basics.errors import Data
 from ...cluster.model import View
+from ...cluster.routes import RouteTable
 
 LONGEST_NAME = 3000  # characters; a request line may have 4096
 
@@ -87,6 +88,14 @@ class V1(Api):
             latency=None if latency is None else latency / 1000,
             **state,
         )
+
+    def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
+        """Leave out hosts that the member is not connected to: it answers 504 instead of asking."""
+        table = super().route_table(client, endpoint)
+        if not table:
+            return table
+        connected = peers_in(read(client, endpoint, self.STATUS))
+        return {route: hosts & connected for route, hosts in table.items() if hosts & connected}
 
     def glance(self, client: Client, endpoint: Endpoint) -> str:
         """It also changes when the member loses a route."""
