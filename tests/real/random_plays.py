@@ -51,8 +51,9 @@ def play(run: Run, kind: str, chance: random.Random) -> None:
     cluster = run.cluster
     if kind == "scale":
         artifact, count = chance.choice(sorted(counts(cluster).items()))
-        possible = set(range(FEWEST, len(cluster.members) + 1)) - {count}
-        scale(run, artifact, chance.choice(sorted(possible)))
+        fewest = max(FEWEST, minimum(cluster, artifact))
+        possible = set(range(fewest, len(cluster.members) + 1)) - {count}
+        scale(run, artifact, chance.choice(sorted(possible) or [count]))
     elif kind == "deploy":
         deploy_next_version(run)
     elif kind == "restart":
@@ -64,6 +65,12 @@ def play(run: Run, kind: str, chance: random.Random) -> None:
             if count > 3:  # remove_node would ask for this
                 scale(run, artifact, 3)
         run.change("remove_node", cluster.without("n4", "n5"), "-e", "aether_remove=n5,n4")
+
+
+def minimum(cluster: Cluster, artifact: str) -> int:
+    """The autoscaler may have raised it, and scale_slices refuses to go below it."""
+    slices = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
+    return next(entry["minInstances"] for entry in slices if entry["artifact"] == artifact)
 
 
 def compare_status(run: Run, number: int) -> None:
