@@ -4,4 +4,6 @@ minor_changes:
 bugfixes:
   - Scaling down, ``undeploy``, ``deploy``, ``restore_state`` and drains no longer leave other slices without routes. They may move or add
     instances for that. A count that cannot be lowered safely needs ``aether_graceful`` or ``aether_allow_lost_routes``.
+  - deploy - if replacing a version would cost other slices their routes, the previous version is first scaled down, at most to its minimum.
+  - Plays restart a member for a stale entry only if a slice lacks an instance, and no longer restart the same member again and again.
   - The keeper's ``/ready`` fails on a member that lacks any route that the others know.

@@ -21,6 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
     lost_routes,
+    missing_instances,
     upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
@@ -231,6 +232,37 @@ def test_a_drain_of_the_only_known_host_moves_a_forgotten_one_first():
         with no_outage(cluster, "cart", "news", "tax"):
             run(drain, cluster, name=member)
         assert member not in cluster.hosts("tax")
+
+
+def test_undoing_the_autoscaler_costs_no_route():
+    names = ("cart", "news")
+    with routed_cluster(5, {"cart": 1, "news": 1}) as cluster:
+        cluster.autoscale("n1", artifact("cart"), 5)
+        cluster.wait_for_count("cart", 5)
+        before = {artifact(name): [1, 1] for name in names}
+        options = parameters(info, endpoints=cluster.endpoint_list())
+        with any_api.Session(options) as writing, no_outage(cluster, *names):
+            writing.look()
+            assert missing_instances.undo_autoscaling(writing, before, room=3)
+            cluster.wait_for_count("cart", 1)
+
+
+def test_a_route_whose_hosts_are_not_connected_to_a_member_is_lost_there(monkeypatch):
+    """They have never met, so the member has not dropped the host from its table."""
+
+    def peers_in(status):
+        return all_peers(status) - ({host} if status.node("nodeId") == member else set())
+
+    all_peers = api.peers_in
+    with routed_cluster(5, {"cart": 1}) as cluster:
+        (host,) = cluster.hosts("cart")
+        member = "n5" if host != "n5" else "n4"
+        cluster.wait(lambda: cluster.table(member), "the route")
+        monkeypatch.setattr(api, "peers_in", peers_in)
+        with any_api.Session(parameters(info, endpoints=cluster.endpoint_list())) as reading:
+            reading.look()
+            assert "no routes" in serving.why_not_serving(reading, member)
+            assert [loss.member for loss in routes.read_routing(reading).lost()] == [member]
 
 
 def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path):

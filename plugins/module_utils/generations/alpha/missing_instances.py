@@ -12,6 +12,7 @@ blueprint, applied again, ends all that (docs/product.md 6).
 from __future__ import annotations
 
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import replace
 
 from ...basics.causes import once_each
@@ -50,8 +51,13 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     Returns sentences about the slices that have others.
     """
     text = "%s was autoscaled from %d to %d instances."
-    now, wrong = wanted_numbers(session.last), autoscaled(before, session.last, room)
+    wrong = autoscaled(before, session.last, room)
     reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
+    lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
+    if lower_counts:
+        with suppress(AetherError):  # the blueprint then unloads the rest, and a repair follows
+            session.generation.members.route_guard(session).lower(lower_counts)
+    now = wanted_numbers(session.last)
     if not set(before) <= set(now):
         reasons.update(downgraded(session))
     return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)

@@ -359,6 +359,7 @@ class NodeChange:
         if said:
             session.say(" ".join(said))
             session.say(make_whole(session, SETTLE_TIMEOUT))
+            session.generation.members.route_guard(session).repair()
 
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.
