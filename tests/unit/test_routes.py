@@ -214,6 +214,17 @@ def test_scaling_that_only_removes_extra_instances_says_what_it_did():
         assert counts(cluster, "cart", "news") == [2, 2]
 
 
+def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        cluster.set("n1", stuck_loads=1)
+        cluster.post("n1", "/api/scale", {"artifact": artifact("cart"), "instances": 3})
+        cluster.wait(lambda: len(cluster.hosts("cart")) == 3, "the instance that hangs")
+        stuck = next(n for n in cluster.hosts("cart") if not cluster.get(n, "/api/node/slices"))
+        cluster.set("n1", unloads=f"cart={stuck}")
+        change(cluster, artifact=artifact("cart"), instances=2, timeout=3)
+        assert counts(cluster, "cart") == [2]
+
+
 def test_the_override_unloads_and_then_repairs():
     with routed_cluster(5, {"cart": 5}) as cluster:
         cluster.lose_routes()

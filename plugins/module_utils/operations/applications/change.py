@@ -182,6 +182,8 @@ class Change:
             if plan.applies:
                 wait_until_removed(self.session, minimums(plan))
             self.guarded.prepare()
+            if plan.step == "scale" and self.request.artifact in self.guarded.interim:
+                return  # the guard unloads; an instance that is missing meanwhile is no obstacle
             identity = self.id if plan.applies else ""
             can_go_back = any(plan.before.values()) and not self.request.is_undo
             watch = Watch(self.session, plan, identity, self.request.accepts_minimum, can_go_back)
