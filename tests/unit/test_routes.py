@@ -160,7 +160,7 @@ def test_a_new_version_on_every_member_costs_other_slices_no_route(minimum):
         change(cluster, content=text)
         text = text.replace("posts:1.0.0", "posts:2.0.0")
         dry_run = change(cluster, content=text, allow_swap=True, check_mode=True)
-        assert "posts would be scaled down first" in dry_run["msg"]
+        assert "posts may be scaled down first" in dry_run["msg"]
         with no_outage(cluster, "cart", "news"):
             change(cluster, content=text, allow_swap=True)
         assert counts(cluster, "cart", "news") == [3, 2]

@@ -144,7 +144,7 @@ class RouteGuard(routes.RouteGuard):
             )
         if exposed:
             sentences.append(
-                f"{_names(leaving)} would be scaled down first. If that is not enough, requests to"
+                f"{_names(leaving)} may be scaled down first. If that is not enough, requests to"
                 f" {_names(exposed)} may fail for a few seconds."
             )
         if sentences:
