@@ -53,7 +53,8 @@ QUESTIONS = (
         "request may fail after a play. Scaling must reach the exact counts, with at most 1\n"
         "failed request for each removed instance and 2 for each restart. A second application\n"
         "may disturb the first for 5 s. `status` must name lost routes, and the keepers must\n"
-        "repair them within 30 s.",
+        "repair them within 30 s. The keepers are held back until `status` has ended, and that\n"
+        "time is part of the seconds and of the failed requests.",
     ),
     Question(
         "What do clients see of a graceful change?",
