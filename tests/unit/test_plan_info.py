@@ -68,6 +68,7 @@ def test_each_step_has_what_its_host_needs(three):
     assert [(s["node"], s["action"]) for s in plan["steps"]] == [
         ("n1", "restart"), ("n4", "join"), ("n2", "restart"), ("n3", "restart"), ("n5", "join"),
     ]
+    assert [s["node"] for s in plan["steps"] if s["precedes_stop"]] == ["n4", "n2"]
     second = plan["steps"][1]
     assert (second["number"], second["play"], second["host"]) == (2, 1, "host-n4")
     assert second["entries"] == [host(three, i)["peer"] for i in FIVE]

@@ -33,7 +33,7 @@ class Step:
     list. ``former``, ``release``: what the node ran, and starts with. ``release_from``: the host
     that has ``release``, if this one lacks it. ``running``: the members that answer before this
     step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
-    this step.
+    this step. ``precedes_stop``: the next step stops or restarts a member.
 
     What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
     node starts with; empty if that is its name.
@@ -51,6 +51,7 @@ class Step:
     host: str = ""
     new: bool = False
     drain: bool = False
+    precedes_stop: bool = False
     trial: float = 0.0
     untried: str = ""
     node_id: str = ""

@@ -257,7 +257,7 @@ class NodeChange:
         done = self.as_it_is("stopped")
         if leads:
             self.wait_for_another_leader()
-        if self.not_drained and self.eviction and self.step.number < self.step.count:
+        if self.not_drained and self.eviction and self.step.precedes_stop:
             self.eviction.keep_free()
         return done
 

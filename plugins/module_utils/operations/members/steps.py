@@ -34,6 +34,7 @@ def steps_for(
         host = by_id.get(node) or Host(node, node)
         play = plays[node] = max(play, plays.get(node, 0) + 1)  # a host has one step in each play
         release = "" if stops else release_to_start(host, hosts, want.change, step.action == "form")
+        next_action = order[number].action if number < len(order) else ""
         steps.append(
             replace(
                 step,
@@ -43,6 +44,7 @@ def steps_for(
                 host=host.host,
                 new=step.new or step.action == "join" and node not in known,
                 drain=step.action in ("restart", "stop") and node in look.with_state,
+                precedes_stop=next_action in ("restart", "stop"),
                 trial=want.trial_seconds if step is tried else 0.0,
                 untried=untried if step is tried else "",
                 endpoints=tuple(by_id[i].endpoint for i in step.peers if i in by_id),
