@@ -20,6 +20,8 @@
     # Members that only a restart helps.
     aether__stuck: "{{ aether__to_restart if aether__to_restart and aether__earlier.is_planned else [] }}"
     aether__to_restart: "{{ aether__settled.restart | default([]) }}"
+    # In a cluster that is not complete, no other member may be ready to take the traffic.
+    aether__restarts_gracefully: "{{ aether_graceful | default(false) | bool and aether__health.failure is undefined }}"
     aether__settled: "{{ aether__health.failure | default(aether__health) }}"
   tasks:
     - name: Wait until the cluster is complete

@@ -6,4 +6,5 @@ bugfixes:
     instances for that. A count that cannot be lowered safely needs ``aether_graceful`` or ``aether_allow_lost_routes``.
   - deploy - if replacing a version would cost other slices their routes, the previous version is first scaled down, at most to its minimum.
   - Plays restart a member for a stale entry only if a slice lacks an instance, and no longer restart the same member again and again.
+  - With ``aether_graceful``, a member that restarts for a stale entry leaves the load balancer first.
   - The keeper's ``/ready`` fails on a member that lacks any route that the others know.

@@ -2,13 +2,29 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Announce the restart
+  ansible.builtin.debug:
+    msg: "Only a restart helps {{ aether__stuck | join(', ') }}."
+  run_once: true
+
+- name: Restart the first of them outside the load balancer
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_step
+    tasks_from: restart.yml
+    apply: {become: true}
+  when:
+    - aether__restarts_gracefully
+    - aether_node_id | default(inventory_hostname) == aether__stuck | first
+
 - name: Restart the member
   pragmatica.aether.aether_node:
     name: "{{ aether_node_id | default(inventory_hostname) }}"
     state: restarted
   become: true
   throttle: 1
-  when: aether_node_id | default(inventory_hostname) in aether__stuck
+  when:
+    - not aether__restarts_gracefully
+    - aether_node_id | default(inventory_hostname) in aether__stuck
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml

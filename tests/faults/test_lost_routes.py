@@ -52,3 +52,16 @@ def test_only_a_graceful_scaling_restarts_a_member(lab):
     assert "restarts first" in result.text and "after it" in result.text
     assert sum(map(lab.starts, THREE)) > starts
     assert lab.active("n1") == 2 and not failing(lab)
+
+
+def test_a_member_that_only_a_restart_helps_leaves_the_balancer_first(lab):
+    for host in THREE:
+        lab.switch_now(host, lost_activations=1)
+    to_three = {"artifact": artifact("cart"), "instances": 3}
+    lab.request("POST", "n1", "/api/scale", json.dumps(to_three))
+    lab.wait(lambda: "LOADED" in lab.request("GET", "n1", "/api/slices"), "a lost activation")
+    for host in THREE:
+        lab.switch_now(host, lost_activations=0)
+    text = lab.play("site", THREE, aether_graceful=True, aether_balancer_delay=1).text
+    assert "leaves the load balancer" in text.partition("Only a restart helps")[2]
+    assert lab.active("n1") == 3 and not failing(lab)
