@@ -80,6 +80,16 @@ class RoutedCluster(SimCluster):
 
         self.wait(lambda: all(map(is_shown_by, self.running())), f"{count} instances of {name}")
 
+    def wait_for_entry(self, name, state):
+        """Return the member whose instance every member shows in this state."""
+
+        def hosts_shown_by(node):
+            states = self._states(node, artifact(name))
+            return [host for host in states if states[host] == state]
+
+        self.wait(lambda: all(map(hosts_shown_by, self.running())), f"{name} to be {state}")
+        return hosts_shown_by(self.running()[0])[0]
+
     def _states(self, node, coordinates):
         for entry in self.get(node, "/api/slices").get("slices", []):
             if entry["artifact"] == coordinates:

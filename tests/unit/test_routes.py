@@ -96,6 +96,29 @@ def test_status_names_lost_routes_and_the_repair_brings_them_back():
         assert not run(repair_routes, cluster)["changed"]
 
 
+@pytest.mark.parametrize(("wanted", "minimum"), [(4, 1), (4, 4), (5, 1)])
+def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
+    wanted, minimum, monkeypatch
+):
+    monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
+    with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
+        member = cluster.hosts("cart")[-1]
+        cluster.post("n1", f"/api/node/drain/{member}", {})
+        cluster.wait(lambda: len(cluster.hosts("cart")) == 5, "the instance to move")
+        cluster.wait(lambda: not cluster.get(member, "/api/node/slices"), "the stale entry")
+        cluster.post("n1", f"/api/node/activate/{member}", {})
+        text = blueprint("shop", cart=wanted).replace("Available = 1", f"Available = {minimum}")
+        cluster.post("n1", "/api/blueprint", text)
+        cluster.lose_routes()
+        assert cluster.unreachable("cart") == {"cart": [member]}
+
+        run(repair_routes, cluster)
+        assert not cluster.unreachable("cart")
+        cart = cluster.get("n1", "/api/slices")["slices"][0]
+        assert (cart["targetInstances"], cart["minInstances"]) == (wanted, minimum)
+        assert cluster.wait_for_entry("cart", "UNLOADING") == member
+
+
 def test_a_table_that_cannot_be_read_is_no_success(monkeypatch):
     def unreadable(*_asked):
         raise EndpointTrouble("hanging", "no answer")
@@ -218,8 +241,7 @@ def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
     with routed_cluster(5, {"cart": 2}) as cluster:
         cluster.set("n1", stuck_loads=1)
         cluster.post("n1", "/api/scale", {"artifact": artifact("cart"), "instances": 3})
-        cluster.wait(lambda: len(cluster.hosts("cart")) == 3, "the instance that hangs")
-        stuck = next(n for n in cluster.hosts("cart") if not cluster.get(n, "/api/node/slices"))
+        stuck = cluster.wait_for_entry("cart", "LOADING")
         cluster.set("n1", unloads=f"cart={stuck}")
         change(cluster, artifact=artifact("cart"), instances=2, timeout=3)
         assert counts(cluster, "cart") == [2]

@@ -83,7 +83,7 @@ class RouteGuard:
         return False
 
     def start_repair(self, starting: Collection[str] = ()) -> list[str]:
-        """Add an instance to each slice with lost routes at the last look, and return those.
+        """Start an instance of each slice with lost routes at the last look, and return those.
 
         ``starting``: slices whose routes may not be announced yet.
         """

@@ -4,7 +4,7 @@
 
 """A keeper repairs routes that the autoscaler, or a direct call of the API, has cost.
 
-It only adds instances. The next play removes them, because that may take drains.
+The next play removes the instances that it adds, because that may take drains.
 """
 
 from __future__ import annotations
@@ -35,13 +35,12 @@ class RouteRepairs:
     def repair(self, session: Session, look: Look) -> bool:
         """Repair lost routes, or leave that to another keeper. True if a repair is going on.
 
-        A slice that is wanted on every member cannot get another instance. Other repairs help it.
+        A slice that lacks a wanted instance although a member is free is left to other repairs.
         """
         if not self.host.may_change(look):
             return False
         routing = confirmed_routing(session)
-        layout = session.last.layout
-        lost = {a for a in routing.lost_slices() if layout.targets[a] < len(layout.on_duty)}
+        lost = RouteGuard(session).repairable() if routing.lost() else set()
         if lost and self._is_responsible(look):
             self._add_instances(routing, lost)
         return bool(lost)
@@ -51,7 +50,7 @@ class RouteRepairs:
         if lost <= contested:
             self.host.say("Routes are lost again and again. The keeper waits before it repairs.")
             return
-        log(f"{' '.join(routing.problems())} The keeper adds an instance.")
+        log(f"{' '.join(routing.problems())} The keeper starts an instance.")
         self._repairs += [(time.monotonic(), artifact) for artifact in lost - contested]
         with self.host.connect() as writing:
             writing.observe()

@@ -32,8 +32,8 @@ from ...operations.session import Session
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
-from .missing_instances import apply_again, start_missing
-from .moves import PER_SLICE, Moves
+from .missing_instances import align_blueprints, apply_again, start_missing
+from .moves import INSTANCE_TIMEOUT, PER_SLICE, Moves
 from .route_plan import Move, RoutePlanner
 
 # All in seconds.
@@ -42,6 +42,7 @@ STARTS_WITHIN = 30.0  # for a new instance
 KNOWN_WITHIN = 5.0  # for its routes after that
 RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
 UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
+BLOCKED_AFTER = 3.0  # an entry that is not stale has changed by then
 NEVER = float("-inf")
 
 MOST_FAILED_DRAINS = 2  # of one member
@@ -96,6 +97,7 @@ class RouteGuard(routes.RouteGuard):
         self._added_at: dict[str, float] = {}
         self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
         self._removing = Lasting()
+        self._blocked = Lasting()
         self._read = _Reading(session)
 
     # --- extra instances
@@ -225,18 +227,29 @@ class RouteGuard(routes.RouteGuard):
         is_removing = lost and loaded.difference(planner.layout.targets)
         if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
             return []
-        due = [a for a in sorted(lost) if planner.can_add(a) and not self._is_starting(a)]
+        untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
+        blocked = list(filter(planner.is_blocked, untreated))
+        if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
+            self.session.say(f"replace an instance to repair the routes of {_names(blocked)}")
+            self._replace(blocked)
+            return blocked
+        due = list(filter(planner.can_add, untreated))
         if due:
             self.session.say(f"start one more instance to repair the routes of {_names(due)}")
             self._add(planner.order_of_adding(due, starting))
         return due
+
+    def repairable(self) -> set[str]:
+        """Find the slices with lost routes at the last look that a new instance would help."""
+        planner = self._planner()
+        return set(filter(planner.can_repair, planner.routing.lost_slices()))
 
     def repair(self, ignored: Collection[str] = ()) -> None:
         def lacks() -> list[str]:
             self.start_repair(ignored)
             planner = self._planner()
             lost = planner.routing.lost_slices().difference(ignored)
-            awaited = [a for a in lost if planner.can_add(a) or self._is_starting(a)]
+            awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
             return [f"waiting for the routes of {_names(awaited)}"] if awaited else []
 
         if not self._reading().routing.problems():
@@ -385,8 +398,39 @@ class RouteGuard(routes.RouteGuard):
         self._note(extras)
         for artifact in artifacts:
             self._moves.set_count(artifact, extras[artifact].running)
-            self._added_at[artifact] = time.monotonic()
-            self._hosts_before[artifact] = planner.routing.hosts[artifact]
+            self._expect_instance(artifact, planner.routing)
+
+    def _replace(self, artifacts: Collection[str]) -> None:
+        """Unload an instance of each slice, and ask for it again: it is announced when it starts.
+
+        The unloading may cost further routes, which the repair then finds.
+        """
+        planner = self._planner()
+        before = planner.layout
+        fewer = {a: min(planner.counted(a), before.targets[a]) - 1 for a in artifacts}
+        minimums = {a: before.minimums[a] for a in fewer if before.minimums.get(a, 0) > fewer[a]}
+
+        def lacks() -> list[str]:
+            full = [artifact for artifact in artifacts if not self._planner().free_for(artifact)]
+            return [f"waiting for an instance of {_names(full)} to unload"] if full else []
+
+        self._moves.allow(fewer)
+        try:
+            for artifact, count in fewer.items():
+                self._moves.set_count(artifact, count)
+            self._moves.until(lacks, INSTANCE_TIMEOUT)
+        finally:
+            reduced = self._reading().routing
+            for artifact in artifacts:
+                self._moves.set_count(artifact, before.targets[artifact])
+                self._expect_instance(artifact, reduced)
+            if minimums:
+                self.session.observe()
+                align_blueprints(self.session, minimums)
+
+    def _expect_instance(self, artifact: str, before: Routing) -> None:
+        self._added_at[artifact] = time.monotonic()
+        self._hosts_before[artifact] = before.hosts.get(artifact, frozenset())
 
     def _is_short(self, artifact: str) -> bool:
         """Whether the instance that was added is not active yet."""

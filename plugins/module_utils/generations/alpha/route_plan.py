@@ -18,6 +18,7 @@ from typing import Literal
 
 from ...cluster.drain_plan import GONE
 from ...cluster.look import Layout
+from ...cluster.model import DRAINING
 from ...cluster.routes import Routing
 
 MOST_ORDERS = 120  # that are compared
@@ -185,6 +186,18 @@ class RoutePlanner:
     def can_add(self, artifact: str) -> bool:
         has_room = self.layout.targets[artifact] < len(self.layout.on_duty)
         return has_room and bool(self.free_for(artifact))
+
+    def is_blocked(self, artifact: str) -> bool:
+        """Tell whether an instance can only start after another one has gone.
+
+        The leader starts none on a member with an entry of the slice, also if that is stale.
+        """
+        is_draining = DRAINING in self.layout.states.values()
+        has_spare = len(self.routing.hosts[artifact]) > 1
+        return has_spare and not (self.free_for(artifact) or is_draining)
+
+    def can_repair(self, artifact: str) -> bool:
+        return self.can_add(artifact) or self.is_blocked(artifact)
 
     def counted(self, artifact: str) -> int:
         """Count the instances as the leader does."""
