@@ -30,6 +30,7 @@
     aether__is_locked: true
     aether_state_path: "{{ aether__switchover.state_path }}"
     aether_state_host: ""
+    aether__max_instances: "{{ groups[aether_to] | length }}"
 
 - name: Deploy the new version on the target
   ansible.builtin.import_playbook: deploy.yml

@@ -61,6 +61,13 @@ options:
     description: Overwrite newer state of the cluster. State that the saved one does not have stays.
     type: bool
     default: false
+  max_instances:
+    description:
+      - Restore a slice that was scaled up with at most so many instances, as for a smaller cluster. V(0) sets no limit.
+      - This never goes below the count in its blueprint.
+    type: int
+    default: 0
+    version_added: 0.7.0
   keep_newer:
     description: Restore what is missing, and keep newer state of the cluster.
     type: bool

@@ -168,6 +168,22 @@ def test_a_count_below_its_blueprint_is_restored_as_it_was_saved(tmp_path):
         assert not run(state, cluster, path=path, stable_for=0.0)["changed"]
 
 
+def test_a_smaller_cluster_gets_only_the_scaled_instances_that_fit(tmp_path):
+    path = str(tmp_path / "state")
+    with routed_cluster(5, {"cart": 2, "news": 3, "tax": 2}) as cluster:
+        cluster.scale("cart", 5)
+        cluster.autoscale("n1", artifact("news"), 5)
+        cluster.wait_for_count("news", 5)
+        run(state, cluster, state="saved", allow=["blueprint", "artifact"], path=path)
+    with routed.RoutedCluster(3, time_factor=0.1, routed="org.example") as cluster:
+        cluster.start_all()
+        run(state, cluster, path=path, max_instances=3)
+        slices = cluster.get("n1", "/api/slices")["slices"]
+        wanted = {entry["artifact"]: entry["targetInstances"] for entry in slices}
+        assert wanted == {artifact("cart"): 3, artifact("news"): 3, artifact("tax"): 2}
+        assert not run(state, cluster, path=path, max_instances=3)["changed"]
+
+
 def test_removing_an_application_that_runs_everywhere_costs_no_route():
     with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
         cluster.deploy("blog", posts=5)

@@ -184,7 +184,9 @@ def test_obstacles_of_the_target(target, expected):
         ({"balancers": {}}, True, []),
         ({"unfit_keepers": ["n1"]}, True, ["not_switchable"]),
         ({"no_majority": "Two are down."}, False, ["not_switchable"]),
-        ({"counts": {"cart": 2}}, False, ["no_place"]),
+        ({"counts": {"cart": 2}, "declared": {"cart": 2}}, False, ["no_place"]),
+        ({"counts": {"cart": 2}, "declared": {"cart": 1}}, False, []),
+        ({"counts": {"cart": 1}, "declared": {"cart": 2}}, False, []),
     ],
 )
 def test_obstacles_of_the_source(survey, has_hooks, expected):

@@ -98,6 +98,20 @@ def dormant(state: State) -> dict[str, list[str]]:
     return {identity: artifacts for identity, artifacts in found.items() if artifacts}
 
 
+def declared_counts(state: State) -> dict[str, int]:
+    """Artifact -> the instances that its blueprint asks for."""
+    return {part.artifact: part.instances for b in state.blueprints for part in b.slices}
+
+
+def with_counts_up_to(state: State, most: int) -> State:
+    """Undo the scaling of slices beyond ``most`` instances, but not below their blueprints."""
+    if state.counts is None:
+        return state
+    declared = declared_counts(state)
+    limits = {artifact: max(most, declared.get(artifact, 0)) for artifact in state.counts}
+    return replace(state, counts={a: min(count, limits[a]) for a, count in state.counts.items()})
+
+
 def is_same(applied: Kept, shown: Kept) -> bool:
     """Whether the slices are the same. A shown minimum may be higher: the autoscaler raises it."""
     return len(applied.slices) == len(shown.slices) and all(

@@ -16,6 +16,7 @@ from ansible import constants as C
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.standby import Standby
+from ...module_utils.cluster.report import short
 from ...module_utils.cluster.switchover import stages
 from ...module_utils.cluster.switchover.checks import ACCEPTABLE, obstacles, side_effects
 from ...module_utils.cluster.switchover.plan import begun_earlier, phase_after, plan_switchover
@@ -27,6 +28,7 @@ from ...module_utils.host.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
+from ...module_utils.saving.state import State, with_counts_up_to
 from ..hosts.facts import jar_checksum, wrong_settings
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
@@ -125,6 +127,7 @@ class Planner:
             yield f"What {target.group} had before is discarded. Its saved states are set aside."
         if self.state:
             yield from _side_effects(self.state)
+            yield from _fewer_instances(self.state.state, target)
             if self.state.left_out:
                 yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
         elif stages.OPEN in self.plan.stages:
@@ -216,3 +219,12 @@ def _side_effects(state: saved.Saved) -> Iterator[str]:
         except (KeyError, UnfitJar):
             unread.append(artifact)
     return side_effects(manifests, unread)
+
+
+def _fewer_instances(state: State, target: Side) -> Iterator[str]:
+    before = state.counts or {}
+    after = with_counts_up_to(state, len(target.hosts)).counts or {}
+    for artifact, count in sorted(after.items()):
+        if count < before[artifact]:
+            name = short(artifact)
+            yield f"{name} gets {count} instances on {target.group}, not {before[artifact]}."

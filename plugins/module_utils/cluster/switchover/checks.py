@@ -84,9 +84,11 @@ def _in_use(target: Side) -> Iterator[Finding]:
 
 
 def _too_small(source: Side, target: Side) -> Iterator[Finding]:
+    """What was only scaled beyond the target's size is no obstacle: the copy gets less."""
     size = len(target.hosts)
     for artifact, count in sorted(source.survey.counts.items()):
-        if size < count <= len(source.hosts):
+        is_declared = source.survey.declared.get(artifact, 0) > size
+        if is_declared and size < count <= len(source.hosts):
             yield Finding(
                 "no_place",
                 f"{artifact} has {count} instances, and the {size} members of {target.group} run"

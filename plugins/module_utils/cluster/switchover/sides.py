@@ -62,6 +62,7 @@ class Survey:
     strangers: Sequence[str] = ()  # sentences about nodes that the group lacks
     applications: Sequence[str] = ()
     counts: Mapping[str, int] = field(default_factory=dict)
+    declared: Mapping[str, int] = field(default_factory=dict)  # the counts in the blueprints
     state: Fingerprint = field(default_factory=dict)
     balancers: Mapping[str, float] = field(default_factory=dict)  # name -> seconds between checks
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old

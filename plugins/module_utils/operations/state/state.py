@@ -33,7 +33,7 @@ from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, overview, slices_of
-from ...saving.state import summary
+from ...saving.state import summary, with_counts_up_to
 from ..applications.configured import has_backup
 from ..applications.follow import TryAgain, with_retries
 from ..applications.jars import Jars, unlisted_members
@@ -54,7 +54,7 @@ ARGUMENT_SPEC: Data = {
     **required(path="path"),
     **options("path", blueprint_files=[], copy=""),
     **options(cluster="aether", source="", packed=False, since=0.0, timeout=60.0, stable_for=0.5),
-    **options(overwrite=False, allow_starting=False, keep_newer=False),
+    **options(overwrite=False, allow_starting=False, keep_newer=False, max_instances=0),
 }
 SHOWS_AFTER = 10.0  # seconds
 
@@ -175,6 +175,8 @@ class Restore:
     def __init__(self, path: str, params: Options, session: Session):
         self.session, self.params = session, params
         found = saved.read(path)
+        if params["max_instances"] > 0:
+            found = replace(found, state=with_counts_up_to(found.state, params["max_instances"]))
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
         self.of_nodes = sorted(lost_overrides(found.state, session.dialect))

@@ -13,6 +13,7 @@ from ...cluster.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
 from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
+from ...saving.state import declared_counts
 from ..members.health_checks import HealthChecks
 from ..members.trial import application_of
 from ..session import Session
@@ -49,6 +50,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         strangers=[reason.sentence for reason in look.reasons if reason.code in FOREIGN],
         applications=[blueprint.id for blueprint in gathered.state.blueprints],
         counts=gathered.state.counts or {},
+        declared=declared_counts(gathered.state),
         state=fingerprint(gathered.state),
         balancers=balancers,
         unfit_keepers=unfit_keepers,
