@@ -45,7 +45,12 @@ class Question(NamedTuple):
 
 
 QUESTIONS = (
-    Question("What do clients see of a switchover?", "switchover"),
+    Question(
+        "What do clients see of a switchover?",
+        "switchover",
+        "No request may fail, also where the play has to fail. A rollback may take 20 s. The\n"
+        "seconds include 30 s of observation. The previous Aether version is 1.0.0-alpha.",
+    ),
     Question(
         "Does every route stay reachable?",
         "two slices in turn|second application|of all slices|erases routes|random plays",

@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     api,
     lost_routes,
     missing_instances,
+    route_guard,
     upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
@@ -281,6 +282,27 @@ def test_a_drain_of_the_only_known_host_moves_a_forgotten_one_first():
         with no_outage(cluster, "cart", "news", "tax"):
             run(drain, cluster, name=member)
         assert member not in cluster.hosts("tax")
+
+
+def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(monkeypatch):
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        forgotten = cluster.hosts("cart")[-1]
+        cluster.lose_routes()
+        cluster.scale("cart", 3)
+
+        def get_stuck(*_arguments):
+            cluster.set("n1", slice_delay=9000)
+            cluster.post("n1", f"/api/node/drain/{forgotten}", {})
+            cluster.wait_for_entry("cart", "ACTIVATING")
+            return False
+
+        monkeypatch.setattr(route_guard.Moves, "empty", get_stuck)
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            assert not guard.empty(forgotten)
+            cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
+            assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
 
 
 def test_undoing_the_autoscaler_costs_no_route():

@@ -209,7 +209,20 @@ class RouteGuard(routes.RouteGuard):
             if expected.difference(table or ()):
                 self.start_repair(self.session.observe().layout.on(member))
 
-        return self._moves.empty(member, timeout, repair_if_needed)
+        is_empty = self._moves.empty(member, timeout, repair_if_needed)
+        if not is_empty:
+            self._keep_surplus()
+        return is_empty
+
+    def _keep_surplus(self) -> None:
+        """Make extra instances of what a stuck drain has started, if unloading could cost routes.
+
+        Else the leader unloads one on any member as soon as the drain is given up.
+        """
+        self.session.observe()
+        planner = self._planner()
+        surplus = filter(planner.exposed_by_unload, planner.uncounted())
+        self._raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
     def _announce_gap(self, exposed: Collection[str]) -> None:
         if exposed:
@@ -370,10 +383,9 @@ class RouteGuard(routes.RouteGuard):
     def _unload_uncounted(self) -> None:
         """Make the leader unload instances above a count now, not within 30 s after the play."""
         planner = self._planner()
-        for artifact in planner.routing.routes:
-            count = planner.layout.targets[artifact]
-            if planner.counted(artifact) > count and DRAINING not in planner.layout.states.values():
-                self._moves.scale(artifact, count)
+        if DRAINING not in planner.layout.states.values():
+            for artifact in planner.uncounted():
+                self._moves.scale(artifact, planner.layout.targets[artifact])
 
     def _unload(self, artifact: str) -> None:
         count = self.session.last.layout.targets[artifact] - 1
@@ -390,15 +402,19 @@ class RouteGuard(routes.RouteGuard):
         """Ask for one more instance of each slice."""
         planner = self._planner()
         targets = planner.layout.targets
-        extras = self.extras()
-        wanted = {**targets, **wanted_counts(extras)}
+        self._raise_counts({a: max(planner.counted(a), targets[a]) + 1 for a in artifacts})
         for artifact in artifacts:
-            count = max(planner.counted(artifact), targets[artifact]) + 1
-            extras[artifact] = Extra(wanted[artifact], count)
-        self._note(extras)
-        for artifact in artifacts:
-            self._moves.set_count(artifact, extras[artifact].running)
             self._expect_instance(artifact, planner.routing)
+
+    def _raise_counts(self, counts: Mapping[str, int]) -> None:
+        """Set these counts in their order, and note the difference as extra instances."""
+        if not counts:
+            return
+        extras = self.extras()
+        wanted = {**self._planner().layout.targets, **wanted_counts(extras)}
+        self._note({**extras, **{a: Extra(wanted[a], count) for a, count in counts.items()}})
+        for artifact, count in counts.items():
+            self._moves.set_count(artifact, count)
 
     def _replace(self, artifacts: Collection[str]) -> None:
         """Unload an instance of each slice, and ask for it again: it is announced when it starts.

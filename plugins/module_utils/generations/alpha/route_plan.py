@@ -203,6 +203,10 @@ class RoutePlanner:
         """Count the instances as the leader does."""
         return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
 
+    def uncounted(self) -> list[str]:
+        """List the slices with routes of which the leader counts more instances than it wants."""
+        return [a for a in self.routing.routes if self.counted(a) > self.layout.targets[a]]
+
     def order_of_adding(
         self, artifacts: Collection[str], started: Collection[str]
     ) -> Sequence[str]:
