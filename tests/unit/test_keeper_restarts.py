@@ -228,6 +228,23 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     assert hosts.ending() == ["n1"] and int(away) > 17, "the others have to notice that it is gone"
 
 
+@pytest.mark.parametrize(("minimum", "restarts"), [(1, False), (2, True)])
+def test_a_leader_that_serves_restarts_only_for_a_slice_below_its_minimum(
+    with_liar, monkeypatch, minimum, restarts
+):
+    hosts = with_liar("n1", {"/api/node/slices": {"slices": ["org.example:other:1.0.0"]}})
+    hosts.fill()
+    text = f'id = "{SHOP}"\n[[slices]]\nartifact = "{CART}"\ninstances = 2\n'
+    hosts.cluster.post("n1", "/api/blueprint", f"{text}minAvailable = {minimum}\n")
+    hosts.settle()
+    said = []
+    monkeypatch.setattr(hosts.keepers["n1"].host, "say", said.append)
+    monkeypatch.setattr("aether.cluster.entries.OLD_AFTER", 1.0)
+    monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
+    hosts.rounds_until(lambda: hosts.ending() or "left to the play" in str(said), "a decision")
+    assert hosts.ending() == (["n1"] if restarts else [])
+
+
 @pytest.mark.parametrize(
     ("wanted", "restarts"), [({}, False), ({CART: 1}, False), ({CART: 2}, True)]
 )

@@ -18,10 +18,19 @@ def harmful(stale: Collection[Place], layout: Layout) -> list[Place]:
 
     That of a previous version does not, nor one beside as many instances as are wanted.
     """
+    return _below(layout.targets, stale, layout)
 
+
+def below_minimum(stale: Collection[Place], layout: Layout) -> list[Place]:
+    """Find the stale entries of slices that run less often than their minimum."""
+    minimums = {artifact: layout.minimums.get(artifact) or 1 for artifact in layout.targets}
+    return _below(minimums, stale, layout)
+
+
+def _below(counts: Mapping[str, int], stale: Collection[Place], layout: Layout) -> list[Place]:
     def lacks_instances(artifact: str) -> bool:
         running = [node for node in layout.active(artifact) if (artifact, node) not in stale]
-        return len(running) < layout.targets.get(artifact, 0)
+        return len(running) < counts.get(artifact, 0)
 
     return sorted((artifact, node) for artifact, node in stale if lacks_instances(artifact))
 

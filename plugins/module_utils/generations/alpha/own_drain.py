@@ -16,6 +16,7 @@ from contextlib import contextmanager
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...cluster.model import ON_DUTY, View
+from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
 from .api import v1
 from .moves import Moves
@@ -29,6 +30,14 @@ def can_drain(view: View, node: str) -> bool:
     hosts_of_slices = [{i.node for i in instances} for instances in view.placed.values()]
     has_room = all(takers - hosts for hosts in hosts_of_slices if node in hosts)
     return has_room and node in on_duty and node != view.leader
+
+
+def can_stop_unnoticed(session: Session, node: str) -> bool:
+    """Whether the node runs nothing, or can be drained without costing a slice its routes."""
+    if not session.ask(node, v1.read_view).loaded:
+        return True
+    is_drainable = can_drain(Moves(session, node).leaders_view(), node)
+    return is_drainable and not RouteGuard(session).forecast_drain(node)
 
 
 @contextmanager

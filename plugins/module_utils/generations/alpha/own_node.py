@@ -13,7 +13,7 @@ from pathlib import Path
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
 from ...cluster.model import Trouble, View
-from ...cluster.stale_entries import harmful, shown_by_all
+from ...cluster.stale_entries import below_minimum, harmful, shown_by_all
 from ...host.booting import is_locked
 from ...host.notes import RESTART_NODE
 from ...operations.session import Session
@@ -23,7 +23,7 @@ from ...saving import stored
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1
-from .own_drain import drained
+from .own_drain import can_stop_unnoticed, drained
 
 NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 # Seconds without a majority before the keeper acts: if too few members answer, and if they answer
@@ -100,7 +100,8 @@ class OwnNode:
         This happens to a member that returns to the survivor of a lost majority, and the cluster
         starts no others (docs/product.md 5). When the members notice that the node is gone, they
         remove these entries. One member after the other does that. An entry that only some members
-        show may come back after each restart, and is left to a play.
+        show may come back after each restart, and is left to a play. So is a restart that clients
+        would notice, while each slice has its minimum.
         """
         me = self.host.me
         missing = harmful(shown_by_all(session.entries.shown_by, look), look.layout)
@@ -108,6 +109,9 @@ class OwnNode:
             return
         lost = ", ".join(artifact for artifact, node in missing if node == me)
         why = "%s does not run %s." % (me, lost)
+        if not (below_minimum(missing, look.layout) or can_stop_unnoticed(session, me)):
+            self.host.say(f"{why} Its restart would fail requests, and is left to the play site.")
+            return
         can_leave = self._is_spare(look) and not self.host.is_a_member_returning()
         if not (can_leave and self._can_write(session)):
             self.host.say(
