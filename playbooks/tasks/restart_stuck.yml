@@ -6,6 +6,7 @@
   ansible.builtin.debug:
     msg: "Only a restart helps {{ aether__stuck | join(', ') }}."
   run_once: true
+  when: aether__stuck | length > 0
 
 - name: Restart the first of them outside the load balancer
   ansible.builtin.include_role:
@@ -14,7 +15,7 @@
     apply: {become: true}
   when:
     - aether__restarts_gracefully
-    - aether_node_id | default(inventory_hostname) == aether__stuck | first
+    - aether_node_id | default(inventory_hostname) in aether__stuck[:1]
 
 - name: Restart the member
   pragmatica.aether.aether_node:
