@@ -15,6 +15,7 @@ import routed
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import extra_instances
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
     session as any_api,
 )
@@ -303,6 +304,37 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
             assert not guard.empty(forgotten)
             cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
             assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
+
+
+@pytest.mark.parametrize(
+    ("entries", "is_surplus"),
+    [
+        ({"n1": "ACTIVE", "n2": "ACTIVE", "n3": "ACTIVE"}, False),
+        ({"n1": "UNLOADING", "n2": "ACTIVE", "n3": "ACTIVE"}, False),
+        ({"n1": "UNLOADING", "n2": "ACTIVE", "n3": "ACTIVE", "n4": "LOADING"}, True),
+        ({"n2": "ACTIVE", "n3": "ACTIVE", "n4": "ACTIVE"}, True),
+    ],
+)
+def test_only_a_slice_that_a_drain_has_moved_twice_is_surplus(entries, is_surplus):
+    instances = [Instance("cart", node, state) for node, state in entries.items()]
+    view = SimpleNamespace(targets={"cart": 2}, placed={"cart": instances})
+    assert route_guard.surplus_after_move(view, "n1") == (["cart"] if is_surplus else [])
+
+
+def test_a_slice_that_loses_its_routes_in_a_drain_does_not_wait_for_its_turn(monkeypatch):
+    with routed_cluster(5, {"cart": 2}) as cluster:
+
+        def lose_routes(_moves, _member, _timeout, meanwhile):
+            cluster.lose_routes()
+            meanwhile()
+            cluster.wait(lambda: not cluster.unreachable("cart"), "the repair")
+            return False
+
+        monkeypatch.setattr(route_guard.Moves, "empty", lose_routes)
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            route_guard.RouteGuard(writing).empty(cluster.hosts("cart")[0])
+        assert counts(cluster, "cart") == [3]
 
 
 def test_undoing_the_autoscaler_costs_no_route():

@@ -48,6 +48,16 @@ def without_room(view: View, node: str) -> dict[str, int]:
     return counts
 
 
+def surplus_after_move(view: View, node: str) -> list[str]:
+    """List the slices that have left ``node``, and have more instances than wanted elsewhere."""
+    surplus = []
+    for artifact, count in view.targets.items():
+        live = {i.node for i in view.placed.get(artifact, ()) if i.state not in GONE}
+        if node not in live and len(live) > count:
+            surplus.append(artifact)
+    return surplus
+
+
 class Moves:
     """``node``: a member that may be about to go, and gets writes last.
 

@@ -33,7 +33,7 @@ from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
 from .missing_instances import align_blueprints, apply_again, start_missing
-from .moves import INSTANCE_TIMEOUT, PER_SLICE, Moves
+from .moves import INSTANCE_TIMEOUT, PER_SLICE, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
 
 # All in seconds.
@@ -201,27 +201,36 @@ class RouteGuard(routes.RouteGuard):
         self._announce_gap(planner.exposed_by_drain(member))
 
     def empty(self, member: str, timeout: float = 0.0) -> bool:
-        """As Moves.empty. A busy leader may move a slice twice, and unload another instance."""
+        """As Moves.empty. The leader may move a slice twice, and then unloads another instance."""
         expected = set().union(*self._reading().routing.routes.values())
 
-        def repair_if_needed() -> None:
+        def keep_routes() -> None:
+            moved_twice = surplus_after_move(self._moves.leaders_view(), member)
+            if moved_twice:
+                self._keep_surplus(moved_twice)
             table = self.session.ask_witness(self.session.dialect.route_table)
             if expected.difference(table or ()):
-                self.start_repair(self.session.observe().layout.on(member))
+                self.session.observe()
+                self.start_repair(starting=self._planner().uncounted())
 
-        is_empty = self._moves.empty(member, timeout, repair_if_needed)
-        if not is_empty:
-            self._keep_surplus()
+        is_empty = self._moves.empty(member, timeout, keep_routes)
+        if is_empty:
+            self.session.observe()
+            self.repair()  # nobody does that while the member is stopped
+        else:
+            self._keep_surplus(self.session.last.layout.targets)
         return is_empty
 
-    def _keep_surplus(self) -> None:
-        """Make extra instances of what a stuck drain has started, if unloading could cost routes.
+    def _keep_surplus(self, artifacts: Collection[str]) -> None:
+        """Keep what a drain has started too many as extra instances, if it cannot go safely.
 
-        Else the leader unloads one on any member as soon as the drain is given up.
+        Else the leader unloads one on any member, when the move has ended or is given up.
         """
         self.session.observe()
         planner = self._planner()
-        surplus = filter(planner.exposed_by_unload, planner.uncounted())
+        surplus = [
+            a for a in planner.uncounted() if a in artifacts and planner.exposed_by_unload(a)
+        ]
         self._raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
     def _announce_gap(self, exposed: Collection[str]) -> None:
