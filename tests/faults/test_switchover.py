@@ -130,7 +130,7 @@ def test_a_version_that_cannot_start_gets_no_traffic(pair):
     active, idle = sides(pair)
     with no_failed_request(pair.servers):
         result = switch(pair, idle, *version(pair.lab, "6.6.6"), ok=False)
-    assert "6.6.6" in result.tail()
+    assert "An instance does not start: cart" in result.tail()
     assert pair.ready() == pair.only(active)
 
 
