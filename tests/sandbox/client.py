@@ -25,6 +25,8 @@ from balancer import SERVER_HEADER, haproxy
 WRITE_TIMEOUT = (
     1.0  # seconds that one member gets; it answers within milliseconds when it can write at all
 )
+# Without a user agent, a keeper could take repeated requests to /ready for a load balancer.
+HEADERS = {"Content-Type": "application/json", "User-Agent": "Python"}
 REQUEST_TIMEOUT = 10.0  # seconds
 REQUESTS_PER_SECOND = 10
 THRESHOLD = {"metric": "real.writes", "warning": 0.5, "critical": 0.9}
@@ -52,7 +54,7 @@ def send(
     """Ask HOST:PORT once, over a new connection."""
     connection = http.client.HTTPConnection(member, timeout=timeout)
     try:
-        connection.request(method, path, body or None, {"Content-Type": "application/json"})
+        connection.request(method, path, body or None, HEADERS)
         response = connection.getresponse()
         text = response.read().decode(errors="replace")
         return Answer(response.status, text, response.getheader(SERVER_HEADER, ""))
