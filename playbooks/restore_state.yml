@@ -43,7 +43,7 @@
     - name: Restore the state and wait until every slice is active
       pragmatica.aether.aether_state:
         path: "{{ aether__given_path or aether__on_hosts.path }}"
-        max_instances: "{{ aether__max_instances | default(omit) }}"
+        max_instances: "{{ aether__max_instances | default(0) }}"
       # On a host only root can read it. Without a host it is on the controller, where become has no effect.
       become: "{{ aether__state_host | length > 0 }}"
       delegate_to: "{{ aether__state_host or omit }}"

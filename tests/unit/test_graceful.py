@@ -83,6 +83,7 @@ class Client(Repeated):
 def restart(made, name, graceful=True, timeout=0, say=None, **options):
     """Returns the failures that a client has seen, and the result."""
     step = {"action": "restart", "peers": THREE, "drain": True, "number": 1, "count": 3}
+    step["precedes_stop"] = True
     step["numbers"] = dict.fromkeys((CART, NEWS, TAX), (3, 2))
     step["graceful"] = {"mark": "/mark", "timeout": timeout} if graceful else {}
     options.update(on_host=Host(made, name, toml=with_application), progress=say)
