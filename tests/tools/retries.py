@@ -59,6 +59,7 @@ def used_by(definition) -> list:
         used = [function.__globals__.get(name) for name in names]
         modules = list(filter(inspect.ismodule, used))
         used += [vars(module).get(name) for module in modules for name in names]
+    used = [value.func if isinstance(value, functools.partial) else value for value in used]
     return [value for value in used if is_test_code(value) or inspect.isbuiltin(value)]
 
 
