@@ -211,7 +211,7 @@ class RouteGuard(routes.RouteGuard):
             table = self.session.ask_witness(self.session.dialect.route_table)
             if expected.difference(table or ()):
                 self.session.observe()
-                self.start_repair(starting=self._planner().uncounted())
+                self.start_repair(starting=self._planner().with_surplus())
 
         is_empty = self._moves.empty(member, timeout, keep_routes)
         if is_empty:
@@ -229,7 +229,7 @@ class RouteGuard(routes.RouteGuard):
         self.session.observe()
         planner = self._planner()
         surplus = [
-            a for a in planner.uncounted() if a in artifacts and planner.exposed_by_unload(a)
+            a for a in planner.with_surplus() if a in artifacts and planner.exposed_by_unload(a)
         ]
         self._raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
@@ -284,7 +284,7 @@ class RouteGuard(routes.RouteGuard):
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
         if self.session.actions:
-            self._unload_uncounted()
+            self._unload_surplus()
         planner = self._remove_extras()
         if self.session.actions:  # a second run changes nothing
             planner = self._lower_risk(planner)
@@ -389,11 +389,11 @@ class RouteGuard(routes.RouteGuard):
         self._wait_until_announced(before)
         self._seconds_left -= time.monotonic() - began
 
-    def _unload_uncounted(self) -> None:
+    def _unload_surplus(self) -> None:
         """Make the leader unload instances above a count now, not within 30 s after the play."""
         planner = self._planner()
         if DRAINING not in planner.layout.states.values():
-            for artifact in planner.uncounted():
+            for artifact in planner.with_surplus():
                 self._moves.scale(artifact, planner.layout.targets[artifact])
 
     def _unload(self, artifact: str) -> None:

@@ -203,7 +203,7 @@ class RoutePlanner:
         """Count the instances as the leader does."""
         return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
 
-    def uncounted(self) -> list[str]:
+    def with_surplus(self) -> list[str]:
         """List the slices with routes of which the leader counts more instances than it wants."""
         return [a for a in self.routing.routes if self.counted(a) > self.layout.targets[a]]
 
