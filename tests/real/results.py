@@ -48,8 +48,8 @@ QUESTIONS = (
     Question(
         "What do clients see of a switchover?",
         "switchover",
-        "No request may fail, also where the play has to fail. A rollback may take 20 s. The\n"
-        "seconds include 30 s of observation. The previous Aether version is 1.0.0-alpha.",
+        "No request may fail, also where the play has to fail. A rollback may take 20 s. A\n"
+        "completed switchover includes 30 s of observation. The previous version is 1.0.0-alpha.",
     ),
     Question(
         "Does every route stay reachable?",
