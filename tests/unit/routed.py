@@ -51,6 +51,7 @@ class RoutedCluster(SimCluster):
         self.deploy("passing", guest=len(self.running()))
         self.request("DELETE", self.running()[0], f"/api/blueprint/{artifact('passing')}")
         self.wait_for_count("guest", 0)
+        self.wait(lambda: not any(map(self.table, self.running())), "empty tables")
 
     def running(self):
         return [node for node, run in self._runs.items() if not run.done()]

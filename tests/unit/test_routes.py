@@ -255,6 +255,17 @@ def test_scaling_that_only_removes_extra_instances_says_what_it_did():
         assert counts(cluster, "cart", "news") == [2, 2]
 
 
+@pytest.mark.parametrize(("count", "expected"), [(2, 3), (1, 1)])
+def test_a_count_that_an_interrupted_repair_lowered_is_restored_unless_set_since(count, expected):
+    with routed_cluster(3, {"cart": count}) as cluster:
+        note = extra_instances.as_note({artifact("cart"): extra_instances.Extra(3, 2)})
+        cluster.post("n1", "/api/config", {"key": extra_instances.NOTE, "value": note})
+        assert run(repair_routes, cluster, check_mode=True)["changed"] is (count != expected)
+        run(repair_routes, cluster)
+        assert counts(cluster, "cart") == [expected]
+        assert not run(repair_routes, cluster)["changed"]
+
+
 def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
     with routed_cluster(5, {"cart": 2}) as cluster:
         cluster.set("n1", stuck_loads=1)

@@ -5,7 +5,8 @@
 """Instances that run only to keep routes reachable, and the cluster's note of them.
 
 The note is a configuration override. So any later play can remove the instances, whether a play or
-a keeper has added them, and a saved state has the counts that people asked for.
+a keeper has added them, and a saved state has the counts that people asked for. A repair that
+must unload an instance first notes the lower count in the same way.
 """
 
 from __future__ import annotations
@@ -23,9 +24,15 @@ class Extra(NamedTuple):
     wanted: int
     running: int
 
+    def explains(self, count: int) -> bool:
+        """Tell whether a slice has this count for the sake of routes."""
+        is_raised = 0 < self.wanted < count <= self.running
+        is_lowered = 0 < count == self.running < self.wanted
+        return is_raised or is_lowered
+
 
 def from_note(overrides: Mapping[str, str | None], targets: Mapping[str, int]) -> dict[str, Extra]:
-    """Read the slices that have extra instances now. A count that was set since then stays."""
+    """Read the slices that still have a noted count. A count that was set since then stays."""
     try:
         note = json.loads(overrides.get(NOTE) or "{}")
         noted = {artifact: Extra(*map(int, counts)) for artifact, counts in note.items()}
@@ -34,7 +41,7 @@ def from_note(overrides: Mapping[str, str | None], targets: Mapping[str, int]) -
     return {
         artifact: Extra(extra.wanted, targets[artifact])
         for artifact, extra in noted.items()
-        if 0 < extra.wanted < targets.get(artifact, 0) <= extra.running
+        if extra.explains(targets.get(artifact, 0))
     }
 
 

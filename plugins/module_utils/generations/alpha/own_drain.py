@@ -34,8 +34,9 @@ def can_drain(view: View, node: str) -> bool:
 
 def can_stop_unnoticed(session: Session, node: str) -> bool:
     """Whether the node runs nothing, or can be drained without costing a slice its routes."""
-    if not session.ask(node, v1.read_view).loaded:
-        return True
+    view = session.ask(node, v1.read_view)
+    if not view.loaded:
+        return bool(view.answers)
     is_drainable = can_drain(Moves(session, node).leaders_view(), node)
     return is_drainable and not RouteGuard(session).forecast_drain(node)
 

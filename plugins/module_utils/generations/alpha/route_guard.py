@@ -2,10 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps routes reachable while instances unload, and repairs those that are lost.
+"""Keeps routes reachable while instances unload.
 
 route_plan.py chooses each move. The tables are read again after it, because the leader decides
-where an instance starts and which one goes.
+where an instance starts and which one goes. route_repair.py brings back what is lost anyway.
 """
 
 from __future__ import annotations
@@ -14,36 +14,30 @@ import time
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
-from functools import cached_property
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
-from ...basics.waiting import Lasting, wait_for
-from ...cluster.extra_instances import NOTE, Extra, as_note, describe, from_note, wanted_counts
-from ...cluster.look import Layout
+from ...basics.waiting import wait_for
+from ...cluster.extra_instances import NOTE, Extra, describe, wanted_counts
 from ...cluster.model import DRAINING
 from ...cluster.placement import unsettled, wanted_numbers
-from ...cluster.report import short, some
-from ...cluster.routes import Routing, hosts_of
+from ...cluster.report import short
+from ...cluster.routes import Routing
 from ...operations import routes
-from ...operations.applications.released import read_documents, write_note
-from ...operations.routes import confirmed_routing, read_routing
+from ...operations.applications.released import read_documents
 from ...operations.session import Session
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
-from .missing_instances import align_blueprints, apply_again, start_missing
-from .moves import INSTANCE_TIMEOUT, PER_SLICE, Moves, surplus_after_move
+from .missing_instances import apply_again, start_missing
+from .moves import PER_SLICE, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
+from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
+from .route_tables import RouteTables, names
 
 # All in seconds.
 MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
-STARTS_WITHIN = 30.0  # for a new instance
-KNOWN_WITHIN = 5.0  # for its routes after that
 RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
-UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
-BLOCKED_AFTER = 3.0  # an entry that is not stale has changed by then
-NEVER = float("-inf")
 
 MOST_FAILED_DRAINS = 2  # of one member
 MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
@@ -51,33 +45,6 @@ SIDE_EFFECTS = (
     "To keep routes reachable, members may be drained and put back on duty, and slices may get"
     " extra instances for a while."
 )
-
-
-class _Reading:
-    """What belongs to the last look. It is read when it is needed, and only once."""
-
-    def __init__(self, session: Session):
-        self._session = session
-        self.look = session.last
-
-    @cached_property
-    def routing(self) -> Routing:
-        return read_routing(self._session)
-
-    @cached_property
-    def layout(self) -> Layout:
-        """The leader counts stale entries, too, which a look leaves out."""
-        layout = self.look.layout
-        is_corrected = self._session.entries.notes and self.routing.routes
-        view = self._session.ask_witness(self._session.dialect.read_view) if is_corrected else None
-        if not (view and view.answers):
-            return layout
-        entries = {a: {entry.node: entry for entry in view.placed[a]} for a in view.placed}
-        return layout._replace(hosts={**layout.hosts, **entries})
-
-    @cached_property
-    def overrides(self) -> Mapping[str, str | None]:
-        return self._session.ask_witness(self._session.dialect.overrides) or {}
 
 
 class RouteGuard(routes.RouteGuard):
@@ -94,20 +61,17 @@ class RouteGuard(routes.RouteGuard):
         self._failed_drains: Counter[str] = Counter()
         self._moved_at = NEVER
         self._seconds_left = MOVES_WITHIN
-        self._added_at: dict[str, float] = {}
-        self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
-        self._removing = Lasting()
-        self._blocked = Lasting()
-        self._read = _Reading(session)
+        self._tables = RouteTables(session)
+        self._repair = RouteRepair(session, self._tables, self._moves)
 
     # --- extra instances
 
     def extras(self) -> dict[str, Extra]:
-        targets = self.session.last.layout.targets
-        return from_note(self._overrides(), targets) if targets else {}
+        noted = self._tables.noted()
+        return {a: counts for a, counts in noted.items() if counts.running > counts.wanted}
 
     def want(self, counts: Mapping[str, int]) -> None:
-        noted = self.extras()
+        noted = self._tables.noted()
         extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
         planner = self._planner()
         for artifact in planner.above(counts):
@@ -115,18 +79,11 @@ class RouteGuard(routes.RouteGuard):
             if counts[artifact] and may_have_routes:
                 extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
         if extras != noted:
-            self._note(extras)
+            self._tables.note(extras)
 
     def member_to_restart(self) -> str:
         counts = wanted_counts(self.extras())
         return self._planner().member_to_restart(counts) if counts else ""
-
-    def _overrides(self) -> Mapping[str, str | None]:
-        return self._reading().overrides
-
-    def _note(self, extras: Mapping[str, Extra]) -> None:
-        write_note(self.session, NOTE, as_note(extras), "note the extra instances")
-        self._read = _Reading(self.session)
 
     # --- before instances unload
 
@@ -138,16 +95,18 @@ class RouteGuard(routes.RouteGuard):
         exposed = planner.exposed_by_removal()
         sentences = []
         if lost:
-            sentences.append(f"One more instance would repair the lost routes of {_names(lost)}.")
+            sentences.append(f"One more instance would repair the lost routes of {names(lost)}.")
+        if unfinished := self._repair.unfinished():
+            sentences.append(f"An interrupted repair of {names(unfinished)} would be finished.")
         if lowered:
             sentences.append(
-                f"{_names(lowered)} would go down one instance at a time, which may need the"
+                f"{names(lowered)} would go down one instance at a time, which may need the"
                 " restart of a member."
             )
         if exposed:
             sentences.append(
-                f"{_names(leaving)} may be scaled down first. If that is not enough, requests to"
-                f" {_names(exposed)} may fail for a few seconds."
+                f"{names(leaving)} may be scaled down first. If that is not enough, requests to"
+                f" {names(exposed)} may fail for a few seconds."
             )
         if sentences:
             sentences.append(SIDE_EFFECTS)
@@ -158,9 +117,7 @@ class RouteGuard(routes.RouteGuard):
 
     def forecast_drain(self, member: str) -> list[str]:
         exposed = self._planner().exposed_by_drain(member)
-        return (
-            [f"Only {member} is known to run {_names(exposed)}.", SIDE_EFFECTS] if exposed else []
-        )
+        return [f"Only {member} is known to run {names(exposed)}.", SIDE_EFFECTS] if exposed else []
 
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
         return self._planner().can_lower_together(artifacts)
@@ -173,7 +130,7 @@ class RouteGuard(routes.RouteGuard):
             if planner.routing.unread:
                 why = " ".join(planner.routing.problems())
             elif exposed:
-                why = f"With one less, members could lose the routes of {_names(exposed)}."
+                why = f"With one less, members could lose the routes of {names(exposed)}."
             count = planner.layout.targets[artifact]
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
@@ -181,7 +138,7 @@ class RouteGuard(routes.RouteGuard):
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
-        self.session.say(f"scale {_names(artifacts)} down first, so that others keep their routes")
+        self.session.say(f"scale {names(artifacts)} down first, so that others keep their routes")
         if for_good:
             self._moves.allow(dict.fromkeys(artifacts, 1))
         self._follow(RoutePlanner.shrinking, artifacts)
@@ -202,7 +159,7 @@ class RouteGuard(routes.RouteGuard):
 
     def empty(self, member: str, timeout: float = 0.0) -> bool:
         """As Moves.empty. The leader may move a slice twice, and then unloads another instance."""
-        expected = set().union(*self._reading().routing.routes.values())
+        expected = set().union(*self._tables.routing.routes.values())
 
         def keep_routes() -> None:
             moved_twice = surplus_after_move(self._moves.leaders_view(), member)
@@ -231,66 +188,40 @@ class RouteGuard(routes.RouteGuard):
         surplus = [
             a for a in planner.with_surplus() if a in artifacts and planner.exposed_by_unload(a)
         ]
-        self._raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
+        self._repair.raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
     def _announce_gap(self, exposed: Collection[str]) -> None:
         if exposed:
             self.session.say(
-                f"Requests to {_names(exposed)} may fail for a few seconds: the members forget"
+                f"Requests to {names(exposed)} may fail for a few seconds: the members forget"
                 " these routes until another instance has started."
             )
 
     # --- afterwards
 
     def start_repair(self, starting: Collection[str] = ()) -> list[str]:
-        planner = self._planner()
-        lost = planner.routing.lost_slices().difference(starting)
-        loaded = {a for view in self.session.last.answering for a in view.loaded or ()}
-        is_removing = lost and loaded.difference(planner.layout.targets)
-        if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
-            return []
-        untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
-        blocked = list(filter(planner.is_blocked, untreated))
-        if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
-            self.session.say(f"replace an instance to repair the routes of {_names(blocked)}")
-            self._replace(blocked)
-            return blocked
-        due = list(filter(planner.can_add, untreated))
-        if due:
-            self.session.say(f"start one more instance to repair the routes of {_names(due)}")
-            self._add(planner.order_of_adding(due, starting))
-        return due
+        return self._repair.start(starting)
 
     def repairable(self) -> set[str]:
-        """Find the slices with lost routes at the last look that a new instance would help."""
-        planner = self._planner()
-        return set(filter(planner.can_repair, planner.routing.lost_slices()))
+        return self._repair.repairable()
 
     def repair(self, ignored: Collection[str] = ()) -> None:
-        def lacks() -> list[str]:
-            self.start_repair(ignored)
-            planner = self._planner()
-            lost = planner.routing.lost_slices().difference(ignored)
-            awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
-            return [f"waiting for the routes of {_names(awaited)}"] if awaited else []
-
-        if not self._reading().routing.problems():
-            return
-        if confirmed_routing(self.session).lost_slices().difference(ignored):
-            self._moves.until(lacks, STARTS_WITHIN)
+        self._repair.complete(ignored)
 
     def finish(self) -> list[str]:
         """Also remove the extra instances, and announce slices that are known on one host only."""
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
+        for artifact, count in self._repair.unfinished().items():
+            self._moves.scale(artifact, count, STARTS_WITHIN)
         if self.session.actions:
             self._unload_surplus()
         planner = self._remove_extras()
         if self.session.actions:  # a second run changes nothing
             planner = self._lower_risk(planner)
         extras = self.extras()
-        if NOTE in self._overrides():
-            self._note(extras)
+        if NOTE in self._tables.overrides:
+            self._tables.note(extras)
             self._align_blueprints()
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
@@ -298,7 +229,7 @@ class RouteGuard(routes.RouteGuard):
         remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
         lacking = planner.lacking() if self._moved_at > NEVER else ()
         if lacking:
-            remarks.append(f"Warning: an instance of {_names(lacking)} is missing. Run status.")
+            remarks.append(f"Warning: an instance of {names(lacking)} is missing. Run status.")
         return remarks
 
     def _remove_extras(self) -> RoutePlanner:
@@ -326,7 +257,7 @@ class RouteGuard(routes.RouteGuard):
         numbers = wanted_numbers(self.session.last)
         reasons = {}
         for document in read_documents(self.session):
-            file = from_file_note(self._overrides().get(note_of(document.id)))
+            file = from_file_note(self._tables.overrides.get(note_of(document.id)))
             for artifact in document.slices.keys() & numbers.keys():
                 count = numbers[artifact][0]
                 if file and not file.more and document.slices[artifact] > count:
@@ -335,21 +266,13 @@ class RouteGuard(routes.RouteGuard):
 
     # --- moving
 
-    def _reading(self) -> _Reading:
-        if self._read.look is not self.session.last:
-            self._read = _Reading(self.session)
-        return self._read
-
     def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
         drainable = untried - {self._moves.node} if may_drain else set()
-        reading = self._reading()
-        return RoutePlanner(
-            reading.routing, reading.layout, look.layout.on_duty & drainable, leaving
-        )
+        return self._tables.planner(look.layout.on_duty & drainable, leaving)
 
     def _follow(
         self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
@@ -380,10 +303,10 @@ class RouteGuard(routes.RouteGuard):
             self._unload(move.subject)
         else:
             self.session.say(f"start an extra instance to keep {short(move.subject)} reachable")
-            self._add([move.subject])
+            self._repair.add([move.subject])
             waiting = [f"waiting for {short(move.subject)}"]
             self._moves.until(
-                lambda: waiting if self._is_short(move.subject) else [], STARTS_WITHIN
+                lambda: waiting if self._repair.is_short(move.subject) else [], STARTS_WITHIN
             )
         self._moved_at = time.monotonic()
         self._wait_until_announced(before)
@@ -406,67 +329,6 @@ class RouteGuard(routes.RouteGuard):
         except AetherError as error:
             if "blueprint minimum" not in error.message:  # the autoscaler has just raised it
                 raise
-
-    def _add(self, artifacts: Collection[str]) -> None:
-        """Ask for one more instance of each slice."""
-        planner = self._planner()
-        targets = planner.layout.targets
-        self._raise_counts({a: max(planner.counted(a), targets[a]) + 1 for a in artifacts})
-        for artifact in artifacts:
-            self._expect_instance(artifact, planner.routing)
-
-    def _raise_counts(self, counts: Mapping[str, int]) -> None:
-        """Set these counts in their order, and note the difference as extra instances."""
-        if not counts:
-            return
-        extras = self.extras()
-        wanted = {**self._planner().layout.targets, **wanted_counts(extras)}
-        self._note({**extras, **{a: Extra(wanted[a], count) for a, count in counts.items()}})
-        for artifact, count in counts.items():
-            self._moves.set_count(artifact, count)
-
-    def _replace(self, artifacts: Collection[str]) -> None:
-        """Unload an instance of each slice, and ask for it again: it is announced when it starts.
-
-        The unloading may cost further routes, which the repair then finds.
-        """
-        planner = self._planner()
-        before = planner.layout
-        fewer = {a: min(planner.counted(a), before.targets[a]) - 1 for a in artifacts}
-        minimums = {a: before.minimums[a] for a in fewer if before.minimums.get(a, 0) > fewer[a]}
-
-        def lacks() -> list[str]:
-            full = [artifact for artifact in artifacts if not self._planner().free_for(artifact)]
-            return [f"waiting for an instance of {_names(full)} to unload"] if full else []
-
-        self._moves.allow(fewer)
-        try:
-            for artifact, count in fewer.items():
-                self._moves.set_count(artifact, count)
-            self._moves.until(lacks, INSTANCE_TIMEOUT)
-        finally:
-            reduced = self._reading().routing
-            for artifact in artifacts:
-                self._moves.set_count(artifact, before.targets[artifact])
-                self._expect_instance(artifact, reduced)
-            if minimums:
-                self.session.observe()
-                align_blueprints(self.session, minimums)
-
-    def _expect_instance(self, artifact: str, before: Routing) -> None:
-        self._added_at[artifact] = time.monotonic()
-        self._hosts_before[artifact] = before.hosts.get(artifact, frozenset())
-
-    def _is_short(self, artifact: str) -> bool:
-        """Whether the instance that was added is not active yet."""
-        look = self.session.last
-        running = hosts_of(look, artifact).intersection(look.layout.active(artifact))
-        return running <= self._hosts_before.get(artifact, frozenset())
-
-    def _is_starting(self, artifact: str) -> bool:
-        """Whether an instance that was just added may still announce the routes."""
-        age = time.monotonic() - self._added_at.get(artifact, NEVER)
-        return age < (STARTS_WITHIN if self._is_short(artifact) else KNOWN_WITHIN)
 
     def _drain(self, member: str) -> None:
         """Move the member's instances, and put it back on duty."""
@@ -497,12 +359,8 @@ class RouteGuard(routes.RouteGuard):
         """Wait until the tables have the instances that have started since ``before``."""
 
         def lacks() -> list[str]:
-            now = self._reading().routing
+            now = self._tables.routing
             late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
-            return [f"waiting for the routes of {_names(late)}"] if late else []
+            return [f"waiting for the routes of {names(late)}"] if late else []
 
         self._moves.until(lacks, KNOWN_WITHIN)
-
-
-def _names(artifacts: Collection[str]) -> str:
-    return some(sorted(map(short, artifacts)))

@@ -1,0 +1,151 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Repairs lost routes by starting instances: the members only learn of one that starts."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Collection, Mapping
+
+from ...basics.waiting import Lasting
+from ...cluster.extra_instances import Extra, wanted_counts
+from ...cluster.routes import Routing, hosts_of
+from ...operations.routes import confirmed_routing
+from ...operations.session import Session
+from .missing_instances import align_blueprints
+from .moves import INSTANCE_TIMEOUT, Moves
+from .route_tables import RouteTables, names
+
+# All in seconds.
+STARTS_WITHIN = 30.0  # for a new instance
+KNOWN_WITHIN = 5.0  # for its routes after that
+UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
+BLOCKED_AFTER = 3.0  # an entry that is not stale has changed by then
+NEVER = float("-inf")
+
+
+class RouteRepair:
+    def __init__(self, session: Session, tables: RouteTables, moves: Moves):
+        self._session = session
+        self._tables = tables
+        self._moves = moves
+        self._added_at: dict[str, float] = {}
+        self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
+        self._removing = Lasting()
+        self._blocked = Lasting()
+
+    def start(self, starting: Collection[str] = ()) -> list[str]:
+        """Start an instance of each slice with lost routes at the last look, and return those."""
+        planner = self._tables.planner()
+        lost = planner.routing.lost_slices().difference(starting)
+        loaded = {a for view in self._session.last.answering for a in view.loaded or ()}
+        is_removing = lost and loaded.difference(planner.layout.targets)
+        if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
+            return []
+        untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
+        blocked = list(filter(planner.is_blocked, untreated))
+        if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
+            self._session.say(f"replace an instance to repair the routes of {names(blocked)}")
+            self._replace(blocked)
+            return blocked
+        due = list(filter(planner.can_add, untreated))
+        if due:
+            self._session.say(f"start one more instance to repair the routes of {names(due)}")
+            self.add(planner.order_of_adding(due, starting))
+        return due
+
+    def repairable(self) -> set[str]:
+        """Find the slices with lost routes at the last look that a new instance would help."""
+        planner = self._tables.planner()
+        return set(filter(planner.can_repair, planner.routing.lost_slices()))
+
+    def complete(self, ignored: Collection[str] = ()) -> None:
+        """Repair lost routes, and wait until they are known, or no instance can help."""
+
+        def lacks() -> list[str]:
+            self.start(ignored)
+            planner = self._tables.planner()
+            lost = planner.routing.lost_slices().difference(ignored)
+            awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
+            return [f"waiting for the routes of {names(awaited)}"] if awaited else []
+
+        if not self._tables.routing.problems():
+            return
+        if confirmed_routing(self._session).lost_slices().difference(ignored):
+            self._moves.until(lacks, STARTS_WITHIN)
+
+    def add(self, artifacts: Collection[str]) -> None:
+        """Ask for one more instance of each slice."""
+        planner = self._tables.planner()
+        targets = planner.layout.targets
+        self.raise_counts({a: max(planner.counted(a), targets[a]) + 1 for a in artifacts})
+        for artifact in artifacts:
+            self._expect_instance(artifact, planner.routing)
+
+    def raise_counts(self, counts: Mapping[str, int]) -> None:
+        """Set these counts in their order, and note the difference as extra instances."""
+        if not counts:
+            return
+        self._note(counts)
+        for artifact, count in counts.items():
+            self._moves.set_count(artifact, count)
+
+    def unfinished(self) -> dict[str, int]:
+        """Read the wanted counts of slices that an interrupted repair has left with fewer."""
+        noted = self._tables.noted()
+        return {a: counts.wanted for a, counts in noted.items() if counts.running < counts.wanted}
+
+    def _note(self, counts: Mapping[str, int]) -> None:
+        """Note what people want, before these counts are set."""
+        noted = self._tables.noted()
+        wanted = {**self._session.last.layout.targets, **wanted_counts(noted)}
+        self._tables.note({**noted, **{a: Extra(wanted[a], count) for a, count in counts.items()}})
+
+    def _replace(self, artifacts: Collection[str]) -> None:
+        """Unload an instance of each slice, and ask for it again: it is announced when it starts.
+
+        The unloading may cost further routes, which the repair then finds.
+        """
+        planner = self._tables.planner()
+        before = planner.layout
+        fewer = {a: min(planner.counted(a), before.targets[a]) - 1 for a in artifacts}
+        minimums = {a: before.minimums[a] for a in fewer if before.minimums.get(a, 0) > fewer[a]}
+
+        def lacks() -> list[str]:
+            now = self._tables.planner()
+            full = [artifact for artifact in artifacts if not now.free_for(artifact)]
+            return [f"waiting for an instance of {names(full)} to unload"] if full else []
+
+        noted = self._tables.noted()
+        self._note(fewer)
+        self._moves.allow(fewer)
+        try:
+            for artifact, count in fewer.items():
+                self._moves.set_count(artifact, count)
+            self._moves.until(lacks, INSTANCE_TIMEOUT)
+        finally:
+            reduced = self._tables.routing
+            for artifact in artifacts:
+                self._moves.set_count(artifact, before.targets[artifact])
+                self._expect_instance(artifact, reduced)
+            self._tables.note(noted)
+            if minimums:
+                self._session.observe()
+                align_blueprints(self._session, minimums)
+
+    def _expect_instance(self, artifact: str, before: Routing) -> None:
+        self._added_at[artifact] = time.monotonic()
+        self._hosts_before[artifact] = before.hosts.get(artifact, frozenset())
+
+    def is_short(self, artifact: str) -> bool:
+        """Whether the instance that was added is not active yet."""
+        look = self._session.last
+        running = hosts_of(look, artifact).intersection(look.layout.active(artifact))
+        return running <= self._hosts_before.get(artifact, frozenset())
+
+    def _is_starting(self, artifact: str) -> bool:
+        """Whether an instance that was just added may still announce the routes."""
+        age = time.monotonic() - self._added_at.get(artifact, NEVER)
+        return age < (STARTS_WITHIN if self.is_short(artifact) else KNOWN_WITHIN)

@@ -1,0 +1,85 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads what decides about routes: the tables, the leader's entries, and the note of counts."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from functools import cached_property
+
+from ...cluster.extra_instances import NOTE, Extra, as_note, from_note
+from ...cluster.look import Layout
+from ...cluster.report import short, some
+from ...cluster.routes import Routing
+from ...operations.applications.released import write_note
+from ...operations.routes import read_routing
+from ...operations.session import Session
+from .route_plan import RoutePlanner
+
+
+class _Reading:
+    """What belongs to the last look. It is read when it is needed, and only once."""
+
+    def __init__(self, session: Session):
+        self._session = session
+        self.look = session.last
+
+    @cached_property
+    def routing(self) -> Routing:
+        return read_routing(self._session)
+
+    @cached_property
+    def layout(self) -> Layout:
+        """The leader counts stale entries, too, which a look leaves out."""
+        layout = self.look.layout
+        is_corrected = self._session.entries.notes and self.routing.routes
+        view = self._session.ask_witness(self._session.dialect.read_view) if is_corrected else None
+        if not (view and view.answers):
+            return layout
+        entries = {a: {entry.node: entry for entry in view.placed[a]} for a in view.placed}
+        return layout._replace(hosts={**layout.hosts, **entries})
+
+    @cached_property
+    def overrides(self) -> Mapping[str, str | None]:
+        return self._session.ask_witness(self._session.dialect.overrides) or {}
+
+
+class RouteTables:
+    """Follows the session from one look to the next."""
+
+    def __init__(self, session: Session):
+        self._session = session
+        self._read = _Reading(session)
+
+    @property
+    def routing(self) -> Routing:
+        return self._reading().routing
+
+    @property
+    def overrides(self) -> Mapping[str, str | None]:
+        return self._reading().overrides
+
+    def planner(
+        self, drainable: Collection[str] = (), leaving: Collection[str] = ()
+    ) -> RoutePlanner:
+        return RoutePlanner(self.routing, self._reading().layout, drainable, leaving)
+
+    def noted(self) -> dict[str, Extra]:
+        """Read the slices that have another count than wanted, for the sake of routes."""
+        targets = self._session.last.layout.targets
+        return from_note(self.overrides, targets) if targets else {}
+
+    def note(self, counts: Mapping[str, Extra]) -> None:
+        write_note(self._session, NOTE, as_note(counts), "note the extra instances")
+        self._read = _Reading(self._session)
+
+    def _reading(self) -> _Reading:
+        if self._read.look is not self._session.last:
+            self._read = _Reading(self._session)
+        return self._read
+
+
+def names(artifacts: Collection[str]) -> str:
+    return some(sorted(map(short, artifacts)))
