@@ -47,18 +47,30 @@ def faults(
     instances = [dict(i, slice=s["artifact"]) for s in slices for i in s.get("instances", [])]
     others = [i for i in instances if i["state"] != "ACTIVE"]
     others = [i for i in others if i["slice"] not in running.get(i["nodeId"], ())]
-    active = len(instances) - len(others)
-    wanted = sum(s["targetInstances"] for s in slices)
+    counts = wanted_counts(get, slices)
+    usable = Counter(i["slice"] for i in instances if i not in others)
+    active = sum(min(usable[artifact], count) for artifact, count in counts.items())
+    wanted = sum(counts.values())
     if active < wanted:
         states = ", ".join(sorted("%s on %s" % (i["state"], i["nodeId"]) for i in others))
         found.append("%d of %d instances (%s)" % (active, wanted, states or "no other"))
     # An old entry beside the wanted number of instances does no harm.
     runs = Counter(artifact for artifacts in running.values() for artifact in artifacts)
-    short = {s["artifact"] for s in slices if runs[s["artifact"]] < s["targetInstances"]}
+    short = {artifact for artifact, count in counts.items() if runs[artifact] < count}
     shown = {i["slice"] for i in instances if i["nodeId"] == own_id and i["state"] == "ACTIVE"}
     if (shown & short).difference(get("/api/node/slices").get("slices", [])):
         found.append("slice shown but not running")
     return found
+
+
+def wanted_counts(get: Callable[[str], dict], slices: Sequence[dict]) -> Mapping[str, int]:
+    """Return the instances that people have asked for, without extra ones (docs/site/routes.md)."""
+    counts = {entry["artifact"]: entry["targetInstances"] for entry in slices}
+    extras = json.loads(get("/api/config/overrides").get("aether-extra-instances") or "{}")
+    for artifact, (wanted, _running) in extras.items():
+        if artifact in counts:
+            counts[artifact] = min(counts[artifact], wanted)
+    return counts
 
 
 def starts_out_of_sync(timeline: Mapping[str, object]) -> int:
