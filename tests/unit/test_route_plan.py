@@ -132,6 +132,12 @@ def test_an_instance_is_added_only_where_it_outlasts_a_removal(stays, leaves, is
     assert bool(planner.before_removal()) is adds
 
 
+def test_the_last_free_member_is_kept_for_the_repair_if_another_has_a_stale_entry():
+    planner = Model("abcde", stock="abc", old="abcde").planner(leaving=["old"])
+    layout = planner.layout._replace(hosts={**planner.layout.hosts, "stock": frozenset("abcd")})
+    assert replace(planner, layout=layout).before_removal() is None
+
+
 def test_a_member_is_drained_where_only_the_leader_counts_an_instance():
     planner = Model("abcde", stock="ab", pay="cd").planner()
     layout = planner.layout._replace(

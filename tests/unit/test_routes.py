@@ -24,6 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     lost_routes,
     missing_instances,
     route_guard,
+    route_repair,
     upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
@@ -98,17 +99,36 @@ def test_status_names_lost_routes_and_the_repair_brings_them_back():
         assert not run(repair_routes, cluster)["changed"]
 
 
+def leave_stale_entry(cluster, name):
+    """Move one of four instances, and return the member that keeps its entry."""
+    member = cluster.hosts(name)[-1]
+    cluster.post("n1", f"/api/node/drain/{member}", {})
+    cluster.wait(lambda: len(cluster.hosts(name)) == 5, "the instance to move")
+    cluster.wait(lambda: not cluster.get(member, "/api/node/slices"), "the stale entry")
+    cluster.post("n1", f"/api/node/activate/{member}", {})
+    return member
+
+
+def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkeypatch):
+    monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
+    monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 9000.0)  # no instance is replaced later
+    with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
+        leave_stale_entry(cluster, "cart")
+        note = extra_instances.as_note({artifact("cart"): extra_instances.Extra(3, 4)})
+        cluster.post("n1", "/api/config", {"key": extra_instances.NOTE, "value": note})
+        cluster.deploy("blog", posts=5)
+        monkeypatch.setattr(route_guard.RouteGuard, "shrink", Mock())  # as without room for drains
+        change(cluster, id=artifact("blog"), state="absent")
+        assert not cluster.unreachable("cart")
+
+
 @pytest.mark.parametrize(("wanted", "minimum"), [(4, 1), (4, 4), (5, 1)])
 def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
     wanted, minimum, monkeypatch
 ):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
-        member = cluster.hosts("cart")[-1]
-        cluster.post("n1", f"/api/node/drain/{member}", {})
-        cluster.wait(lambda: len(cluster.hosts("cart")) == 5, "the instance to move")
-        cluster.wait(lambda: not cluster.get(member, "/api/node/slices"), "the stale entry")
-        cluster.post("n1", f"/api/node/activate/{member}", {})
+        member = leave_stale_entry(cluster, "cart")
         text = blueprint("shop", cart=wanted).replace("Available = 1", f"Available = {minimum}")
         cluster.post("n1", "/api/blueprint", text)
         cluster.lose_routes()

@@ -147,8 +147,10 @@ class RouteGuard(routes.RouteGuard):
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return False
         planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
-        self._announce_gap(planner.exposed_by_removal())
-        return bool(planner.exposed_by_removal())
+        exposed = planner.exposed_by_removal()
+        self._announce_gap(exposed)
+        self._repair.make_room(exposed.difference(fixed))
+        return bool(exposed)
 
     def before_drain(self, member: str, keep_room: bool) -> None:
         """Protect the slices that are known on this member only, or announce the gap."""

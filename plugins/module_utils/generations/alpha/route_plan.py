@@ -121,7 +121,9 @@ class RoutePlanner:
         """
         for artifact in sorted(self.exposed_by_removal().difference(fixed)):
             free = self.free_for(artifact)
-            can_outlast = len(free) == 1 or free - self._hosts_of_leaving()
+            # A member with a stale entry is not free, and does not run the slice either.
+            would_run_everywhere = len(self.layout.on_duty - self.routing.hosts[artifact]) == 1
+            can_outlast = would_run_everywhere or free - self._hosts_of_leaving()
             if can_outlast and self.can_add(artifact):
                 return Move("add", artifact)
         return None
@@ -195,6 +197,10 @@ class RoutePlanner:
         is_draining = DRAINING in self.layout.states.values()
         has_spare = len(self.routing.hosts[artifact]) > 1
         return has_spare and not (self.free_for(artifact) or is_draining)
+
+    def count_with_room(self, artifact: str) -> int:
+        """Return the count that makes the leader unload one instance."""
+        return min(self.counted(artifact), self.layout.targets[artifact]) - 1
 
     def can_repair(self, artifact: str) -> bool:
         return self.can_add(artifact) or self.is_blocked(artifact)

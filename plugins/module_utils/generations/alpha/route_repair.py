@@ -92,6 +92,31 @@ class RouteRepair:
         for artifact, count in counts.items():
             self._moves.set_count(artifact, count)
 
+    def make_room(self, artifacts: Collection[str]) -> None:
+        """Unload an extra instance of slices that are about to lose routes, if none could start.
+
+        That costs nothing more now, and later it would delay the repair.
+        """
+        planner = self._tables.planner()
+        wanted = wanted_counts(self._tables.noted())
+        fewer = {}
+        for artifact in sorted(filter(planner.is_blocked, wanted.keys() & set(artifacts))):
+            lowest = max(wanted[artifact], planner.layout.minimums.get(artifact, 0))
+            if planner.count_with_room(artifact) >= lowest:
+                fewer[artifact] = planner.count_with_room(artifact)
+
+        def lacks() -> list[str]:
+            targets = self._session.last.layout.targets
+            late = [a for a, count in fewer.items() if targets.get(a, 0) > count]
+            return [f"waiting for the count of {names(late)}"] if late else []
+
+        if not fewer:
+            return
+        self._session.say(f"make room for the repair of {names(fewer)}")
+        for artifact, count in fewer.items():
+            self._moves.set_count(artifact, count)
+        self._moves.until(lacks, UNLOADS_WITHIN)
+
     def unfinished(self) -> dict[str, int]:
         """Read the wanted counts of slices that an interrupted repair has left with fewer."""
         noted = self._tables.noted()
@@ -110,7 +135,7 @@ class RouteRepair:
         """
         planner = self._tables.planner()
         before = planner.layout
-        fewer = {a: min(planner.counted(a), before.targets[a]) - 1 for a in artifacts}
+        fewer = {artifact: planner.count_with_room(artifact) for artifact in artifacts}
         minimums = {a: before.minimums[a] for a in fewer if before.minimums.get(a, 0) > fewer[a]}
 
         def lacks() -> list[str]:
