@@ -141,6 +141,33 @@ def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
         assert cluster.wait_for_entry("cart", "UNLOADING") == member
 
 
+def test_a_replacement_that_frees_no_member_is_tried_again_at_once(monkeypatch):
+    monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
+    monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 0.0)
+    monkeypatch.setattr(route_guard.Moves, "set_count", Mock())
+    with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
+        leave_stale_entry(cluster, "cart")
+        cluster.lose_routes()
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            assert guard.start_repair() == guard.start_repair() == [artifact("cart")]
+
+
+def test_the_end_of_a_play_keeps_a_surplus_instance_that_could_cost_routes(monkeypatch):
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        cluster.lose_routes()
+        cluster.scale("cart", 3)
+        cluster.wait(lambda: not cluster.unreachable("cart"), "the route")
+        monkeypatch.setattr(route_guard.RoutePlanner, "counted", lambda *_asked: 4)
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            guard._unload_surplus()
+            cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
+            assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
+
+
 def test_a_table_that_cannot_be_read_is_no_success(monkeypatch):
     def unreadable(*_asked):
         raise EndpointTrouble("hanging", "no answer")

@@ -315,11 +315,21 @@ class RouteGuard(routes.RouteGuard):
         self._seconds_left -= time.monotonic() - began
 
     def _unload_surplus(self) -> None:
-        """Make the leader unload instances above a count now, not within 30 s after the play."""
-        planner = self._planner()
-        if DRAINING not in planner.layout.states.values():
-            for artifact in planner.with_surplus():
-                self._moves.scale(artifact, planner.layout.targets[artifact])
+        """Make the leader unload instances above a count now, not within 30 s after the play.
+
+        Those that could cost routes become extra instances instead, if the members can hold them.
+        """
+        layout = self.session.last.layout
+        if DRAINING in layout.states.values():
+            return
+        for artifact in self._planner().with_surplus():
+            planner = self._planner()
+            count = planner.counted(artifact)
+            if planner.exposed_by_unload(artifact) and count <= len(layout.on_duty):
+                self._repair.raise_counts({artifact: count})
+                self.session.observe()
+            else:
+                self._moves.scale(artifact, layout.targets[artifact])
 
     def _unload(self, artifact: str) -> None:
         count = self.session.last.layout.targets[artifact] - 1

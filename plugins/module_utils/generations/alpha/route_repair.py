@@ -15,7 +15,7 @@ from ...cluster.routes import Routing, hosts_of
 from ...operations.routes import confirmed_routing
 from ...operations.session import Session
 from .missing_instances import align_blueprints
-from .moves import INSTANCE_TIMEOUT, Moves
+from .moves import Moves
 from .route_tables import RouteTables, names
 
 # All in seconds.
@@ -131,7 +131,8 @@ class RouteRepair:
     def _replace(self, artifacts: Collection[str]) -> None:
         """Unload an instance of each slice, and ask for it again: it is announced when it starts.
 
-        The unloading may cost further routes, which the repair then finds.
+        The unloading may cost further routes, which the repair then finds. If it leaves another
+        stale entry, the slice is still blocked, and the next attempt need not wait.
         """
         planner = self._tables.planner()
         before = planner.layout
@@ -149,12 +150,13 @@ class RouteRepair:
         try:
             for artifact, count in fewer.items():
                 self._moves.set_count(artifact, count)
-            self._moves.until(lacks, INSTANCE_TIMEOUT)
+            self._moves.until(lacks, BLOCKED_AFTER)
         finally:
-            reduced = self._tables.routing
+            reduced = self._tables.planner()
             for artifact in artifacts:
                 self._moves.set_count(artifact, before.targets[artifact])
-                self._expect_instance(artifact, reduced)
+                if reduced.free_for(artifact):
+                    self._expect_instance(artifact, reduced.routing)
             self._tables.note(noted)
             if minimums:
                 self._session.observe()
