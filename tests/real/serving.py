@@ -50,11 +50,22 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
 
 
 def deploy_afresh(cluster: Cluster, application: Application) -> None:
-    """Remove it first if it runs: extra instances of an earlier scenario may need restarts."""
+    """Remove it first if it runs: extra instances of an earlier scenario may need restarts.
+
+    Stale entries of the removed version would disturb its own deployment, so another one follows.
+    """
     if counts(cluster):
         blueprint = extra_vars(aether_blueprint=application.blueprint["id"])
         cluster.play_first("undeploy", cluster.members, *blueprint)
+        application = another_version(cluster)
     cluster.play_first("deploy", cluster.members, *deploy_options(application))
+    cluster.deployed = application
+
+
+def another_version(cluster: Cluster) -> Application:
+    major = 2 + cluster.turns["version"] % 8  # it has to be one digit
+    cluster.turns["version"] += 1
+    return chosen(cluster).version(major, cluster.lab.folder)
 
 
 def works_again(cluster: Cluster) -> bool:

@@ -20,6 +20,7 @@ from cluster import Cluster, ScenarioFailed
 from serving import (
     MOST_FAILED,
     Run,
+    another_version,
     attention,
     counts,
     deploy_options,
@@ -28,7 +29,7 @@ from serving import (
     serving,
     unanswered,
 )
-from several_slices import chosen, loaded_slices
+from several_slices import loaded_slices
 from slice_versions import next_version
 
 MEMBERS = 5
@@ -148,9 +149,7 @@ def starts(cluster: Cluster) -> int:
 
 def deploy_next_version(run: Run) -> None:
     cluster = run.cluster
-    major = 2 + cluster.turns["version"] % 8  # it has to be one digit
-    cluster.turns["version"] += 1
-    version = chosen(cluster).version(major, cluster.lab.folder)
+    version = another_version(cluster)
     run.play("deploy", *deploy_options(version))
     cluster.deployed = version
     if not set(version.slices) <= set(loaded_slices(cluster)):
