@@ -11,7 +11,16 @@ import time
 from collections.abc import Iterator
 
 from cluster import Cluster, ScenarioFailed
-from serving import Run, attention, counts, measured, serving, unanswered, works_again
+from serving import (
+    Run,
+    attention,
+    counts,
+    extra_vars,
+    measured,
+    serving,
+    unanswered,
+    works_again,
+)
 from unloading import FEWEST, deploy_next_version, scale
 
 # Shuffled for each round, so that a short run has every play, too.
@@ -61,10 +70,18 @@ def play(run: Run, kind: str, chance: random.Random) -> None:
     elif len(cluster.members) == 3:
         run.change("add_node", cluster.with_new("n4", "n5"))
     else:
-        for artifact, count in counts(cluster).items():
-            if count > 3:  # remove_node would ask for this
-                scale(run, artifact, 3)
+        fit_into(run, 3)
         run.change("remove_node", cluster.without("n4", "n5"), "-e", "aether_remove=n5,n4")
+
+
+def fit_into(run: Run, members: int) -> None:
+    """Lower the counts as remove_node would ask. Only the blueprint lowers a minimum."""
+    cluster = run.cluster
+    if any(minimum(cluster, artifact) > members for artifact in counts(cluster)):
+        run.play("scale_slices", *extra_vars(aether_blueprint=cluster.deployed.file))
+    for artifact in counts(cluster):
+        if counts(cluster)[artifact] > members:
+            scale(run, artifact, members)
 
 
 def minimum(cluster: Cluster, artifact: str) -> int:

@@ -121,12 +121,14 @@ def scale(run: Run, artifact: str, instances: int) -> None:
     """Scale a slice. It must then run exactly so often, and the others as often as before."""
     cluster = run.cluster
     expected = {**counts(cluster), artifact: instances}
+    loaded_before = Counter(loaded_slices(cluster))
     since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     run.play("scale_slices", *extra_vars(aether_artifact=artifact, aether_instances=instances))
     wanted = counts(cluster)
     loaded = Counter(loaded_slices(cluster))
     for name, count in expected.items():
-        if wanted.get(name) == loaded[name] == count:
+        is_as_before = name != artifact and loaded[name] == loaded_before[name]
+        if wanted.get(name) == count and (loaded[name] == count or is_as_before):
             continue
         fault = f"{name.split(':')[1]} runs {loaded[name]} of {wanted.get(name)}, not {count}"
         if name != artifact and name in autoscaled(cluster, since):
