@@ -61,9 +61,15 @@
 
     - name: Restart members whose routes are forgotten, and continue
       ansible.builtin.include_tasks: tasks/restart_for_routes.yml
-      loop: "{{ [4, 3, 2, 1, 0] if aether__to_restart else [0] }}"
-      loop_control: {loop_var: aether__restarts_left}
+      loop: "{{ range(5 if aether__to_restart else 1) | list }}"
+      loop_control: {loop_var: aether__restart_number}
       when: aether__to_restart is truthy
+
+    - name: Fail if the last attempt has failed
+      ansible.builtin.fail:
+        msg: "{{ aether__scaled.msg }}"
+      run_once: true
+      when: aether__scaled.failure is defined
 
     - name: Look at the cluster
       pragmatica.aether.aether_info:

@@ -21,11 +21,3 @@
   run_once: true
   register: aether__scaled
   failed_when: aether__scaled is failed and aether__scaled.failure is undefined
-
-- name: Stop unless the restart of a member helps
-  ansible.builtin.fail:
-    msg: "{{ aether__scaled.msg }}"
-  run_once: true
-  when:
-    - aether__scaled.failure is defined
-    - aether__to_restart is falsy or aether__restarts_left | default(1) == 0

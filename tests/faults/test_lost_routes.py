@@ -65,3 +65,19 @@ def test_a_member_that_only_a_restart_helps_leaves_the_balancer_first(lab):
     text = lab.play("site", THREE, aether_graceful=True, aether_balancer_delay=1).text
     assert "leaves the load balancer" in text.partition("Only a restart helps")[2]
     assert lab.active("n1") == 3 and not failing(lab)
+
+
+def test_a_scaling_that_fails_after_its_restart_fails_the_play(lab):
+    lab.apply(THREE, blueprint("blog", posts=3))
+    lab.wait(lambda: lab.active("n1") == 6, "both applications")
+    lab.request("DELETE", "n1", f"/api/blueprint/{artifact('blog')}")
+    lab.wait(lambda: lab.active("n1") == 3, "the removal")
+    url = f"http://127.0.0.1:8080/api/blueprint/{artifact('shop')}"
+    hook = [{"uri": {"url": url, "method": "DELETE"}}]
+    (lab.folder / "remove.yml").write_text(json.dumps(hook))
+    graceful = {"aether_graceful": True, "aether_balancer_delay": 1}
+    result = lab.play(
+        "scale_slices", THREE, *TO_TWO, ok=False, aether_after_member="remove.yml", **graceful
+    )
+    assert "restarts first" in result.text
+    assert "Fail if the last attempt has failed" in result.text

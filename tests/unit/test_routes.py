@@ -199,6 +199,13 @@ def test_a_lower_count_costs_no_route(how, tmp_path):
         assert not run(operation, cluster, **options)["changed"]
 
 
+def test_a_blueprint_that_runs_is_applied_twice_so_that_no_later_failure_removes_it():
+    with routed_cluster(3, {"cart": 1}) as cluster:
+        result = change(cluster, content=blueprint("shop", cart=2))
+        paths = [action["path"] for action in result["actions"]]
+        assert paths.count("/api/blueprint") == 2
+
+
 def test_a_count_below_its_blueprint_is_restored_as_it_was_saved(tmp_path):
     path = str(tmp_path / "state")
     with routed_cluster(3, {"news": 3}) as cluster:

@@ -371,6 +371,8 @@ class Change:
     def apply(self, blueprint: Blueprint) -> None:
         dialect = self.session.dialect
         blueprint = self.applied = with_counts(blueprint, self.guarded.interim)
+        # The product takes such a blueprint for starting, for good (docs/product.md 6).
+        is_running = any(self.plan.before.get(entry.artifact) for entry in blueprint.slices)
         try:
             answer = self.write(dialect.apply(blueprint.text), "; ".join(self.plan.changes))
         except AetherError as error:
@@ -384,7 +386,7 @@ class Change:
         for sentence in dialect.not_bound(answer):
             self.session.say(sentence)
             self.remarks.append(sentence)
-        if self.has_calls:
+        if self.has_calls or is_running:
             keep_from_removal(self.session, blueprint.text)
         self.write_notes(blueprint)
 
