@@ -421,7 +421,7 @@ def test_a_slice_that_was_added_and_does_not_start_goes_only_with_downtime_and_i
 
 
 def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(three):
-    """The product removes all of them, so they come back without an option, too."""
+    """The blueprint is applied twice, so the product removes none of them."""
     given(three, cart=(2, 1))
     applied(three, artifact=CART, instances=3)
     for node in three.ids:
@@ -429,7 +429,7 @@ def test_a_slice_that_cannot_start_does_not_cost_the_others_of_its_blueprint(thr
     error = refused(three, content=toml(cart=(2, 1), shop=(1, 1)))
     assert error.kind == "failed" and error.data["rolled_back"] and count(three) == 3 and settled(three) and list(shown(three)) == [CART]
     assert "%s on n" % SHOP.split(":")[1] in error.message and "IllegalStateException: Slice activation failed" in error.message
-    assert "has removed %s with all its slices" % ID in error.message and "Restored" in error.message
+    assert "has removed" not in error.message and "Restored" in error.message
 
 
 def test_the_whole_file_comes_back_when_only_the_cluster_has_it(three):
