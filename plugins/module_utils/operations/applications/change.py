@@ -371,7 +371,7 @@ class Change:
     def apply(self, blueprint: Blueprint) -> None:
         dialect = self.session.dialect
         blueprint = self.applied = with_counts(blueprint, self.guarded.interim)
-        # The product takes such a blueprint for starting, for good (docs/product.md 6).
+        # Applied only once, a running blueprint is removed when an instance fails later.
         is_running = any(self.plan.before.get(entry.artifact) for entry in blueprint.slices)
         try:
             answer = self.write(dialect.apply(blueprint.text), "; ".join(self.plan.changes))
