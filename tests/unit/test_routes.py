@@ -320,6 +320,29 @@ def test_a_count_that_an_interrupted_repair_lowered_is_restored_unless_set_since
         assert not run(repair_routes, cluster)["changed"]
 
 
+@pytest.mark.parametrize(("silent", "expected"), [(1, ["cart", "news"]), (3, ["cart"])])
+def test_a_note_that_cannot_be_read_is_not_overwritten(monkeypatch, silent, expected):
+    troubles = [EndpointTrouble("hanging", "no answer")] * silent
+    overrides = api.v1.overrides
+
+    def late(*asked):
+        if troubles:
+            raise troubles.pop()
+        return overrides(*asked)
+
+    with routed_cluster(3, {"cart": 3, "news": 2}) as cluster:
+        note = extra_instances.as_note({artifact("cart"): extra_instances.Extra(2, 3)})
+        cluster.post("n1", "/api/config", {"key": extra_instances.NOTE, "value": note})
+        monkeypatch.setattr(api.v1, "overrides", late)
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            with contextlib.suppress(AetherError):
+                guard.want({artifact("news"): 1})
+            writing.observe()
+            assert sorted(guard.extras()) == [artifact(name) for name in expected]
+
+
 def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
     with routed_cluster(5, {"cart": 2}) as cluster:
         cluster.set("n1", stuck_loads=1)

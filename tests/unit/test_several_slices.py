@@ -14,6 +14,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries, failures
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import route_guard
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -234,6 +235,20 @@ def test_an_application_with_its_minimum_stays(tmp_path, monkeypatch, fault):
         assert list(result["release"]["missing"].values()) == [1]
         assert "runs 2 of 3 instances" in result["msg"]
         assert "DELETE" not in writes(result) and len(loaded(cluster)) >= 8
+
+
+def test_a_last_instance_that_does_not_come_at_the_end_is_named(tmp_path, monkeypatch):
+    def last_step(*step):
+        switch(cluster, stuck_loads=1)
+        return follow_up(*step)
+
+    follow_up = changing.follow_up
+    with members(tmp_path) as cluster:
+        release(cluster)
+        monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
+        monkeypatch.setattr(route_guard.RouteGuard, "before_removal", lambda *_asked: True)
+        monkeypatch.setattr(changing, "follow_up", last_step)
+        assert "runs 2 of 3 instances" in release(cluster, "1.1.0")["msg"]
 
 
 @pytest.mark.parametrize(("stuck", "has_minimum"), [(1, True), (2, False)])

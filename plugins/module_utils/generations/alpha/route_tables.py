@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from contextlib import suppress
 from functools import cached_property
 
+from ...basics.errors import AetherError
 from ...cluster.extra_instances import NOTE, Extra, as_note, from_note
 from ...cluster.look import Layout
 from ...cluster.report import short, some
@@ -16,6 +18,7 @@ from ...cluster.routes import Routing
 from ...operations.applications.released import write_note
 from ...operations.routes import read_routing
 from ...operations.session import Session
+from ...operations.via_leader import ask
 from .route_plan import RoutePlanner
 
 
@@ -42,8 +45,13 @@ class _Reading:
         return layout._replace(hosts={**layout.hosts, **entries})
 
     @cached_property
-    def overrides(self) -> Mapping[str, str | None]:
-        return self._session.ask_witness(self._session.dialect.overrides) or {}
+    def overrides(self) -> Mapping[str, str | None] | None:
+        """None if no member tells them."""
+        overrides = None
+        if self.look.reliable and self._session.dialect.CAN_APPLY:
+            with suppress(AetherError):
+                overrides = ask(self._session, self._session.dialect.overrides)
+        return overrides
 
 
 class RouteTables:
@@ -59,7 +67,7 @@ class RouteTables:
 
     @property
     def overrides(self) -> Mapping[str, str | None]:
-        return self._reading().overrides
+        return self._reading().overrides or {}
 
     def planner(
         self, drainable: Collection[str] = (), leaving: Collection[str] = ()
@@ -72,6 +80,8 @@ class RouteTables:
         return from_note(self.overrides, targets) if targets else {}
 
     def note(self, counts: Mapping[str, Extra]) -> None:
+        if self._reading().overrides is None:  # the old note may hold counts that people want
+            raise AetherError("no_member_answers", "No member tells its configuration overrides.")
         write_note(self._session, NOTE, as_note(counts), "note the extra instances")
         self._read = _Reading(self._session)
 

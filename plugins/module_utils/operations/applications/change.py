@@ -82,9 +82,11 @@ def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], lis
     return [Finding("invalid", text % error) for error in errors], warnings
 
 
-def follow_up(session: Session, request: Request) -> None:
+def follow_up(session: Session, request: Request) -> Change:
     """Make a change that is part of another one. Raises AetherError."""
-    Change(replace(request, is_follow_up=True), session, []).make()
+    change = Change(replace(request, is_follow_up=True), session, [])
+    change.make()
+    return change
 
 
 def restore(session: Session, steps: Iterable[Request]) -> None:
@@ -224,7 +226,8 @@ class Change:
         self.remarks += self.guard.finish()
         self.guarded.expect_requested()
         if self.applied not in (None, self.blueprint):  # it had interim counts
-            follow_up(self.session, replace(self.request, blueprint=self.blueprint, stable_for=0.0))
+            final = replace(self.request, blueprint=self.blueprint, stable_for=0.0)
+            self.missing = follow_up(self.session, final).missing
 
     # --- before
 
