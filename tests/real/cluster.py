@@ -27,6 +27,7 @@ BLUEPRINT_PLAY = "../tests/sandbox/playbooks/blueprint"
 BLUEPRINT = 'id = "org.example:real:1.0.0"\n\n[[slices]]\nartifact = "%s"\ninstances = 2\n'
 # Up to seven JVMs share the processors of one machine. They start with less work for the compiler and the collector.
 SMALL = {
+    "aether_heap": "512m",  # the default; simulated nodes get less
     "aether_gc": "g1",
     "aether_java_options": ["-XX:TieredStopAtLevel=1"],
 }
