@@ -91,8 +91,10 @@ def minimum(cluster: Cluster, artifact: str) -> int:
 
 
 def compare_status(run: Run, number: int) -> None:
-    """Note a fault if status is clean although a route does not answer."""
-    if reported := attention(run.cluster):
+    """Note a fault if a route does not answer, whatever else status reports."""
+    reported = attention(run.cluster)
+    if reported:
         print(f"    status: {reported}", flush=True)
-    elif lost := next(unanswered(run.cluster), None):
-        run.faults.append(f"status is clean after play {number}, despite {lost}")
+    if lost := next(unanswered(run.cluster), None):
+        status = "is not clean" if reported else "is clean"
+        run.faults.append(f"after play {number}, {lost}; status {status}")

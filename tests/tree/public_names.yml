@@ -6,63 +6,66 @@
 # Nothing is ever removed here. Before a release, add its new names.
 variable:
   [aether_address, aether_adopt_accept, aether_after_member, aether_allow_closed_routes,
-   aether_allow_downtime, aether_allow_even, aether_allow_large, aether_allow_overload,
-   aether_allow_small, aether_allow_starting, aether_allow_swap, aether_allow_unplaceable,
-   aether_api, aether_api_key, aether_api_keys, aether_app_access, aether_app_http_port,
-   aether_artifact, aether_artifacts_dir, aether_auto_revert, aether_balancer_delay,
-   aether_baseline, aether_before_member, aether_blueprint, aether_blueprint_files,
-   aether_break_lock, aether_bundle, aether_bundle_dir, aether_bundle_lines, aether_ca_path,
-   aether_capacity_file, aether_change, aether_check_headers, aether_check_path, aether_cli,
-   aether_client_cert, aether_client_key, aether_cluster_name, aether_cluster_port,
-   aether_cluster_protocol, aether_cluster_secret, aether_compare_hosts, aether_config,
-   aether_config_dir, aether_confirm_dead, aether_connect_timeout, aether_data_dir,
-   aether_deploy_allow, aether_disk_mb, aether_doing, aether_download_dir, aether_drain,
-   aether_drain_allow, aether_drain_timeout, aether_environment, aether_extra_env, aether_fail_on,
-   aether_finish, aether_gc, aether_go_back, aether_gone_timeout, aether_graceful, aether_group,
+   aether_allow_downtime, aether_allow_even, aether_allow_large, aether_allow_lost_routes,
+   aether_allow_overload, aether_allow_small, aether_allow_standby, aether_allow_starting,
+   aether_allow_swap, aether_allow_unplaceable, aether_api, aether_api_key, aether_api_keys,
+   aether_app_access, aether_app_http_port, aether_artifact, aether_artifacts_dir,
+   aether_auto_revert, aether_balancer_checks, aether_balancer_delay, aether_baseline,
+   aether_before_member, aether_blueprint, aether_blueprint_files, aether_break_lock, aether_bundle,
+   aether_bundle_dir, aether_bundle_lines, aether_ca_path, aether_capacity_file, aether_change,
+   aether_check_headers, aether_check_path, aether_cli, aether_client_cert, aether_client_key,
+   aether_cluster_name, aether_cluster_port, aether_cluster_protocol, aether_cluster_secret,
+   aether_compare_hosts, aether_config, aether_config_dir, aether_confirm_dead,
+   aether_connect_timeout, aether_data_dir, aether_deploy_allow, aether_disk_mb,
+   aether_dnf_releasever, aether_doing, aether_download_dir, aether_drain, aether_drain_allow,
+   aether_drain_timeout, aether_environment, aether_extra_env, aether_fail_on, aether_finish,
+   aether_from, aether_gc, aether_go_back, aether_gone_timeout, aether_graceful, aether_group,
    aether_heal_attempts, aether_heal_pause, aether_healthy_deadline, aether_heap,
-   aether_host_config, aether_in_process, aether_install_dir, aether_instances, aether_jar,
-   aether_jar_sha256, aether_jar_url, aether_jars, aether_java, aether_java_install,
+   aether_host_config, aether_in_process, aether_install_dir, aether_instance, aether_instances,
+   aether_jar, aether_jar_sha256, aether_jar_url, aether_jars, aether_java, aether_java_install,
    aether_java_options, aether_java_package, aether_java_version, aether_join_heal_attempts,
-   aether_keep_lists, aether_keep_releases, aether_keeper, aether_keeper_api_key, aether_keeper_dir,
-   aether_keeper_listen, aether_keeper_packages, aether_keeper_port, aether_keeper_python,
-   aether_keeper_service_name, aether_keeper_versions, aether_leader_timeout, aether_leader_too,
-   aether_leaving, aether_lock, aether_lock_path, aether_lock_planning_seconds, aether_lock_seconds,
-   aether_maintenance_tasks, aether_make_room, aether_management_port, aether_migration_baseline,
-   aether_migration_retry, aether_migration_timeout, aether_migration_version,
-   aether_min_healthy_time, aether_monitoring_alertmanagers, aether_monitoring_api,
-   aether_monitoring_api_key, aether_monitoring_ca_path, aether_monitoring_certificate_days,
-   aether_monitoring_client_cert, aether_monitoring_client_key, aether_monitoring_cluster,
-   aether_monitoring_cluster_secret, aether_monitoring_config_dir, aether_monitoring_config_path,
-   aether_monitoring_cpu_critical, aether_monitoring_cpu_low, aether_monitoring_cpu_warning,
-   aether_monitoring_dir, aether_monitoring_drain, aether_monitoring_for,
-   aether_monitoring_heap_warning, aether_monitoring_interval, aether_monitoring_keeper_port,
-   aether_monitoring_latency_floor, aether_monitoring_latency_rise, aether_monitoring_leaderless,
-   aether_monitoring_listen, aether_monitoring_packages, aether_monitoring_pip_arguments,
-   aether_monitoring_port, aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+   aether_keep_lists, aether_keep_releases, aether_keep_source, aether_keeper,
+   aether_keeper_api_key, aether_keeper_dir, aether_keeper_listen, aether_keeper_packages,
+   aether_keeper_port, aether_keeper_python, aether_keeper_service_name, aether_keeper_versions,
+   aether_leader_timeout, aether_leader_too, aether_leaving, aether_lock, aether_lock_path,
+   aether_lock_planning_seconds, aether_lock_seconds, aether_maintenance_tasks, aether_make_room,
+   aether_management_port, aether_migration_baseline, aether_migration_retry,
+   aether_migration_timeout, aether_migration_version, aether_min_healthy_time,
+   aether_monitoring_alertmanagers, aether_monitoring_api, aether_monitoring_api_key,
+   aether_monitoring_ca_path, aether_monitoring_certificate_days, aether_monitoring_client_cert,
+   aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
+   aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
+   aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
+   aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
+   aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
+   aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
+   aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
+   aether_monitoring_prometheus, aether_monitoring_prometheus_package,
    aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
    aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
    aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
    aether_monitoring_venv, aether_monitoring_window, aether_must_have_state, aether_new_nodes,
-   aether_node_id, aether_not_yet, aether_old_host, aether_operation, aether_overrides,
-   aether_pause, aether_preflight_accept, aether_preflight_key_role, aether_preflight_listen,
-   aether_preflight_stop, aether_preflight_wait, aether_profile, aether_prune, aether_purge,
-   aether_read_timeout, aether_ready_timeout, aether_reboot, aether_reboot_timeout, aether_recover,
-   aether_rehearsal_java_options, aether_release, aether_release_file, aether_remove,
-   aether_remove_dead, aether_remove_states, aether_repeated_replacements, aether_replace,
-   aether_report_dir, aether_repositories, aether_restart_hook, aether_restart_sec,
-   aether_restart_token, aether_restore, aether_restore_timeout, aether_revert_after,
-   aether_roll_lists, aether_rollback_on_failure, aether_scale_timeout, aether_scratch_node,
-   aether_serial, aether_service_name, aether_since, aether_stand_in, aether_state_allow,
-   aether_state_copy, aether_state_dir, aether_state_host, aether_state_overwrite,
-   aether_state_path, aether_state_source, aether_stop_timeout, aether_sync_attempts,
+   aether_node_id, aether_not_yet, aether_observe_seconds, aether_old_host, aether_operation,
+   aether_overrides, aether_pause, aether_preflight_accept, aether_preflight_key_role,
+   aether_preflight_listen, aether_preflight_stop, aether_preflight_wait, aether_profile,
+   aether_prune, aether_purge, aether_read_timeout, aether_ready_timeout, aether_reboot,
+   aether_reboot_timeout, aether_recover, aether_rehearsal_java_options, aether_release,
+   aether_release_file, aether_remove, aether_remove_dead, aether_remove_states,
+   aether_repeated_replacements, aether_replace, aether_report_dir, aether_repositories,
+   aether_restart_hook, aether_restart_sec, aether_restart_token, aether_restore,
+   aether_restore_timeout, aether_revert_after, aether_roll_lists, aether_rollback,
+   aether_rollback_on_failure, aether_scale_timeout, aether_scratch_node, aether_serial,
+   aether_service_name, aether_since, aether_stand_in, aether_state_allow, aether_state_copy,
+   aether_state_dir, aether_state_host, aether_state_overwrite, aether_state_path,
+   aether_state_source, aether_stop_before_switch, aether_stop_timeout, aether_sync_attempts,
    aether_sync_interval_ms, aether_thresholds, aether_tls, aether_tls_before, aether_tls_ca,
    aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase, aether_tls_cert,
    aether_tls_cryptography_package, aether_tls_days, aether_tls_key, aether_tls_own_ca,
-   aether_tls_renew_days, aether_trial_seconds, aether_upgrade_packages, aether_use_proxy,
-   aether_user, aether_user_group, aether_validate_certs, aether_via, aether_window,
-   aether_window_seconds, aether_yes, allow_closed_routes, allow_downtime, allow_starting,
-   allow_swap, allow_unplaceable, artifact, baseline, blueprint, instances, prune, retry,
-   rollback_on_failure, version]
+   aether_tls_renew_days, aether_to, aether_trial_seconds, aether_upgrade_packages,
+   aether_use_proxy, aether_user, aether_user_group, aether_validate_certs, aether_via,
+   aether_window, aether_window_seconds, aether_yes, allow_closed_routes, allow_downtime,
+   allow_starting, allow_swap, allow_unplaceable, artifact, baseline, blueprint, instances, prune,
+   retry, rollback_on_failure, version]
 environment:  # with the option that it stands for
   {AETHER_API: api, AETHER_API_KEY: api_key, AETHER_CA_PATH: ca_path,
    AETHER_CLIENT_CERT: client_cert, AETHER_CLIENT_KEY: client_key,
@@ -74,14 +77,15 @@ play:
   [add_node, adopt, authority, capacity, change_members, change_one_by_one, check_inventory, deploy,
    form_anew, full_restart, keeper, migrations, monitoring, preflight, recover, rehearse,
    remove_node, remove_one, remove_plan, replace_node, require_cluster, restore_state,
-   rolling_reboot, rolling_restart, save_state, scale_slices, site, slices, status, support_bundle,
-   thresholds, undeploy, uninstall, upgrade, verify]
+   rolling_reboot, rolling_restart, save_state, scale_slices, site, slices, status, stop_old_member,
+   support_bundle, switchover, switchover_plan, switchover_stage, thresholds, undeploy, uninstall,
+   upgrade, verify]
 tasks_from:  # of roles, as their pages name them
   {aether_install: [main, verify], aether_lock: [main, begin, free, keep, take],
    aether_tls: [main, authority, from_authority]}
 role:
-  [aether_install, aether_keeper, aether_lock, aether_monitoring, aether_plan, aether_preflight,
-   aether_reboot, aether_roll, aether_service, aether_step, aether_tls]
+  [aether_hooks, aether_install, aether_keeper, aether_lock, aether_monitoring, aether_plan,
+   aether_preflight, aether_reboot, aether_roll, aether_service, aether_step, aether_tls]
 defaults_of_role:  # which a play can read after the role
   aether_install:
     [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
@@ -200,15 +204,16 @@ module:
    aether_blueprint, aether_capacity_info, aether_config_check, aether_database_info, aether_deploy,
    aether_drain, aether_host_info, aether_info, aether_inventory_check, aether_lock, aether_node,
    aether_plan_info, aether_preflight, aether_preflight_info, aether_quorum_check,
-   aether_reach_info, aether_rehearsal, aether_scratch, aether_service, aether_settings,
-   aether_slice_jars, aether_start_check, aether_start_info, aether_state, aether_state_info,
-   aether_support_bundle, aether_support_info, aether_threshold, aether_uninstall]
+   aether_reach_info, aether_rehearsal, aether_routes, aether_scratch, aether_service,
+   aether_settings, aether_slice_jars, aether_start_check, aether_start_info, aether_state,
+   aether_state_info, aether_support_bundle, aether_support_info, aether_threshold,
+   aether_uninstall]
 filter:
   [alert_rules, command_line, environment_lines, exporter_files, installed_collection, jar_checksum,
    jar_refusal, keeper_files, lacks_folders, lock_verdict, machines, members, newest_state,
    node_secrets, node_service, note_for_way_back, pauses, plain_value, planned, preflight_hosts,
-   results_of, retired, shows_state, starts_at_once, steps_left, unchecked, uninstall_plan,
-   uses_facts, watching, way_back, without_credentials, wrong_old_host]
+   results_of, retired, shared_variables, shows_state, starts_at_once, steps_left, switchover_hosts,
+   unchecked, uninstall_plan, uses_facts, watching, way_back, without_credentials, wrong_old_host]
 refused_filter:
   [disk_lists, elsewhere, former, halted, looked_at, marked, node_configuration, preflight_targets,
    preflight_unanswered, program_files, restarted, service_name, stale, state_folder_lines, typed,
@@ -217,46 +222,49 @@ callback: [progress, support_bundle]
 metric:  # with its labels
   {aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],
    aether_certificate_renewal: [node, file, state], aether_cluster_can_lose_members: [],
-   aether_cluster_complete: [], aether_cluster_finding: [code, node],
-   aether_cluster_halted: [], aether_member_ended: [node],
+   aether_cluster_complete: [], aether_cluster_finding: [code, node], aether_cluster_halted: [],
    aether_cluster_healthy_members: [], aether_cluster_leaderless_since_timestamp_seconds: [],
    aether_cluster_members: [], aether_cluster_needed_members: [],
    aether_cluster_on_duty_members: [], aether_cluster_quorum: [], aether_cluster_sound_members: [],
-   aether_cluster_voters: [], aether_cpu_usage_ratio: [node], aether_exporter_failures_total: [],
-   aether_exporter_last_success_timestamp_seconds: [], aether_exporter_observation_seconds: [],
-   aether_exporter_observations_total: [], aether_heap_max_bytes: [node],
-   aether_heap_usage_ratio: [node], aether_heap_used_bytes: [node], aether_keeper_up: [node],
-   aether_member_answer_seconds: [node], aether_member_has_quorum: [node],
-   aether_member_has_state: [node], aether_member_healthy: [node], aether_member_leads: [node],
-   aether_member_led: [node], aether_member_lifecycle: [node, state],
+   aether_cluster_stopped: [], aether_cluster_voters: [], aether_cpu_usage_ratio: [node],
+   aether_exporter_failures_total: [], aether_exporter_last_success_timestamp_seconds: [],
+   aether_exporter_observation_seconds: [], aether_exporter_observations_total: [],
+   aether_heap_max_bytes: [node], aether_heap_usage_ratio: [node], aether_heap_used_bytes: [node],
+   aether_keeper_up: [node], aether_member_answer_seconds: [node], aether_member_ended: [node],
+   aether_member_has_quorum: [node], aether_member_has_state: [node], aether_member_healthy: [node],
+   aether_member_leads: [node], aether_member_led: [node], aether_member_lifecycle: [node, state],
    aether_member_lifecycle_since_timestamp_seconds: [node], aether_member_ready: [node],
    aether_member_sound: [node], aether_member_trouble: [node, kind], aether_member_up: [node],
    aether_request_latency_seconds: [node], aether_slice_active_instances: [artifact],
+   aether_slice_lost_routes: [artifact, node], aether_slice_routes_at_risk: [artifact],
    aether_slice_wanted_instances: [artifact], aether_state_confirmed_timestamp_seconds: [node],
    aether_state_saved_timestamp_seconds: [node]}
 alert:  # with its severity
   {AetherBlueprintRemoved: critical, AetherCertificateEnding: warning,
-   AetherCertificateEndsSoon: critical, AetherCpuCritical: critical, AetherCpuHigh: warning,
-   AetherDrainStuck: warning, AetherExporterDown: critical, AetherHeapHigh: warning,
-   AetherLatencyRising: warning, AetherMemberDown: critical, AetherMemberUnsound: warning,
-   AetherMembersDisagree: critical, AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical,
-   AetherNoMargin: warning, AetherNobodyAnswers: critical, AetherQuorumLost: critical,
+   AetherCertificateEndsSoon: critical, AetherClusterHalted: critical, AetherCpuCritical: critical,
+   AetherCpuHigh: warning, AetherDrainStuck: warning, AetherExporterDown: critical,
+   AetherHeapHigh: warning, AetherLatencyRising: warning, AetherMemberDown: critical,
+   AetherMemberEnded: critical, AetherMemberUnsound: warning, AetherMembersDisagree: critical,
+   AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical, AetherNoMargin: warning,
+   AetherNobodyAnswers: critical, AetherQuorumLost: critical, AetherRoutesLost: critical,
    AetherScaleIn: info, AetherScaleOut: warning, AetherSlicesMissing: warning,
-   AetherStateNotSaved: warning, AetherClusterHalted: critical, AetherMemberEnded: critical}
+   AetherStateNotSaved: warning}
 default:  # of variables
-  {aether_allow_even: false, aether_allow_overload: false, aether_allow_small: false,
-   aether_api: auto, aether_app_access: api_key, aether_app_http_port: 8070,
-   aether_auto_revert: true, aether_balancer_delay: 4, aether_bundle: true,
+  {aether_allow_even: false, aether_allow_lost_routes: false, aether_allow_overload: false,
+   aether_allow_small: false, aether_allow_standby: false, aether_api: auto,
+   aether_app_access: api_key, aether_app_http_port: 8070, aether_auto_revert: true,
+   aether_balancer_checks: 5, aether_balancer_delay: 4, aether_bundle: true,
    aether_bundle_dir: ~/aether-support, aether_bundle_lines: 2000, aether_change: start,
    aether_cli: aether-cli, aether_cluster_port: 8090, aether_cluster_protocol: quic,
    aether_config_dir: /etc/aether, aether_connect_timeout: 2, aether_data_dir: /var/lib/aether,
    aether_disk_mb: 1024, aether_download_dir: ~/.cache/pragmatica.aether, aether_drain: never,
    aether_environment: local, aether_fail_on: none, aether_gc: zgc, aether_graceful: false,
    aether_group: aether_nodes, aether_healthy_deadline: 60, aether_heap: 512m,
-   aether_install_dir: /opt/aether, aether_java: java, aether_java_install: true,
-   aether_java_package: openjdk-25-jre-headless, aether_java_version: 25, aether_keep_lists: false,
-   aether_keep_releases: 3, aether_keeper: true, aether_keeper_dir: /var/lib/aether-state,
-   aether_keeper_listen: 0.0.0.0, aether_keeper_port: 9186, aether_keeper_python: /usr/bin/python3,
+   aether_install_dir: /opt/aether, aether_instance: blue, aether_java: java,
+   aether_java_install: true, aether_java_package: openjdk-25-jre-headless, aether_java_version: 25,
+   aether_keep_lists: false, aether_keep_releases: 3, aether_keep_source: false,
+   aether_keeper: true, aether_keeper_dir: /var/lib/aether-state, aether_keeper_listen: 0.0.0.0,
+   aether_keeper_port: 9186, aether_keeper_python: /usr/bin/python3,
    aether_keeper_service_name: aether-keeper, aether_keeper_versions: 20, aether_lock: true,
    aether_lock_path: /run/aether.lock, aether_lock_planning_seconds: 120, aether_lock_seconds: 3600,
    aether_make_room: false, aether_management_port: 8080, aether_migration_timeout: 600,
@@ -276,17 +284,18 @@ default:  # of variables
    aether_monitoring_scrape_path: /etc/prometheus/aether_scrape.yml,
    aether_monitoring_service_name: aether-monitoring, aether_monitoring_timeout: 4,
    aether_monitoring_user: aether-monitoring, aether_monitoring_window: 1800,
-   aether_preflight_key_role: OPERATOR, aether_preflight_listen: 60, aether_preflight_stop: true,
-   aether_preflight_wait: 3, aether_purge: false, aether_read_timeout: 5, aether_ready_timeout: 60,
-   aether_reboot: always, aether_reboot_timeout: 600, aether_recover: false,
-   aether_remove_dead: false, aether_repeated_replacements: false, aether_restart_sec: 30,
-   aether_restore: auto, aether_restore_timeout: 60, aether_revert_after: 3,
+   aether_observe_seconds: 30, aether_preflight_key_role: OPERATOR, aether_preflight_listen: 60,
+   aether_preflight_stop: true, aether_preflight_wait: 3, aether_purge: false,
+   aether_read_timeout: 5, aether_ready_timeout: 60, aether_reboot: always,
+   aether_reboot_timeout: 600, aether_recover: false, aether_remove_dead: false,
+   aether_repeated_replacements: false, aether_restart_sec: 30, aether_restore: auto,
+   aether_restore_timeout: 60, aether_revert_after: 3, aether_rollback: false,
    aether_scale_timeout: 60, aether_service_name: aether, aether_stand_in: true,
-   aether_state_dir: ~/aether-state, aether_state_overwrite: false, aether_stop_timeout: 15,
-   aether_sync_attempts: 8, aether_sync_interval_ms: 300,
-   aether_thresholds: [{metric: cpu.usage}, {metric: heap.usage}],
-   aether_tls: false, aether_tls_ca_days: 3650, aether_tls_ca_name: Aether
-   private authority, aether_tls_cryptography_package: python3-cryptography, aether_tls_days: 365,
+   aether_state_dir: ~/aether-state, aether_state_overwrite: false,
+   aether_stop_before_switch: false, aether_stop_timeout: 15, aether_sync_attempts: 8,
+   aether_sync_interval_ms: 300, aether_thresholds: [{metric: cpu.usage}, {metric: heap.usage}],
+   aether_tls: false, aether_tls_ca_days: 3650, aether_tls_ca_name: Aether private authority,
+   aether_tls_cryptography_package: python3-cryptography, aether_tls_days: 365,
    aether_tls_renew_days: 30, aether_upgrade_packages: false, aether_use_proxy: false,
    aether_user: aether, aether_user_group: aether, aether_validate_certs: true,
    aether_window_seconds: 30, aether_yes: false, allow_closed_routes: false, allow_downtime: false,
@@ -298,9 +307,9 @@ default_of_option:
   aether_artifact:
     {allow_starting: false, overwrite: false, timeout: 30.0}
   aether_blueprint:
-    {allow_downtime: false, allow_starting: false, allow_swap: false, allow_unplaceable: false,
-     cli: aether-cli, prune: false, rollback_on_failure: false, stable_for: 1.0, state: present,
-     timeout: 60.0, validate_only: false}
+    {allow_downtime: false, allow_lost_routes: false, allow_starting: false, allow_swap: false,
+     allow_unplaceable: false, cli: aether-cli, prune: false, rollback_on_failure: false,
+     stable_for: 1.0, state: present, timeout: 60.0, validate_only: false}
   aether_capacity_info:
     {fail_on: none, window: 30.0}
   aether_config_check:
@@ -309,13 +318,14 @@ default_of_option:
     {on_errors: fail, seconds: 3}
   aether_deploy:
     {allow_closed_routes: false, allow_downtime: false, allow_starting: false,
-     allow_unplaceable: false, auto_revert: true, healthy_deadline: 60.0, migration_timeout: 600.0,
-     min_healthy_time: 10.0, prune: false, revert_after: 3.0, stand_in: true}
+     allow_unplaceable: false, auto_revert: true, has_clients: true, healthy_deadline: 60.0,
+     migration_timeout: 600.0, min_healthy_time: 10.0, prune: false, revert_after: 3.0,
+     stand_in: true}
   aether_drain:
     {hold: true, make_room: false, state: drained}
   aether_host_info:
     {config_dir: /etc/aether, cpu_seconds: 0.0, data_dir: /var/lib/aether, group: aether,
-     install_dir: /opt/aether, java: java, keep_releases: 3, service: aether,
+     install_dir: /opt/aether, java: java, keep_releases: 3, refuse_standby: false, service: aether,
      state_dir: /var/lib/aether-state, user: aether}
   aether_info:
     {command: ansible-playbook, gather: [members, lifecycle, slices], keeper_port: 0,
@@ -341,14 +351,15 @@ default_of_option:
     {seconds: 3}
   aether_service:
     {cluster_port: 8090, former: false, install_dir: /opt/aether, management_port: 8080,
-     report: true, service: aether, settle: 0.5, soon: false, timeout: 30.0}
+     report: true, restart_on_change: false, service: aether, settle: 0.5, soon: false,
+     timeout: 30.0}
   aether_settings:
     {allow_starting: false, timeout: 30.0}
   aether_start_check:
     {cluster_port: 8090, keys_configured: false, timeout: 10.0, tls: false}
   aether_state:
-    {allow_starting: false, cluster: aether, keep_newer: false, overwrite: false, packed: false,
-     stable_for: 0.5, state: restored, timeout: 60.0}
+    {allow_starting: false, cluster: aether, keep_newer: false, max_instances: 0, overwrite: false,
+     packed: false, stable_for: 0.5, state: restored, timeout: 60.0}
   aether_state_info:
     {cluster: aether, refuse_newer: false}
   aether_support_bundle:
@@ -378,10 +389,10 @@ options:  # of modules; in brackets the values that an option may have
     api: [auto, rc4, runbook, v1]
   aether_blueprint:
     any:
-      [allow_downtime, allow_starting, allow_swap, allow_unplaceable, api_key, artifact, ca_path,
-       cli, client_cert, client_key, cluster_secret, connect_timeout, content, endpoints, id,
-       instances, members, prune, read_timeout, retired, rollback_on_failure, slices, src,
-       stable_for, timeout, use_proxy, validate_certs, validate_only, voters]
+      [allow_downtime, allow_lost_routes, allow_starting, allow_swap, allow_unplaceable, api_key,
+       artifact, ca_path, cli, client_cert, client_key, cluster_secret, connect_timeout, content,
+       endpoints, id, instances, members, prune, read_timeout, retired, rollback_on_failure, slices,
+       src, stable_for, timeout, use_proxy, validate_certs, validate_only, voters]
     api: [auto, rc4, runbook, v1]
     state: [absent, present]
   aether_blueprint.slices:
@@ -414,8 +425,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key, auto_revert,
        ca_path, check_headers, check_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, healthy_deadline, jars, members, migration_timeout, min_healthy_time, prune,
-       read_timeout, retired, revert_after, src, stand_in, use_proxy, validate_certs, voters]
+       endpoints, has_clients, healthy_deadline, jars, members, migration_timeout, min_healthy_time,
+       prune, read_timeout, retired, revert_after, src, stand_in, use_proxy, validate_certs, voters]
     allow:
       [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
        no_jar, no_section, no_subscriber, open_route, values]
@@ -425,13 +436,14 @@ options:  # of modules; in brackets the values that an option may have
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hold,
        intent_path, intents, make_room, members, name, read_timeout, retired, timeout, use_proxy,
        validate_certs, voters]
-    allow: [deployment, majority, no_room, only_instance, unhealthy, unsettled, unsound]
+    allow: [deployment, lost_routes, majority, no_room, only_instance, unhealthy, unsettled, unsound]
     api: [auto, rc4, runbook, v1]
     state: [active, drained, settled]
   aether_host_info:
     any:
       [config_dir, cpu_seconds, data_dir, group, install_dir, java, java_version, keep_releases,
-       keeper, keeper_service_name, paths, refuse_foreign, service, state_dir, user, wanted_release]
+       keeper, keeper_service_name, paths, refuse_foreign, refuse_standby, service, state_dir, user,
+       wanted_release]
   aether_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
@@ -501,6 +513,11 @@ options:  # of modules; in brackets the values that an option may have
     protocol: [tcp, udp]
   aether_rehearsal:
     any: [api, api_key, cluster_secret, directory, folder, jar, nodes]
+  aether_routes:
+    any:
+      [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints,
+       members, read_timeout, retired, use_proxy, validate_certs]
+    api: [auto, rc4, runbook, v1]
   aether_scratch:
     any: [nodes, service, settle, step, timeout]
   aether_scratch.nodes:
@@ -510,8 +527,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_service:
     any:
       [absent, cluster_port, enabled, files, former, identity, install_dir, lock, management_port,
-       node_id, process, purge, release, replace_foreign, report, service, settle, snapshot, soon,
-       timeout]
+       node_id, process, purge, release, replace_foreign, report, restart_on_change, service,
+       settle, snapshot, soon, timeout]
     state: [restarted, started, stopped]
   aether_service.files:
     any: [archive, content, directory, group, mode, owner, path, secret_content, shared]
@@ -543,9 +560,9 @@ options:  # of modules; in brackets the values that an option may have
   aether_state:
     any:
       [allow_starting, api_key, blueprint_files, ca_path, client_cert, client_key, cluster,
-       cluster_secret, connect_timeout, copy, endpoints, keep_newer, members, overrides, overwrite,
-       packed, path, read_timeout, retired, since, source, stable_for, timeout, use_proxy,
-       validate_certs, voters]
+       cluster_secret, connect_timeout, copy, endpoints, keep_newer, max_instances, members,
+       overrides, overwrite, packed, path, read_timeout, retired, since, source, stable_for,
+       timeout, use_proxy, validate_certs, voters]
     allow: [artifact, blueprint, counts, dormant, nothing, orphan, override]
     api: [auto, rc4, runbook, v1]
     phase: [formed, restored, saved, stopped, stopping]
@@ -587,7 +604,7 @@ results:
   aether_artifact:
     [actions, api, artifact, cluster, endpoints, failure, msg, not_on_disks, quorum, waited]
   aether_blueprint:
-    [actions, api, blueprint, cluster, endpoints, failure, instances, msg, quorum, remarks,
+    [actions, api, blueprint, cluster, endpoints, failure, instances, msg, quorum, remarks, restart,
      rolled_back, true_after, waited]
   aether_capacity_info:
     [actions, advice, api, cluster, endpoints, failure, members, msg, quorum, table, waited]
@@ -600,15 +617,15 @@ results:
   aether_host_info:
     [active, changed_since_start, command, configured_ports, default_group, digests, drop_ins,
      enabled, fenced, foreign, full_restart, group_exists, has_drains, has_secrets, has_states,
-     jar_releases, java, java_version, last_id, left_behind, machine, makes_group, marker, node_id,
-     obstacles, paths, peers, python, release, releases, reload_needed, removable, repositories,
-     restart_since, restarted_for, running_jar, secret_digest, shared_folders, slice_jars,
-     user_exists]
+     jar_releases, java, java_version, last_id, left_behind, machine, maintained_at, makes_group,
+     marker, node_id, obstacles, other_nodes, paths, peers, python, release, releases,
+     reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
+     secret_digest, shared_folders, slice_jars, standby, unfinished_step, user_exists]
   aether_info:
     [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
      imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,
-     removed_blueprints, settled, slice_table, slices, table, troubles, unsettled, waited]
-  aether_inventory_check: [msg, report, translated]
+     removed_blueprints, routes, settled, slice_table, slices, table, troubles, unsettled, waited]
+  aether_inventory_check: [msg, report, role_folders, translated]
   aether_lock: [boot, expiring, held, holder, msg]
   aether_node:
     [actions, api, changed_files, cluster, endpoints, failure, has_state, held_by, history,
@@ -624,6 +641,7 @@ results:
   aether_quorum_check:
     [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, settled, waited]
   aether_reach_info: [arrived, probes]
+  aether_routes: [actions, failure, msg]
   aether_service: [changed_files, note, start]
   aether_settings: [actions, api, cluster, endpoints, failure, msg, quorum, settings, waited]
   aether_start_check: [actions, answered, api, endpoints, failure, findings, msg, node, waited]
