@@ -46,6 +46,10 @@ class RoutedCluster(SimCluster):
         self.post(self.running()[0], "/api/scale", request)
         self.wait_for_count(name, count, version)
 
+    def autoscale_to(self, name, count):
+        self.autoscale("n1", artifact(name), count)
+        self.wait_for_count(name, count)
+
     def lose_routes(self):
         """Run another application on every member and remove it, which empties all tables."""
         self.deploy("passing", guest=len(self.running()))

@@ -353,6 +353,30 @@ def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
         assert counts(cluster, "cart") == [2]
 
 
+@pytest.mark.parametrize("counts_in_turn", [[3], [3, 2]])
+def test_a_slice_that_the_autoscaler_has_changed_goes_with_its_blueprint(counts_in_turn):
+    with routed_cluster(3, {"cart": 2}) as cluster:
+        for count in counts_in_turn:
+            cluster.autoscale_to("cart", count)
+        change(cluster, id=artifact("shop"), state="absent", timeout=5)
+        assert counts(cluster, "cart") == [0]
+
+
+def test_lost_routes_of_a_slice_without_a_blueprint_do_not_stop_its_restore(tmp_path):
+    saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
+    with routed_cluster(5, {"cart": 2}) as cluster:
+        note = blueprint_files.as_note(blueprint("shop", cart=2))
+        key = blueprint_files.note_of(artifact("shop"))
+        cluster.post("n1", "/api/config", {"key": key, "value": note})
+        run(state, cluster, state="saved", **saved)
+        cluster.autoscale_to("cart", 2)
+        cluster.request("DELETE", "n1", f"/api/blueprint/{artifact('shop')}")
+        cluster.lose_routes()
+        assert cluster.unreachable("cart")
+        run(state, cluster, **saved)
+        assert not cluster.unreachable("cart")
+
+
 def test_the_override_unloads_and_then_repairs():
     with routed_cluster(5, {"cart": 5}) as cluster:
         cluster.lose_routes()

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
+from ..cluster.blueprints import Document
 from ..cluster.host import Host
 from ..cluster.look import Look
 from ..cluster.plan import Plan, Step, Want
@@ -52,6 +53,9 @@ class Members(Protocol):
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         """Start instances that the product has given up. Returns a sentence for each slice."""
+
+    def before_deletion(self, session: Session, document: Document) -> None:
+        """Make sure that the deletion of this blueprint removes all its slices."""
 
     def lowered_counts(self, session: Session) -> list[str]:
         """A sentence for each slice whose number of instances a drain has left lowered."""

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from ...basics.errors import Data, Options
+from ...cluster.blueprints import Document
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
@@ -53,6 +54,9 @@ class Members:
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return missing_instances.start_missing(session, look)
+
+    def before_deletion(self, session: Session, document: Document) -> None:
+        missing_instances.before_deletion(session, document)
 
     def lowered_counts(self, session: Session) -> list[str]:
         return lowered_counts(session)

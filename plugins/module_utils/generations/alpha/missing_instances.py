@@ -11,13 +11,14 @@ blueprint, applied again, ends all that (docs/product.md 6).
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 
 from ...basics.causes import once_each
 from ...basics.errors import AetherError
-from ...cluster.blueprints import with_counts
+from ...cluster.blueprints import Document, with_counts
 from ...cluster.failures import AUTOSCALED, not_started
 from ...cluster.look import Look
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
@@ -32,6 +33,8 @@ from ...operations.applications.released import (
 )
 from ...operations.session import Session
 from ...operations.via_leader import write_through
+
+TAKEN_AFTER = 1.0  # seconds until the leader has written the counts of a blueprint; no view tells
 
 
 def start_missing(session: Session, look: Look) -> list[str]:
@@ -77,6 +80,23 @@ def align_blueprints(session: Session, minimums: Mapping[str, int]) -> None:
         if not (kept and kept.more):  # such a file stays as people wrote it, if possible
             reasons.update({a: "%s has %d instances." % (a, numbers[a][0]) for a in differing})
     apply_again(session, numbers, reasons)
+
+
+def before_deletion(session: Session, document: Document) -> None:
+    """Apply the blueprint as it runs, if the autoscaler may have changed one of its slices.
+
+    Otherwise that slice outlasts the deletion. A member forgets its events when it restarts, so
+    every count that differs from the blueprint is suspect, too.
+    """
+    numbers = wanted_numbers(session.last)
+    scaled = {event.artifact for event in session.events() if event.kind in AUTOSCALED}
+    reasons = {
+        artifact: f"{artifact} must go with its blueprint."
+        for artifact, count in document.slices.items()
+        if artifact in numbers and (artifact in scaled or numbers[artifact][0] != count)
+    }
+    if apply_again(session, numbers, reasons):
+        time.sleep(TAKEN_AFTER)
 
 
 def downgraded(session: Session) -> dict[str, str]:

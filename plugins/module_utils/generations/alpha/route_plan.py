@@ -38,6 +38,7 @@ class RoutePlanner:
     layout: Layout  # with the entries that the leader goes by, also stale ones
     drainable: Collection[str] = ()  # members that may be drained
     leaving: Collection[str] = ()  # slices that are being removed, and need no protection
+    unlisted: Collection[str] = ()  # slices without a blueprint, which cannot be scaled
 
     # --- which slices would lose routes?
 
@@ -174,7 +175,8 @@ class RoutePlanner:
         """List the slices with more instances than ``counts``, those that block drains first."""
         targets = self.layout.targets
         artifacts = [a for a, count in counts.items() if targets.get(a, 0) > count]
-        return sorted(artifacts, key=lambda artifact: (-targets[artifact], artifact))
+        listed = set(artifacts).difference(self.unlisted)
+        return sorted(listed, key=lambda artifact: (-targets[artifact], artifact))
 
     def lacking(self) -> list[str]:
         """List the slices with routes that run less often than wanted, although there is room."""
@@ -187,7 +189,7 @@ class RoutePlanner:
 
     def can_add(self, artifact: str) -> bool:
         has_room = self.layout.targets[artifact] < len(self.layout.on_duty)
-        return has_room and bool(self.free_for(artifact))
+        return has_room and bool(self.free_for(artifact)) and artifact not in self.unlisted
 
     def is_blocked(self, artifact: str) -> bool:
         """Tell whether an instance can only start after another one has gone.
@@ -196,7 +198,8 @@ class RoutePlanner:
         """
         is_draining = DRAINING in self.layout.states.values()
         has_spare = len(self.routing.hosts[artifact]) > 1
-        return has_spare and not (self.free_for(artifact) or is_draining)
+        can_shrink = has_spare and artifact not in self.unlisted
+        return can_shrink and not (self.free_for(artifact) or is_draining)
 
     def count_with_room(self, artifact: str) -> int:
         """Return the count that makes the leader unload one instance."""
@@ -211,7 +214,8 @@ class RoutePlanner:
 
     def with_surplus(self) -> list[str]:
         """List the slices with routes of which the leader counts more instances than it wants."""
-        return [a for a in self.routing.routes if self.counted(a) > self.layout.targets[a]]
+        listed = [a for a in self.routing.routes if a not in self.unlisted]
+        return [a for a in listed if self.counted(a) > self.layout.targets[a]]
 
     def order_of_adding(
         self, artifacts: Collection[str], started: Collection[str]

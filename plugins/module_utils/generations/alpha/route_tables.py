@@ -11,11 +11,12 @@ from contextlib import suppress
 from functools import cached_property
 
 from ...basics.errors import AetherError
+from ...basics.names import base
 from ...cluster.extra_instances import NOTE, Extra, as_note, from_note
 from ...cluster.look import Layout
 from ...cluster.report import short, some
 from ...cluster.routes import Routing
-from ...operations.applications.released import write_note
+from ...operations.applications.released import read_documents, write_note
 from ...operations.routes import read_routing
 from ...operations.session import Session
 from ...operations.via_leader import ask
@@ -60,6 +61,7 @@ class RouteTables:
     def __init__(self, session: Session):
         self._session = session
         self._read = _Reading(session)
+        self._listed: dict[tuple[str, ...], set[str]] = {}  # by the ids of all blueprints
 
     @property
     def routing(self) -> Routing:
@@ -72,7 +74,8 @@ class RouteTables:
     def planner(
         self, drainable: Collection[str] = (), leaving: Collection[str] = ()
     ) -> RoutePlanner:
-        return RoutePlanner(self.routing, self._reading().layout, drainable, leaving)
+        layout = self._reading().layout
+        return RoutePlanner(self.routing, layout, drainable, leaving, self._unlisted())
 
     def noted(self) -> dict[str, Extra]:
         """Read the slices that have another count than wanted, for the sake of routes."""
@@ -84,6 +87,20 @@ class RouteTables:
             raise AetherError("no_member_answers", "No member tells its configuration overrides.")
         write_note(self._session, NOTE, as_note(counts), "note the extra instances")
         self._read = _Reading(self._session)
+
+    def _unlisted(self) -> set[str]:
+        """Find the slices with routes that no blueprint has, in any version."""
+        routed = set(self.routing.routes)
+        if not routed:
+            return set()
+        ids = self._session.last.witness.blueprints
+        if not set(map(base, routed)) <= self._listed.get(ids, set()):
+            try:
+                documents = read_documents(self._session)
+            except AetherError:  # a repair is worth trying anyway
+                return set()
+            self._listed[ids] = {base(artifact) for d in documents for artifact in d.slices}
+        return {artifact for artifact in routed if base(artifact) not in self._listed[ids]}
 
     def _reading(self) -> _Reading:
         if self._read.look is not self._session.last:

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
+from ...cluster.blueprints import Document
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
@@ -55,6 +56,9 @@ class Members:
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return []
+
+    def before_deletion(self, session: Session, document: Document) -> None:
+        pass
 
     def lowered_counts(self, session: Session) -> list[str]:
         return []

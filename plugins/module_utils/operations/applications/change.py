@@ -183,6 +183,8 @@ class Change:
             steps = self.way_back()
             if plan.applies:
                 wait_until_removed(self.session, minimums(plan))
+            if self.own and plan.step in ("delete", "replace"):
+                self.session.generation.members.before_deletion(self.session, self.own)
             self.guarded.prepare()
             if plan.step == "scale" and self.request.artifact in self.guarded.interim:
                 return  # the guard unloads; an instance that is missing meanwhile is no obstacle

@@ -348,10 +348,10 @@ class Api:
         replaced = {e["artifact"].rsplit(":", 1)[0] for e in slices}
         for artifact, target in self.node.store.items("target/"):
             # Another version of a slice takes its place at once; one that is only left out stays deployed.
-            if target["owner"] == identity and artifact.rsplit(":", 1)[0] in replaced and artifact not in {e["artifact"] for e in slices}:
+            if target["owner"] in (identity, None) and artifact.rsplit(":", 1)[0] in replaced and artifact not in {e["artifact"] for e in slices}:
                 changes["target/" + artifact] = None
         # A slice that belongs to another blueprint is answered "applied" and not taken; it comes alive when the leader changes.
-        owned = {a.rsplit(":", 1)[0] for a, t in self.node.store.items("target/") if t["owner"] != identity}
+        owned = {a.rsplit(":", 1)[0] for a, t in self.node.store.items("target/") if t["owner"] not in (identity, None)}
         for entry in slices:
             if not (self.node.switches.reject_blueprint or entry["artifact"].rsplit(":", 1)[0] in owned):
                 changes["target/" + entry["artifact"]] = {"instances": entry["instances"], "min": entry["min"], "owner": identity}
@@ -441,10 +441,12 @@ class Api:
         least = target["min"] if target else 1
         if count < least:
             raise Failure("Requested instances is below blueprint minimum" if count < 1 else "Requested %d instances but blueprint minimum is %d" % (count, least))
+        blueprints = [blueprint for _id, blueprint in self.node.store.items("blueprint/")]
+        listed = {s["artifact"].rsplit(":", 1)[0] for b in blueprints for s in b["slices"]}
+        if artifact.rsplit(":", 1)[0] not in listed:
+            raise Failure("Slice is not part of any active blueprint. Deploy via blueprint.")
         if target is not None:
             await self.write({"target/" + artifact: dict(target, instances=count)})
-        elif not any(a.rsplit(":", 1)[0] == artifact.rsplit(":", 1)[0] for a, _ in self.node.store.items("target/")):
-            raise Failure("Slice is not part of any active blueprint. Deploy via blueprint.")
         return {"status": "scaled", "artifact": artifact, "instances": count}
 
     async def upload(self, request, group, artifact, version):

@@ -160,10 +160,10 @@ class SimCluster:
         """As the autoscaler does, also with a former version. That replaces the wanted one."""
         node, name = self.nodes[leader], artifact.rsplit(":", 1)[0]
         ((wanted, target),) = [(a, t) for a, t in node.store.items("target/") if a.rsplit(":", 1)[0] == name]
-        changes = {"target/" + wanted: None, "target/" + artifact: dict(target, instances=instances, min=instances)}
+        changes = {"target/" + wanted: None, "target/" + artifact: dict(target, instances=instances, min=instances, owner=None)}
         self._call(lambda: node.event("SCALE_UP", "scaled up", {"artifact": artifact, "newInstances": str(instances)}))
         self._call(lambda: node.consensus.submit(changes))
-        self.wait(lambda: all(artifact in self.get(n, "/api/node/slices").get("slices", ()) for n in self.ids[:instances]), artifact)
+        self.wait(lambda: sum(artifact in self.get(n, "/api/node/slices").get("slices", ()) for n in self.ids) >= instances, artifact)
 
     def wait_for_quiet(self, seconds: float = 2.5) -> None:
         """Until no member has seen a decision for so many product seconds: what starts then gets in sync."""
