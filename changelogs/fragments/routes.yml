@@ -8,4 +8,5 @@ bugfixes:
   - Plays restart a member for a stale entry only if a slice lacks an instance, and no longer restart the same member again and again.
   - With ``aether_graceful``, a member that restarts for a stale entry leaves the load balancer first.
   - A blueprint whose slices run is applied twice, so that the product does not remove it after a later failure of one instance.
+  - undeploy - also removes slices that the autoscaler has changed.
   - The keeper's ``/ready`` fails on a member that lacks any route that the others know.

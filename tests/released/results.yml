@@ -13,15 +13,15 @@ Look at the cluster:
     ids: [str]
     members:
     - id: str
-      endpoint: str
       answers: bool
       ready: bool
-      healthy: bool
-      has_state: bool
       has_quorum: bool
+      has_state: bool
       led: bool
-      leader: str
       state: str
+      endpoint: str
+      healthy: bool
+      leader: str
       cluster_size: int
       list: [str]
       in_views_of: [str]
@@ -37,18 +37,17 @@ Look at the cluster:
     complete: bool
     settled: bool
     can_lose: int
-    voters: [str]
     members:
     - id: str
-      endpoint: str
       answers: bool
       ready: bool
-      healthy: bool
-      has_state: bool
       has_quorum: bool
+      has_state: bool
       led: bool
-      leader: str
       state: str
+      endpoint: str
+      healthy: bool
+      leader: str
       cluster_size: int
       list: [str]
       in_views_of: [str]
@@ -57,15 +56,18 @@ Look at the cluster:
     lifecycle:
     - {node: str, state: str}
     slices: []
+    voters: [str]
   endpoints: &id002 [str]
+  has_minimum: bool
   imbalance: *id001
   keepers: &id004 {}
   lists: &id005
     '*': [str]
   majority: bool
   msg: str
+  node_ids: &id006 {'*': str}
   not_activated: *id001
-  quorum: &id006
+  quorum: &id007
     needed: int
     have: int
     can_lose: int
@@ -77,15 +79,21 @@ Look at the cluster:
       node: null
       sentence: str
       blocks: []
+  release: str
   removed_blueprints: *id001
+  routes: &id008
+    lost: []
+    at_risk: []
+    problems: []
+    extra_instances: []
   settled: bool
   slice_table: *id002
-  slices: &id007
+  slices: &id009
     '*': []
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: &id008 {seconds: float, polls: int}
+  waited: &id010 {seconds: float, polls: int}
 Show the cluster:
   changed: bool
   msg: *id002
@@ -105,18 +113,17 @@ Find busy nodes:
     complete: bool
     settled: bool
     can_lose: int
-    voters: [str]
     members:
     - id: str
-      endpoint: str
       answers: bool
       ready: bool
-      healthy: bool
-      has_state: bool
       has_quorum: bool
+      has_state: bool
       led: bool
-      leader: str
       state: str
+      endpoint: str
+      healthy: bool
+      leader: str
       cluster_size: int
       list: [str]
       in_views_of: [str]
@@ -125,24 +132,29 @@ Find busy nodes:
     lifecycle:
     - {node: str, state: str}
     slices: []
+    voters: [str]
     metrics:
-    - {node: str, cpu: float, heap: float, heap_used: float, heap_max: float}
+    - {node: str, cpu: float, heap: float, heap_max: float, heap_used: float}
   endpoints: *id002
+  has_minimum: bool
   imbalance: *id001
   keepers: *id004
   lists: *id005
   majority: bool
   msg: str
+  node_ids: *id006
   not_activated: *id001
-  quorum: *id006
+  quorum: *id007
+  release: str
   removed_blueprints: *id001
+  routes: *id008
   settled: bool
   slice_table: *id002
-  slices: *id007
+  slices: *id009
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: *id008
+  waited: *id010
 Wait until the cluster is complete and has no alerts:
   actions: *id001
   api: str
@@ -158,18 +170,17 @@ Wait until the cluster is complete and has no alerts:
     complete: bool
     settled: bool
     can_lose: int
-    voters: [str]
     members:
     - id: str
-      endpoint: str
       answers: bool
       ready: bool
-      healthy: bool
-      has_state: bool
       has_quorum: bool
+      has_state: bool
       led: bool
-      leader: str
       state: str
+      endpoint: str
+      healthy: bool
+      leader: str
       cluster_size: int
       list: [str]
       in_views_of: [str]
@@ -178,25 +189,30 @@ Wait until the cluster is complete and has no alerts:
     lifecycle:
     - {node: str, state: str}
     slices: []
+    voters: [str]
     alerts:
       active: []
       history: []
   endpoints: *id002
+  has_minimum: bool
   imbalance: *id001
   keepers: *id004
   lists: *id005
   majority: bool
   msg: str
+  node_ids: *id006
   not_activated: *id001
-  quorum: *id006
+  quorum: *id007
+  release: str
   removed_blueprints: *id001
+  routes: *id008
   settled: bool
   slice_table: *id002
-  slices: *id007
+  slices: *id009
   table: *id002
   troubles: *id001
   unsettled: *id001
-  waited: *id008
+  waited: *id010
 Check that the cluster has a majority:
   actions: *id001
   api: str
@@ -205,8 +221,10 @@ Check that the cluster has a majority:
   endpoints: *id002
   lists: *id005
   msg: str
-  quorum: *id006
-  waited: *id008
+  quorum: *id007
+  restart: *id001
+  settled: bool
+  waited: *id010
 Check that the cluster survives losing n2:
   actions: *id001
   api: str
@@ -215,8 +233,10 @@ Check that the cluster survives losing n2:
   endpoints: *id002
   lists: *id005
   msg: str
-  quorum: *id006
-  waited: *id008
+  quorum: *id007
+  restart: *id001
+  settled: bool
+  waited: *id010
 Decide by the reason of a failure:
   actions: *id001
   api: str
@@ -231,8 +251,10 @@ Decide by the reason of a failure:
       node: null
       sentence: str
       blocks: [str]
+    restart: []
     kind: str
     kinds: [str]
+  lists: *id005
   msg: str
   quorum:
     needed: int
@@ -246,7 +268,8 @@ Decide by the reason of a failure:
       node: null
       sentence: str
       blocks: [str]
-  waited: *id008
+  restart: *id001
+  waited: *id010
 Wait until every member is healthy:
   actions: *id001
   api: str
@@ -255,8 +278,10 @@ Wait until every member is healthy:
   endpoints: *id002
   lists: *id005
   msg: str
-  quorum: *id006
-  waited: *id008
+  quorum: *id007
+  restart: *id001
+  settled: bool
+  waited: *id010
 Wait until n3 is a member in sync:
   actions: *id001
   api: str
@@ -270,11 +295,11 @@ Wait until n3 is a member in sync:
   needs_restart: bool
   node: {id: str, state: str, healthy: bool, in_sync: bool, sound: bool, has_state: bool}
   only_host_of: *id001
-  quorum: *id006
+  quorum: *id007
   restart_reason: str
-  waited: *id008
+  waited: *id010
 Upload the JAR of a slice:
-  actions: &id009
+  actions: &id011
   - {method: str, path: str, node: str, why: str, sent: bool}
   api: str
   artifact: {artifact: str, sha1: str, size: int, deployed: bool}
@@ -282,16 +307,24 @@ Upload the JAR of a slice:
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id006
-  waited: *id008
+  not_on_disks: str
+  quorum: *id007
+  waited: *id010
 Release an application:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id006
+  quorum: &id012
+    needed: int
+    have: int
+    can_lose: int
+    survives_without: {'*': bool}
+    agreed: bool
+    state_evidence: str
+    reasons: []
   release:
     version: str
     id: str
@@ -300,12 +333,13 @@ Release an application:
     uploaded: [str]
     migrated: {}
     changes: [str]
+    missing: {}
   remarks: *id001
   requests:
     before: {requests: int, failed: int, median_ms: int, problem: str}
     meanwhile: {requests: int, failed: int, median_ms: int, problem: str}
     after: {requests: int, failed: int, median_ms: int, problem: null}
-  waited: *id008
+  waited: *id010
 Apply a blueprint from a file:
   actions: *id001
   api: str
@@ -318,23 +352,17 @@ Apply a blueprint from a file:
   changed: bool
   cluster: *id003
   endpoints: *id002
-  instances: &id010
+  instances: &id013
     '*': {'*': str}
   msg: str
-  quorum: &id011
-    needed: int
-    have: int
-    can_lose: int
-    survives_without: {'*': bool}
-    agreed: bool
-    state_evidence: str
-    reasons: []
+  quorum: *id012
   remarks: *id001
+  restart: str
   rolled_back: null
   true_after: null
-  waited: *id008
+  waited: *id010
 Apply a blueprint from data:
-  actions: *id009
+  actions: *id011
   api: str
   blueprint:
     id: str
@@ -345,15 +373,16 @@ Apply a blueprint from data:
   changed: bool
   cluster: *id003
   endpoints: *id002
-  instances: *id010
+  instances: *id013
   msg: str
-  quorum: *id011
+  quorum: *id012
   remarks: *id001
+  restart: str
   rolled_back: null
   true_after: float
-  waited: *id008
+  waited: *id010
 Scale one slice:
-  actions: *id009
+  actions: *id011
   api: str
   blueprint:
     slices:
@@ -363,13 +392,14 @@ Scale one slice:
   changed: bool
   cluster: *id003
   endpoints: *id002
-  instances: *id010
+  instances: *id013
   msg: str
-  quorum: *id011
+  quorum: *id012
   remarks: *id001
+  restart: str
   rolled_back: null
   true_after: float
-  waited: *id008
+  waited: *id010
 Only check a blueprint:
   actions: *id001
   api: str
@@ -377,11 +407,11 @@ Only check a blueprint:
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
+  quorum: *id012
   remarks: *id001
-  waited: *id008
+  waited: *id010
 Delete a blueprint and its slices:
-  actions: *id009
+  actions: *id011
   api: str
   blueprint:
     slices: []
@@ -393,18 +423,19 @@ Delete a blueprint and its slices:
   instances:
     '*': {}
   msg: str
-  quorum: *id011
+  quorum: *id012
   remarks: *id001
+  restart: str
   rolled_back: null
   true_after: float
-  waited: *id008
+  waited: *id010
 Drain n3 for maintenance:
   abandoned: *id001
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
-  drain: &id012
+  drain: &id014
     node: str
     state: str
     left: []
@@ -426,19 +457,19 @@ Drain n3 for maintenance:
       node: str
       sentence: str
       blocks: []
-  waited: *id008
+  waited: *id010
 Put n3 back on duty:
   abandoned: *id001
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
-  drain: *id012
+  drain: *id014
   endpoints: *id002
   intent: null
   msg: str
-  quorum: *id011
-  waited: *id008
+  quorum: *id012
+  waited: *id010
 Finish or undo interrupted drains:
   abandoned: *id001
   actions: *id001
@@ -455,20 +486,20 @@ Finish or undo interrupted drains:
   endpoints: *id002
   intent: null
   msg: str
-  quorum: *id011
-  waited: *id008
+  quorum: *id012
+  waited: *id010
 Change the greeting of a slice, and log more of the API:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
-  settings: &id013
+  quorum: *id012
+  settings: &id015
     config: {'*': str}
     logging: {'*': str}
-  waited: *id008
+  waited: *id010
 List the settings of the cluster:
   actions: *id001
   api: str
@@ -476,41 +507,45 @@ List the settings of the cluster:
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
-  settings: *id013
-  waited: *id008
+  quorum: *id012
+  settings: *id015
+  waited: *id010
 Remove both again:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
+  quorum: *id012
   settings:
-    config: {}
+    config: {'*': str}
     logging: {}
-  waited: *id008
+  waited: *id010
+Repair the routes after another tool has scaled a slice down:
+  actions: *id001
+  changed: bool
+  msg: str
 Warn at the heap usage that the runbook names:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
-  threshold: &id014 {metric: str, warning: float, critical: float}
-  waited: *id008
+  quorum: *id012
+  threshold: &id016 {metric: str, warning: float, critical: float}
+  waited: *id010
 Warn earlier about busy processors:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
-  threshold: *id014
-  waited: *id008
+  quorum: *id012
+  threshold: *id016
+  waited: *id010
 Remove a threshold:
   actions: *id001
   api: str
@@ -518,24 +553,23 @@ Remove a threshold:
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
+  quorum: *id012
   threshold: {metric: str, warning: null, critical: null}
-  waited: *id008
+  waited: *id010
 Save the state:
-  missing_jars: []
   actions: *id001
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
-  losses: &id015
-  - {code: str, sentence: str, option: str}
+  losses: *id001
   members: *id002
+  missing_jars: *id001
   msg: str
   others: *id001
   path: str
-  quorum: *id011
-  state: &id016
+  quorum: *id012
+  state: &id017
     blueprints:
     - id: str
       slices:
@@ -546,13 +580,13 @@ Save the state:
     thresholds:
       '*': {warning: float, critical: float}
     levels: {}
-    overrides: []
+    overrides: [str]
     artifacts:
       '*': {sha1: str, size: int}
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id008
+  waited: *id010
 Restore the state:
   actions: *id001
   api: str
@@ -560,47 +594,47 @@ Restore the state:
   cluster: *id003
   downtime_seconds: null
   endpoints: *id002
-  losses: *id015
+  losses: *id001
   members: *id002
   msg: str
   others: *id001
   path: str
-  quorum: *id011
+  quorum: *id012
   restored: *id001
   saved: {summary: str, at: str}
-  state: *id016
+  state: *id017
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id008
+  waited: *id010
 Compare the state of the members:
   actions: *id001
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
-  losses: *id015
+  losses: *id001
   members: *id002
   msg: str
   others: *id001
-  quorum: *id011
+  quorum: *id012
   saved: *id001
-  state: *id016
+  state: *id017
   table: *id002
   tied: *id001
   troubles: *id001
-  waited: *id008
+  waited: *id010
 Show the state:
   changed: bool
   msg: *id002
 Release what Maven has built, with migrations of the databases:
-  actions: *id009
+  actions: *id011
   api: str
   changed: bool
   cluster: *id003
   endpoints: *id002
   msg: str
-  quorum: *id011
+  quorum: *id012
   release:
     version: str
     id: str
@@ -610,23 +644,24 @@ Release what Maven has built, with migrations of the databases:
     migrated:
       database: [str]
     changes: [str]
+    missing: {}
   remarks: *id001
   requests:
     before: {requests: int, failed: int, median_ms: int, problem: null}
     meanwhile: {requests: int, failed: int, median_ms: int, problem: null}
     after: {requests: int, failed: int, median_ms: int, problem: null}
-  waited: *id008
+  waited: *id010
 Measure the load:
   actions: *id001
   advice:
     action: str
     level: str
-    nodes: int
     now: int
+    nodes: int
     cpu: float
-    formula: str
     carried:
     - {nodes: int, cpu: float}
+    formula: str
     findings: []
     sentence: str
   api: str
@@ -634,12 +669,12 @@ Measure the load:
   cluster: *id003
   endpoints: *id002
   members:
-  - {heap: float, requests: float, latency: float, cpu: float, node: str, measured: bool, samples: int, missed: int, trouble: str, latency_rise: float,
-    heap_max: int, machine: null}
+  - {node: str, cpu: float, heap: float, heap_max: int, requests: float, latency: float, latency_rise: float, trouble: str, down: bool, samples: int, missed: int,
+    machine: null, measured: bool}
   msg: str
-  quorum: *id011
+  quorum: *id012
   table: *id002
-  waited: *id008
+  waited: *id010
 Show the advice:
   changed: bool
   msg: *id002
@@ -649,6 +684,7 @@ Check the configuration of a node:
   msg: str
 Check the inventory:
   changed: bool
+  role_folders: *id001
   translated: *id001
 Test whether the host can use the databases of its node:
   changed: bool
@@ -660,73 +696,94 @@ Show why not:
 Take the lock on this host:
   boot: str
   changed: bool
+  expiring: *id001
   held: bool
   holder: {run: str, owner: str, doing: str, since: str, left: float}
   msg: str
 Return the lock:
   boot: str
   changed: bool
+  expiring: *id001
   held: bool
   holder: *id004
   msg: str
 Look at every host:
-  configured_ports: {}
-  shared_folders: []
-  left_behind: []
-  secret_digest: str
   active: bool
   changed: bool
+  changed_since_start: *id001
+  command: *id002
+  configured_ports: *id004
   default_group: str
+  digests: *id006
+  drop_ins: *id001
   enabled: bool
   fenced: bool
+  foreign: *id001
   full_restart: str
   group_exists: bool
+  has_drains: bool
   has_secrets: bool
   has_states: bool
+  jar_releases: *id004
+  java: str
   java_version: int
+  last_id: str
+  left_behind: *id001
   machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
+  maintained_at: str
   makes_group: bool
   marker: str
   node_id: str
   obstacles: *id001
+  other_nodes: *id001
   paths: *id004
   peers: *id001
+  python: str
   release: str
   releases: *id001
   reload_needed: bool
   removable: *id001
+  repositories: *id001
   restart_since: str
   restarted_for: str
+  running_jar: str
+  secret_digest: str
+  shared_folders: *id001
+  slice_jars: *id004
+  standby: {phase: str, other: str, blueprint: str}
+  unfinished_step: str
   user_exists: bool
 Plan a restart of every member:
   actions: *id001
   api: str
   capacity:
+    msg: str
     advice:
       action: str
       level: str
-      nodes: int
       now: int
+      nodes: int
       cpu: float
-      formula: str
       carried:
       - {nodes: int, cpu: float}
+      formula: str
       findings:
       - {code: str, level: str, node: str, sentence: str}
       sentence: str
     members:
-    - heap: float
+    - node: str
+      cpu: float
+      heap: float
+      heap_max: int
       requests: float
       latency: float
-      cpu: float
-      node: str
-      measured: bool
+      latency_rise: null
+      trouble: str
+      down: bool
       samples: int
       missed: int
-      trouble: str
-      latency_rise: null
-      heap_max: int
       machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
+      measured: bool
     table: [str]
   changed: bool
   cluster: *id003
@@ -739,23 +796,39 @@ Plan a restart of every member:
     steps:
     - node: str
       action: str
-      reason: str
       peers: [str]
+      reason: str
       earlier: []
+      all_stopped: bool
       number: int
-      next: str
+      count: int
       play: int
       host: str
-      entries: [str]
-      endpoints: [str]
       new: bool
       drain: bool
+      precedes_stop: bool
+      trial: float
+      untried: str
+      node_id: str
+      entries: [str]
+      endpoints: [str]
+      former: str
+      release: str
+      release_from: str
       running: [str]
-      releases: {}
       disk_lists: {}
+      numbers:
+        '*': [int]
+      ids: []
+      has_started: bool
+      successor: str
+      seats: int
+      next: str
+      releases: {}
     members: [str]
     retired: []
     new: []
+    everyone: [str]
     baseline: [str]
     leader: str
     refusals: []
@@ -763,12 +836,9 @@ Plan a restart of every member:
     summary: [str]
     since: str
     save: bool
+    anew: bool
     done: bool
-    artifacts: {'*': str}
-    everyone: [str]
-    operation: str
-    nodes:
-      '*': {action: str, leads: bool, why: str}
+    stays_stopped: bool
     to_start: []
     to_add: []
     to_roll: [str]
@@ -776,27 +846,41 @@ Plan a restart of every member:
     to_finish: []
     to_heal: []
     to_write: []
-  quorum: *id011
+    operation: str
+    nodes:
+      '*': {action: str, why: str, leads: bool}
+    artifacts: {}
+    generation: str
+    remaining: []
+    copies_jars: bool
+    moved: []
+  quorum: *id012
   slices: *id005
-  waited: *id008
+  waited: *id010
 Show the plan:
   changed: bool
   msg: *id002
 Look at each host:
-  old_systemd: str
   active: bool
   apt: bool
   changed: bool
-  clock: &id017 {began: float, ended: float, sent: float, received: float}
+  clock: &id018 {began: float, ended: float, sent: float, received: float}
   cores: int
   disks:
   - {path: str, free_mb: int, jar: bool}
+  jar_releases: *id004
+  java: str
   java_version: int
+  keeper_without_httpx: str
+  lacks_java_package: bool
   listen_errors: *id001
   memory_mb: int
   node_id: str
   nonce: str
-  obstacles: *id001
+  obstacles:
+  - {code: str, message: str}
+  old_systemd: str
+  package_manager: str
   peers: *id001
   ports:
   - {name: str, protocol: str, port: int, state: str, process: str, pid: int, unit: str}
@@ -806,7 +890,7 @@ Look at each host:
 Check whether the hosts are ready:
   changed: bool
   findings:
-  - {code: str, level: str, host: str, message: str, peer: str}
+  - {code: str, level: str, peer: str, host: str, message: str}
   lines: *id002
   msg: str
   ready: bool
@@ -816,7 +900,7 @@ Show the findings:
 Check that n2 answers on its management port:
   changed: bool
   probes:
-  - {host: str, name: str, result: str, detail: str}
+  - {host: str, address: str, name: str, protocol: str, port: int, method: str, nonce: str, result: str, detail: str}
 Look at the last start of the node:
   changed: bool
   changed_files: *id001
@@ -849,17 +933,18 @@ Check that the node runs with its configuration:
   findings: *id001
   msg: str
   node: {id: str}
-  waited: *id008
+  waited: *id010
 Collect journal, configuration and measurements:
   changed: bool
-  clock: *id017
+  clock: *id018
   disks:
   - {path: str, size_mb: int, free_mb: int, inodes: bool}
-  files: {'*': str}
+  files: *id006
   findings: *id001
   lock: str
-  service: {LoadState: str, ActiveState: str, SubState: str, MainPID: str, ExecMainCode: str, ExecMainStatus: str, Result: str, NRestarts: str, InvocationID: str,
-    ControlGroup: str, WorkingDirectory: str}
+  service: {Id: str, LoadState: str, ActiveState: str, SubState: str, MainPID: str, ExecMainCode: str, ExecMainStatus: str, InvocationID: str, ControlGroup: str,
+    WorkingDirectory: str, Result: str, NRestarts: str, UnitFileState: str, NeedDaemonReload: str, ExecMainStartTimestamp: str, InactiveEnterTimestamp: str,
+    FragmentPath: str}
   silent: bool
 Write a support bundle:
   changed: bool
@@ -871,7 +956,12 @@ Show what looks wrong:
   msg: *id001
 May this run change the cluster?:
   changed: bool
-  msg: {inside: bool, msg: str, run: str}
+  msg:
+    inside: bool
+    hosts: {'*': str}
+    at: float
+    run: str
+    msg: str
 Use the filters:
   changed: bool
   msg:
