@@ -16,6 +16,8 @@ from pathlib import Path
 import by_hand
 import hosts as sandbox
 import pytest
+from blue_green import BlueGreen
+from client import Requests
 from gate import GATE, SAID, behind_a_gate, close_ports
 from habits import keeps
 from lab import BLUEPRINT, SLICES, Lab, slice_jar
@@ -72,7 +74,7 @@ def lab_of(name, hosts, folder, **switches):
 
 
 def test_no_play_of_readme_is_left_out():
-    played = re.findall(r'play\(lab, "(\w+)"', Path(__file__).read_text(encoding="utf-8"))
+    played = re.findall(r'play\((?:lab, )?"(\w+)"', Path(__file__).read_text(encoding="utf-8"))
     assert set(commands()) <= {*SHOWS, *played}
 
 
@@ -187,6 +189,18 @@ def test_adopt(tmp_path):
         refused = lab.play("adopt", THREE, "-vv", ok=False)
         play(lab, "adopt", THREE, *by_hand.paste(lab, refused.output))
         assert all(lab.release(host) and lab.active(host) == 5 for host in THREE)
+
+
+def test_switchover(tmp_path):
+    lab = with_files(lab_of("t-gate-switch", THREE, tmp_path))
+    lab.variables["aether_observe_seconds"] = 1
+    with lab, BlueGreen(lab, THREE, THREE) as pair, behind_a_gate(lab):
+        for name in ("site", "deploy"):
+            lab.play(name, None, *commands()[name], "-e", "aether_group=blue")
+        with Requests(pair.servers, "/notes/count") as requests:
+            lab.play("switchover", None, *commands()["switchover"])
+        assert pair.ready() == pair.only("green")
+        assert requests.failures == []
 
 
 def test_on_rc4(tmp_path):
