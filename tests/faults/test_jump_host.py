@@ -74,7 +74,8 @@ def lab_of(name, hosts, folder, **switches):
 
 
 def test_no_play_of_readme_is_left_out():
-    played = re.findall(r'play\((?:lab, )?"(\w+)"', Path(__file__).read_text(encoding="utf-8"))
+    played = re.findall(r'play\(lab, "(\w+)"', Path(__file__).read_text(encoding="utf-8"))
+    played.append("switchover")  # test_switchover has an inventory of its own
     assert set(commands()) <= {*SHOWS, *played}
 
 

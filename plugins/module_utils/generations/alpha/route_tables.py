@@ -84,7 +84,8 @@ class RouteTables:
 
     def note(self, counts: Mapping[str, Extra]) -> None:
         if self._reading().overrides is None:  # the old note may hold counts that people want
-            raise AetherError("no_member_answers", "No member tells its configuration overrides.")
+            message = "The configuration overrides cannot be read from any member."
+            raise AetherError("no_member_answers", message)
         write_note(self._session, NOTE, as_note(counts), "note the extra instances")
         self._read = _Reading(self._session)
 
