@@ -115,6 +115,11 @@ def not_started(events: Iterable[Event]) -> dict[str, Event]:
     return found
 
 
+def changed_by_autoscaler(events: Iterable[Event]) -> set[str]:
+    """The artifacts whose count the autoscaler has changed, as far as members remember."""
+    return {event.artifact for event in events if event.kind in AUTOSCALED}
+
+
 def lasting_failures(events: Iterable[Event]) -> list[Event]:
     """For each slice that the product does not try to start again, the last failure."""
     return [e for e in not_started(events).values() if not e.is_retried]

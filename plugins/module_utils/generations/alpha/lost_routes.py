@@ -12,7 +12,7 @@ from __future__ import annotations
 import time
 from collections.abc import Collection
 
-from ...cluster.failures import AUTOSCALED
+from ...cluster.failures import changed_by_autoscaler
 from ...cluster.look import Look
 from ...cluster.placement import wanted_numbers
 from ...cluster.routes import Routing
@@ -73,7 +73,7 @@ class RouteRepairs:
 def _keep_from_autoscaler(session: Session, artifacts: Collection[str]) -> None:
     """Raise the minimums of those that the autoscaler has changed. It never goes below them."""
     numbers = wanted_numbers(session.observe())
-    autoscaled = {event.artifact for event in session.events() if event.kind in AUTOSCALED}
+    autoscaled = changed_by_autoscaler(session.events())
     reasons = {}
     for artifact in autoscaled.intersection(artifacts, numbers):
         count = numbers[artifact][0]

@@ -19,7 +19,7 @@ from dataclasses import replace
 from ...basics.causes import once_each
 from ...basics.errors import AetherError
 from ...cluster.blueprints import Document, with_counts
-from ...cluster.failures import AUTOSCALED, not_started
+from ...cluster.failures import changed_by_autoscaler, not_started
 from ...cluster.look import Look
 from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
 from ...cluster.succession import former_versions
@@ -89,7 +89,7 @@ def before_deletion(session: Session, document: Document) -> None:
     every count that differs from the blueprint is suspect, too.
     """
     numbers = wanted_numbers(session.last)
-    scaled = {event.artifact for event in session.events() if event.kind in AUTOSCALED}
+    scaled = changed_by_autoscaler(session.events())
     reasons = {
         artifact: f"{artifact} must go with its blueprint."
         for artifact, count in document.slices.items()
@@ -103,7 +103,7 @@ def downgraded(session: Session) -> dict[str, str]:
     """Slices in whose place the autoscaler has started a former version -> a sentence."""
     running = session.last.layout.targets
     former = former_versions(read_documents(session), running) if running else {}
-    scaled = {e.artifact for e in session.events() if e.kind in AUTOSCALED} if former else ()
+    scaled = changed_by_autoscaler(session.events()) if former else ()
     text = "The autoscaler has started the previous version %s in place of %s."
     return {wanted: text % (other, wanted) for other, wanted in former.items() if other in scaled}
 
