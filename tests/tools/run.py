@@ -31,17 +31,24 @@ SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK)
 LARGE = "tests/unit/test_large_cluster.py"
 
 
-def longest_first(folder: str, *longest: str) -> list[str]:
-    """The test files of a folder. Those named in ``longest`` begin."""
-    first = ["%s/test_%s.py" % (folder, name) for name in longest]
+def in_order(folder: str, *names: str) -> list[str]:
+    """The test files of a folder. Those in ``names`` begin."""
+    first = ["%s/test_%s.py" % (folder, name) for name in names]
     found = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
     return first + sorted(found - set(first))
 
 
-PLAYS = longest_first(
-    "tests/plays", "plays_of_members", "plays_of_applications", "recover", "plays_on_rc4"
+# A process takes its next file before its last two tests begin. So the fourth file always follows
+# the Molecule scenario. In this order, three processes end at about the same time.
+PLAYS = in_order(
+    "tests/plays",
+    "plays_of_applications",
+    "plays_of_members",
+    "plays_on_rc4",
+    "recover",
+    "how_a_run_ends",
 )
-FAULT_TESTS = longest_first(
+FAULT_TESTS = in_order(
     "tests/faults", "changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4"
 )
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]

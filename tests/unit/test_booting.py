@@ -135,7 +135,7 @@ def has_blueprint(made, node):
     return bool(made.get(node, "/api/blueprints").get("blueprints"))
 
 
-@pytest.mark.parametrize("dead", [("n2", "n3"), ("n1", "n2")])
+@pytest.mark.parametrize("dead", [("n2", "n3"), pytest.param(("n1", "n2"), marks=pytest.mark.slow)])
 def test_a_majority_that_returns_takes_the_survivors_state(dead):
     # The survivor asks after the others have, and before they write. On a busy machine both moments need more distance.
     with SimCluster(3, time_factor=0.1, sync_interval=2.0) as made:

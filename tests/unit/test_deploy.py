@@ -120,7 +120,14 @@ def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkey
         assert running(cluster) == {"org.example:cart:1.0.0": 2}
 
 
-@pytest.mark.parametrize(("name", "looks"), [("cart", 3), ("cart-former", 3), ("cart", 10_000)])
+@pytest.mark.parametrize(
+    ("name", "looks"),
+    [
+        ("cart", 3),
+        pytest.param("cart-former", 3, marks=pytest.mark.slow),
+        pytest.param("cart", 10_000, marks=pytest.mark.slow),
+    ],
+)
 def test_a_release_waits_until_no_node_has_the_former_version(tmp_path, monkeypatch, name, looks):
     """``looks``: for how many of them n2 keeps it, without an entry."""
     monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")

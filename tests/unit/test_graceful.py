@@ -209,7 +209,7 @@ def test_routes_that_cannot_be_read_are_no_success(tmp_path, monkeypatch):
 @pytest.mark.parametrize(
     ("fails_after", "story"),
     [
-        (0, ["restarted", "trial", "restarted"]),
+        pytest.param(0, ["restarted", "trial", "restarted"], marks=pytest.mark.slow),
         (9, ["restarted", "trial", "absent", "trial", "touch", "restarted"]),
     ],
 )

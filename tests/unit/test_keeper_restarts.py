@@ -222,6 +222,7 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     hosts.fill()
     assert hosts.ending() == []
     monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
+    monkeypatch.setattr("aether.cluster.entries.OLD_AFTER", 1.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts.rounds_until(hosts.ending, "a restart")
     away = (hosts.folder / "n1" / "restart-node").read_text(encoding="utf-8")
@@ -277,6 +278,7 @@ def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch,
     monkeypatch.setattr("keeper.host.wait_for", balancer_notices)
     monkeypatch.setattr("keeper.host.OPEN_REQUESTS", 0.0)
     monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
+    monkeypatch.setattr("aether.cluster.entries.OLD_AFTER", 1.0)
     hosts.rounds_until(lambda: seen, "n1 to leave")
     assert seen == [(True, False, False)]
     assert host.restarts == host.is_leaving == (not play_begins)

@@ -398,6 +398,7 @@ def test_a_bare_majority_that_decides_nothing_gets_the_next_node(monkeypatch):
         assert "3 of 3" in run(quorum_check, made, require="complete")["msg"]
 
 
+@pytest.mark.slow
 def test_a_new_cluster_that_waits_for_votes_forms_when_its_members_restart_in_turn(monkeypatch):
     monkeypatch.setattr(node_change, "BARE_MAJORITY_TIMEOUT", 0.3)
     monkeypatch.setattr(lost_majority, "NEW_LEADER", 0)

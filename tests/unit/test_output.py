@@ -65,10 +65,13 @@ def locked():
         yield cluster
 
 
-@pytest.mark.parametrize("operation", [quorum_check, capacity_info, state_info, info])
-def test_a_wrong_key_is_said_once_and_is_no_outage(locked, operation):
+@pytest.mark.parametrize(
+    ("operation", "options"),
+    [(quorum_check, {}), (capacity_info, {"window": 0.1}), (state_info, {}), (info, {})],
+)
+def test_a_wrong_key_is_said_once_and_is_no_outage(locked, operation, options):
     try:
-        text = "\n".join(run(operation, locked, api_key="tremendous")["table"])
+        text = "\n".join(run(operation, locked, api_key="tremendous", **options)["table"])
     except AetherError as error:
         text = error.message
     assert "n1, n2, n3, n4, n5: each refuses the API key" in text and text.count("(403") == 1

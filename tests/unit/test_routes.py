@@ -122,7 +122,14 @@ def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkey
         assert not cluster.unreachable("cart")
 
 
-@pytest.mark.parametrize(("wanted", "minimum"), [(4, 1), (4, 4), (5, 1)])
+@pytest.mark.parametrize(
+    ("wanted", "minimum"),
+    [
+        (4, 4),
+        pytest.param(4, 1, marks=pytest.mark.slow),
+        pytest.param(5, 1, marks=pytest.mark.slow),
+    ],
+)
 def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
     wanted, minimum, monkeypatch
 ):
@@ -179,7 +186,14 @@ def test_a_table_that_cannot_be_read_is_no_success(monkeypatch):
         assert counts(cluster, "cart") == [3]
 
 
-@pytest.mark.parametrize("how", ["scale", "blueprint", "restore"])
+@pytest.mark.parametrize(
+    "how",
+    [
+        "scale",
+        pytest.param("blueprint", marks=pytest.mark.slow),
+        pytest.param("restore", marks=pytest.mark.slow),
+    ],
+)
 def test_a_lower_count_costs_no_route(how, tmp_path):
     with routed_cluster(5, {"cart": 1, "news": 2, "tax": 2}) as cluster:
         path = str(tmp_path / "state")
@@ -248,7 +262,7 @@ def test_removing_an_application_that_runs_everywhere_costs_no_route():
         assert counts(cluster, "cart", "news", "posts") == [3, 2, 0]
 
 
-@pytest.mark.parametrize("minimum", [1, 3])
+@pytest.mark.parametrize("minimum", [1, pytest.param(3, marks=pytest.mark.slow)])
 def test_a_new_version_on_every_member_costs_other_slices_no_route(minimum):
     with routed_cluster(5, {"cart": 3, "news": 2}) as cluster:
         text = blueprint("blog", posts=5).replace("minAvailable = 1", f"minAvailable = {minimum}")
@@ -353,7 +367,7 @@ def test_scaling_down_does_not_wait_for_instances_that_it_would_remove():
         assert counts(cluster, "cart") == [2]
 
 
-@pytest.mark.parametrize("counts_in_turn", [[3], [3, 2]])
+@pytest.mark.parametrize("counts_in_turn", [[3], pytest.param([3, 2], marks=pytest.mark.slow)])
 def test_a_slice_that_the_autoscaler_has_changed_goes_with_its_blueprint(counts_in_turn):
     with routed_cluster(3, {"cart": 2}) as cluster:
         for count in counts_in_turn:
@@ -508,7 +522,7 @@ def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path
     assert saved.blueprints[0].slices[0].instances == 2
 
 
-@pytest.mark.parametrize("keeper", ["n1", "n3"])
+@pytest.mark.parametrize("keeper", ["n1", pytest.param("n3", marks=pytest.mark.slow)])
 def test_no_keeper_makes_another_repair_while_routes_are_lost(keeper):
     with routed_cluster(3, {"cart": 2}) as cluster:
         cluster.lose_routes()

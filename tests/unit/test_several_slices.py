@@ -222,7 +222,9 @@ def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
         assert loaded(cluster) == whole("1.0.0")
 
 
-@pytest.mark.parametrize("fault", ["phantoms", "stuck_loads", "lost_activations"])
+@pytest.mark.parametrize(
+    "fault", [pytest.param("phantoms", marks=pytest.mark.slow), "stuck_loads", "lost_activations"]
+)
 def test_an_application_with_its_minimum_stays(tmp_path, monkeypatch, fault):
     monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
     with members(tmp_path) as cluster:
