@@ -18,8 +18,8 @@ import yaml
 from environments import ROOT
 
 
-# Playbooks that only others import, and those of release 0.1.0.
-PARTS = ("change_members", "change_one_by_one", "check_inventory", "form_anew", "remove_one", "remove_plan", "require_cluster", "stop_old_member", "verify")
+# Playbooks of release 0.1.0 that the manual leaves out.
+FORMER = ("remove_one", "remove_plan", "verify")
 
 
 class Page(HTMLParser):
@@ -72,7 +72,8 @@ def test_every_module_role_filter_play_and_variable_is_there(site):
         assert all(re.search(r"\b%s\b" % name, variables) for name in options)
     told = "".join(text_of(path) for path in site.glob("*.html"))
     for play in (ROOT / "playbooks").glob("*.yml"):
-        assert play.stem in PARTS or "pragmatica.aether." + play.stem in told, play
+        is_part = "\n# Part of " in play.read_text(encoding="utf-8")  # only others import it
+        assert is_part or play.stem in FORMER or "pragmatica.aether." + play.stem in told, play
 
 
 def text_of(path):
