@@ -38,6 +38,7 @@ def lab(tmp_path):
         yield made
 
 
+@pytest.mark.slow
 def test_recover(lab, play):
     for host in ("n4", "n5"):
         lab.pool.kill(host)

@@ -39,7 +39,7 @@ def in_order(folder: str, *names: str) -> list[str]:
 
 
 # A process takes its next file before its last two tests begin. So the fourth file always follows
-# the Molecule scenario. In this order, three processes end at about the same time.
+# the Molecule scenario, and must be a short one.
 PLAYS = in_order(
     "tests/plays",
     "plays_of_applications",
@@ -96,7 +96,7 @@ PARTS = (
     ),
     Part(
         "plays",
-        "the runbook in Molecule, and each other play of the manual once, on simulated nodes",
+        "the runbook in Molecule, and the other plays once, except recover and switchover",
         (RUNBOOK, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
         settings=(RETRY_MARKED,),
     ),
@@ -109,7 +109,7 @@ PARTS = (
     ),
     Part(
         "slow",
-        "long series, and further runs of plays",
+        "long series, the play recover, and further runs of plays",
         (*UNIT, "tests/plays", "-m", "slow", "-n", "3"),
         always=False,
         settings=(RETRY_MARKED,),
