@@ -32,14 +32,14 @@ LARGE = "tests/unit/test_large_cluster.py"
 
 
 def in_order(folder: str, *names: str) -> list[str]:
-    """The test files of a folder. Those in ``names`` begin."""
+    """The test files of a folder: first those in ``names``, then the others."""
     first = ["%s/test_%s.py" % (folder, name) for name in names]
-    found = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
-    return first + sorted(found - set(first))
+    all_files = {str(path.relative_to(ROOT)) for path in ROOT.glob(folder + "/test_*.py")}
+    return first + sorted(all_files - set(first))
 
 
-# A process takes its next file before its last two tests begin. So the fourth file always follows
-# the Molecule scenario, and must be a short one.
+# A process takes its next file before its last two tests begin. So the one with the Molecule
+# scenario also gets the third file of this list, which must be short. The part again runs recover.
 PLAYS = in_order(
     "tests/plays",
     "plays_of_applications",
