@@ -204,10 +204,14 @@ releases:
       breaking_changes:
       - A plan refuses API keys that would lock out the plays, keepers or an exporter.
         Rotate keys in two steps.
+      - An ``-e`` value that Ansible would split at a word such as ``-Dname=value``
+        is refused. Quote it.
       - Deployments, restores, ``aether_artifact`` and ``aether_blueprint`` install
         nothing while the inventory lacks members. List them all.
       - JARs need space in Ansible's ``remote_tmp`` on the hosts. httpx must be older
         than 1.
+      - Messages are reworded, and ``status`` prints ``Aether version:`` instead of
+        ``Release:``. Match on codes and result keys.
       - On 1.0.0-rc4, use ``full_restart`` for a new cluster secret, and to restart
         several members unless ``aether_repeated_replacements`` is set.
       - Run ``site`` to update the keepers before a load balancer uses ``/ready``.
@@ -216,18 +220,14 @@ releases:
         give it a subdirectory.
       - needrestart no longer restarts nodes. Run ``rolling_restart`` after library
         updates.
-      - Messages are reworded, and ``status`` prints ``Aether version:`` instead of
-        ``Release:``. Match on codes and result keys.
-      - An ``-e`` value that Ansible would split at a word such as ``-Dname=value``
-        is refused. Quote it.
       bugfixes:
+      - A backup keeps the whole file of a blueprint whose minimums have changed,
+        also if a comment names another slice, or a key is quoted.
       - A backup that lacks JARs gets a warning and the result ``missing_jars``. Keepers
         and ``uninstall`` add the JARs to states of 0.4.0. Backups and bundles survive
         the exit of ansible-navigator.
-      - A backup keeps the whole file of a blueprint whose minimums have changed,
-        also if a comment names another slice, or a key is quoted.
-      - A play that has nothing to change and then fails releases the lock.
       - A harmless variable without effect gets a warning instead of a refusal.
+      - A play that has nothing to change and then fails releases the lock.
       - A restore no longer drops a blueprint whose id equals the name of a slice
         or an override.
       - A scratch node can write to a drop-in's ``LogsDirectory``, ``CacheDirectory``
@@ -248,20 +248,20 @@ releases:
         on the April candidate, which cannot start them.
       minor_changes:
       - Entries of ``aether_api_keys`` take ``app_roles``, for routes with ``role:NAME``.
+      - Messages state each cause once, with the affected members or slices. A membership
+        change ends with what changed and what is left to do.
       - The manual is grouped by task, and has a production checklist.
       - The play ``rolling_reboot`` patches and reboots one host at a time; ``full_restart
         -e aether_reboot=always`` does all at once.
       - With ``aether_graceful``, a member leaves the load balancer and is drained
         before it stops. Keepers answer the health check ``GET /ready``. The hooks
         ``aether_before_member`` and ``aether_after_member`` run your own tasks.
+      - '``status`` reports a full data disk. ``aether_plan_info`` returns ``plan.remaining``.'
       - ansible-core 2.19 joins the tested versions. A play stops before any change
         if ansible-core lacks a function that it needs.
       - deploy - finds JARs in a multi-module Maven project, and announces an outage.
         ``aether_deploy_allow`` turns a predicted failure into a warning.
       - preflight - warns of a systemd older than 247. Amazon Linux gets Corretto.
-      - Messages state each cause once, with the affected members or slices. A membership
-        change ends with what changed and what is left to do.
-      - '``status`` reports a full data disk. ``aether_plan_info`` returns ``plan.remaining``.'
       release_summary: Graceful rolling changes behind a load balancer, OS patching
         with ``rolling_reboot``, and safer backups. Support of Aether 1.0.0-rc4 is
         a preview that has run only on simulated nodes.
@@ -273,3 +273,71 @@ releases:
         name: aether_reboot
         namespace: null
     release_date: '2026-12-28'
+  0.7.0:
+    changes:
+      breaking_changes:
+      - A graceful step ends when the load balancer uses the member again, and fails if no health checks arrive. See ``aether_balancer_checks``.
+      - Tasks of a hook that are delegated to the controller need ``become`` to run
+        as root.
+      - The keeper answers 404 to unknown paths, so health checks must ask ``/ready``.
+        The full porting guide is ``docs/site/upgrade-the-collection.md``.
+      - '``verify`` fails on lost routes. A count that cannot be lowered safely needs
+        ``aether_graceful`` or ``aether_allow_lost_routes``.'
+      - adopt - refuses a Java option whose output folder would become read-only.
+      bugfixes:
+      - A member restarts for a stale entry only if a slice lacks an instance, and
+        no longer again and again.
+      - A member stays out of the load balancer during long hooks, and while it lacks
+        a route that the others know. The nginx example uses the member's cluster
+        address.
+      - A play that resumes runs the after-hook of an unfinished step. Handlers run
+        at the end of the hook that notified them.
+      - On 1.0.0-rc4, ``/ready`` fails on a member without quorum, and members with
+        a silent leader no longer count as hanging.
+      - Plays work on hosts with different Python versions, without a writable home,
+        and with connection plugins such as podman.
+      - Scaling down, ``undeploy``, ``deploy``, ``restore_state`` and drains no longer
+        leave other slices without routes. They may move or add instances for that, which takes minutes. Requests can still fail during the change.
+      - A running blueprint is applied twice, so that Aether does not remove it when one instance fails later. A slice that needs more than 20 s to start no longer counts as active
+        too early.
+      - replace_node - stops the member on ``aether_old_host`` only when the new host
+        is installed, with hooks and a drain.
+      - rolling_reboot - ``if_required`` notices a new Debian kernel, and ``aether_since``
+        includes a host whose patches have failed. A member starts again if patching
+        changes Python or Java.
+      - undeploy - also removes slices that the autoscaler has changed.
+      - uninstall - keeps a folder ``storage`` that the node has not created, and
+        files older than ``adopt``.
+      major_changes:
+      - The play ``switchover`` moves the traffic to a second cluster, which may differ
+        in size, Aether version, configuration and application version. It can pause
+        before the switch, and roll back. With ``aether_instance``, both clusters
+        run on the same hosts.
+      - '``status`` names lost routes. ``site``, the keepers and the module ``aether_routes``
+        repair them. The exporter has ``aether_slice_lost_routes``, with the alert
+        ``AetherRoutesLost``.'
+      minor_changes:
+      - Hooks and maintenance tasks have the hosts' facts, and find roles in ``./roles``
+        and beside their file.
+      - New options ``max_instances`` of ``aether_state``, and ``restart_on_change``
+        of ``aether_service``.
+      - Progress lines are shorter. With ``-vvv``, each task shows its requests.
+      - The canary of a graceful ``upgrade`` gets traffic during its trial, unless
+        an after-hook is set. A keeper takes its member out of the load balancer before
+        it restarts the node.
+      - '``bin/quickstart`` counts failed requests while the cluster grows, and uses
+        TLS only with ``--tls``. It and ``bin/test`` work with the system''s Python
+        from 3.11 on.'
+      - rolling_reboot, full_restart - download updates before a node stops, and refuse
+        to reboot the controller. ``aether_dnf_releasever`` selects the release for
+        dnf.
+      release_summary: Blue-green changes with ``switchover``, and routes as part
+        of a cluster's health. Support of Aether 1.0.0-rc4 is a preview that has run
+        only on simulated nodes.
+    fragments:
+    - release.yml
+    modules:
+    - description: Make every route reachable on every member
+      name: aether_routes
+      namespace: ''
+    release_date: '2026-12-30'
