@@ -52,6 +52,13 @@ class Route(NamedTuple):
         return self.security.lower().partition(":")[0]
 
 
+class Handler(NamedTuple):
+    """A method that the node calls without a request, and its section of the configuration."""
+
+    section: str
+    method: str
+
+
 class Manifest(NamedTuple):
     """What the JAR of a slice says that it needs.
 
@@ -59,6 +66,7 @@ class Manifest(NamedTuple):
     ``only_answers``: it does nothing without a request, such as scheduled tasks.
     ``needs_values``: not all of its own values of the configuration are optional.
     ``libraries``: that it needs, and does not contain. ``sections``: of its resources.toml.
+    ``subscriptions``: to topics. ``consumers``: of streams. ``publishes``: sections of topics.
     """
 
     artifact: str
@@ -69,6 +77,10 @@ class Manifest(NamedTuple):
     needs_values: bool = False
     libraries: tuple[Library, ...] = ()
     sections: frozenset[str] = frozenset()
+    subscriptions: tuple[Handler, ...] = ()
+    consumers: tuple[Handler, ...] = ()
+    scheduled_tasks: tuple[Handler, ...] = ()
+    publishes: tuple[str, ...] = ()
 
 
 class MemberSettings(NamedTuple):

@@ -17,7 +17,7 @@ from typing import NamedTuple, Union
 from ..basics.names import as_node_writes, is_artifact
 from ..basics.text_files import plain, toml
 from ..cluster.libraries import Library
-from ..cluster.needs import Manifest, Resource, Route, sections_of
+from ..cluster.needs import Handler, Manifest, Resource, Route, sections_of
 from .configuration import values
 
 Jar = Union[Path, bytes]  # a file, or the content of one
@@ -133,7 +133,18 @@ def read_slice(jar: Jar) -> Manifest:
             bool(REQUIRED.search(code)),
             libraries,
             _sections(_text(archive, RESOURCES)),
+            subscriptions=_handlers(text, "topic.subscription", "subscription"),
+            consumers=_handlers(text, "stream.subscription", "stream"),
+            scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
+            publishes=tuple(e["config"] for e in _entries(text, "publish.topic") if "config" in e),
         )
+
+
+def _handlers(manifest: str, kind: str, category: str) -> tuple[Handler, ...]:
+    """The handlers that April's builds list as ``kind``, and 1.0.0-rc4 under ``category``."""
+    entries = _entries(manifest, kind)
+    entries += [e for e in _entries(manifest, "reactive") if e.get("category") == category]
+    return tuple(sorted(Handler(e.get("config", ""), e.get("method", "")) for e in entries))
 
 
 def _resources(manifest: str, code: bytes) -> Iterator[Resource]:
