@@ -8,7 +8,6 @@ from __future__ import annotations
 
 UNREAD = "nothing reads this document, so the node does not have it"
 NO_ROUTES = "slices serve nothing in the simulated node"
-DURATION = "not always there in the product, never here"
 SCALE_UP = "nothing reads that event"
 STALE_PEER = "one member went on counting the node that was turned away, the other did not; here neither does"
 DRAWING = "a drawing of the slices' calls, empty here"
@@ -23,21 +22,17 @@ DEVIATIONS = {
     ("rc1", "2-of-3-start", "node1-POST-api-blueprint", ".error"): "the product still waited for a connection it was about to lose; the node refuses at once",
     ("rc1", "[45]-nodes", "node1-GET-api-topology", ".*"): DRAWING,
     ("rc1", "5-nodes", "node[123]-GET-api-cluster-topology", ".workerCount"): "the product counted the second newcomer as a worker, not the first; the node counts none",
-    ("*", "grow", "07-events", ".DEPLOYMENT_COMPLETED.details.durationMs"): DURATION,
     ("rc1", "2-of-3-after-kill9", "node1-GET-api-events", ".SCALE_UP"): SCALE_UP,
     ("rc1", "bad-versions", "2-events", ".DEPLOYMENT_COMPLETED"): "the old version, of which the product wrote an old entry again",
     ("rc1", "builtin-deploy", "09-events", ".SCALE_UP"): SCALE_UP,
-    ("rc1", "builtin-deploy", "09-events", ".DEPLOYMENT_COMPLETED.details.durationMs"): DURATION,
     ("rc1", "quick-restart-stuck", "node2-GET-api-health", ".nodeCount"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-api-status", ".cluster.nodeCount"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-api-health", ".connectedPeers"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-api-nodes", ".nodes.node3"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-api-status", ".cluster.nodes.node3"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-health-ready", ".components.quorum.detail"): STALE_PEER,
-    ("rc1", "2-of-3-after-kill9", "node?-GET-api-events", ".DEPLOYMENT_COMPLETED.details.durationMs"): DURATION,
     ("rc1", "tls", "client-cert-of-other-secret", "alert"): "OpenSSL says that it does not know the authority, Java that it does not know the certificate",
     ("rc1", "2-of-3-after-kill9", "node?-GET-api-metrics", ".deployments"): "nothing reads how long a deployment took",
-    ("*", "drain-stuck", "node1-GET-api-events", ".DEPLOYMENT_COMPLETED.details.durationMs"): DURATION,
     ("*", "scale", "12-status-after-scale-5", "*"): "seen once: an instance that was ACTIVE and stayed ACTIVATING in the state",
 }
 # (release, scenario, exchange): reason.

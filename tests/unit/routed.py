@@ -34,7 +34,21 @@ class RoutedCluster(SimCluster):
     """Its changes go straight to the API, past every guard of the collection."""
 
     def start(self, node, peers=None, **options):
-        return super().start(node, peers, **{"toml": without_jars, **options})
+        return super().start(node, peers, **{"toml": self._configuration, **options})
+
+    def _configuration(self, node):
+        """Give each section of a publisher or subscriber a topic, named as its last word."""
+        pairs = [self.defaults.get(switch, "") for switch in ("publishers", "subscribers")]
+        text = without_jars(node)
+        for section in sorted({pair.partition("=")[2] for pair in " ".join(pairs).split()}):
+            text += f'[{section}]\ntopic_name = "{section.rpartition(".")[2]}"\n'
+        return text
+
+    def losing(self, publisher, subscriber, version="1.0.0"):
+        """Publish through each member; return those whose message does not reach the subscriber."""
+        sent = {node: self.publish(node, artifact(publisher, version)) for node in self.running()}
+        received = self.received(artifact(subscriber, version))
+        return [node for node, message in sent.items() if message not in received]
 
     def deploy(self, application, version="1.0.0", **counts):
         self.post(self.running()[0], "/api/blueprint", blueprint(application, version, **counts))

@@ -38,6 +38,22 @@ def slice_jar(path, artifact, resources=(), routes=(), calls=(), libraries=SHARE
     return path
 
 
+def topic_lines(publishes=(), subscribes=()):
+    """Return the lines of a manifest, for ``more``. Both arguments list sections."""
+    lines = [
+        f"publish.topics.count={len(publishes)}",
+        f"topic.subscriptions.count={len(subscribes)}",
+    ]
+    for number, section in enumerate(publishes):
+        lines.append(f"publish.topic.{number}.config={section}")
+        lines.append(f"publish.topic.{number}.messageType=org.example.Message")
+    for number, section in enumerate(subscribes):
+        lines.append(f"topic.subscription.{number}.config={section}")
+        lines.append(f"topic.subscription.{number}.method=on{number}")
+        lines.append(f"topic.subscription.{number}.messageType=org.example.Message")
+    return lines
+
+
 def blueprint_jar(path, text, *migrations):
     with zipfile.ZipFile(path, "w") as jar:
         jar.writestr("META-INF/blueprint.toml", text)

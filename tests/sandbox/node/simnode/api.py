@@ -109,8 +109,8 @@ class Api:
         yield "GET", "/api/alerts", lambda r: {"active": "[]", "history": "[]"}
         yield "POST", "/api/alerts/clear", lambda r: {"status": "alerts_cleared"}
         yield "POST", "/api/backup(?:/restore)?", lambda r: {"success": False, "message": "Backup is not enabled"}
-        yield "GET", "/api/config", lambda r: {**self.node.settings.shown, **self.node.repository.shown()}
-        yield "GET", "/api/config/overrides", lambda r: {k: HIDDEN if SENSITIVE.search(k.lower()) else v for k, v in self.node.duties.overrides.items()}
+        yield "GET", "/api/config", lambda r: {**self.node.settings.shown, **self.node.repository.shown(), **self.overrides()}
+        yield "GET", "/api/config/overrides", lambda r: self.overrides()
         yield "POST", "/api/config", self.set_override
         yield "DELETE", "/api/config/([^/]+)", self.delete_override
         yield "DELETE", "/api/config/node/([^/]+)/([^/]+)", self.delete_own_override
@@ -246,7 +246,9 @@ class Api:
         since = dict(parse_qsl(request.query)).get("since", "")
         if since and not INSTANT.match(since):
             raise Failure("Internal Server Error")
-        return [e for e in self.node.events if e["timestamp"] > since]
+        seconds, _, fraction = since.rstrip("Z").partition(".")
+        after = f"{seconds}.{fraction:0<9}Z" if since else ""
+        return [e for e in self.node.events if e["timestamp"] > after]
 
     # --- lifecycle -------------------------------------------------------------------------------------------------
 
@@ -544,15 +546,19 @@ class Api:
         left = int((own.expires_at - datetime.now(timezone.utc)).total_seconds())
         return {"expiresAt": own.expires_at.isoformat(), "secondsUntilExpiry": left, "lastRenewalAt": own.renewed_at.isoformat(), "renewalStatus": status}
 
+    def overrides(self):
+        return {k: HIDDEN if SENSITIVE.search(k.lower()) else v for k, v in self.node.duties.overrides.items()}
+
     async def set_override(self, request):
         body = self.json(request)
         scope = "override-of/%s/" % body["nodeId"] if body.get("nodeId") else "override/"
         await self.write({scope + str(body.get("key")): str(body.get("value"))})
-        self.config_changed("set", body.get("key"))
+        self.config_changed("set", body.get("key"), body.get("nodeId"))
         return {"status": "config_set", "key": body.get("key"), "value": body.get("value")}
 
     async def delete_own_override(self, request, node, key):
         await self.write({"override-of/%s/%s" % (node, key): None})
+        self.config_changed("remove", key, node)
         return {"status": "config_removed", "key": key}
 
     async def delete_override(self, request, key):
@@ -560,8 +566,9 @@ class Api:
         self.config_changed("remove", key)
         return {"status": "config_removed", "key": key}
 
-    def config_changed(self, action, key):
-        self.node.event("CONFIG_CHANGED", "Config %s: %s (cluster)" % (action, key), {"scope": "cluster", "requestedBy": "api", "action": action, "key": key})
+    def config_changed(self, action, key, node=None):
+        scope = f"node:{node}" if node else "cluster"
+        self.node.event("CONFIG_CHANGED", f"Config {action}: {key} ({scope})", {"scope": scope, "requestedBy": "api", "action": action, "key": key})
 
     def set_controller(self, request):
         body = {k: v for k, v in self.json(request).items() if k in CONTROLLER}

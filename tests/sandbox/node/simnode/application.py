@@ -4,8 +4,9 @@
 
 """What slices serve, and the migrations of their databases (docs/product.md 6 and 9).
 
-A slice serves the routes that the manifest in its JAR names. For those without a JAR, see the
-switch ``routed``.
+A slice has the routes and topics that the manifest in its JAR names. For those without a JAR, see
+the switches ``routed``, ``publishers`` and ``subscribers``. A publisher sends one message for each
+request: the request's query.
 """
 
 from __future__ import annotations
@@ -21,6 +22,8 @@ from .http import Request, Response
 
 MIGRATES_FOR = 0.8  # seconds
 ROUTE = re.compile(r"^route\.(\d+)\.(method|path|security)=(.*)$", re.M)
+PUBLISHED = re.compile(r"^publish\.topic\.(\d+)\.(config)=(.*)$", re.M)
+SUBSCRIBED = re.compile(r"^topic\.subscription\.(\d+)\.(config|method)=(.*)$", re.M)
 MIGRATION = re.compile(r"schema/(?:([^/]+)/)?(V(\d+)__[^/]+\.sql)")
 PARAMETER = re.compile(r"\{[^}]*\}")
 HOLDING = ("PENDING", "MIGRATING")  # slices do not become active meanwhile
@@ -53,10 +56,18 @@ class Application:
         routed = self.node.switches.routed
         if not manifest and routed and routed in artifact:
             return [Route(artifact, "GET", "/" + artifact.split(":")[1], "public")]
-        entries: dict[str, dict[str, str]] = {}
-        for number, name, value in ROUTE.findall(manifest):
-            entries.setdefault(number, {})[name] = value.replace("\\", "").strip()
-        return [Route(artifact, **entry) for entry in entries.values()]
+        return [Route(artifact, **entry) for entry in _numbered(ROUTE, manifest)]
+
+    def published_sections(self, artifact: str) -> list[str]:
+        declared = [entry["config"] for entry in _numbered(PUBLISHED, self._manifest(artifact))]
+        return declared or _sections_of(artifact, self.node.switches.publishers)
+
+    def subscribed_sections(self, artifact: str) -> list[tuple[str, str]]:
+        """Return the section and the method of each subscription."""
+        entries = _numbered(SUBSCRIBED, self._manifest(artifact))
+        declared = [(entry["config"], entry["method"]) for entry in entries if len(entry) == 2]
+        pretended = _sections_of(artifact, self.node.switches.subscribers)
+        return declared or [(section, f"on{number}") for number, section in enumerate(pretended)]
 
     async def serve(self, request: Request) -> Response:
         """The application's port."""
@@ -73,6 +84,7 @@ class Application:
         fails = self.node.switches.app_errors
         if fails and fails in route.artifact:
             return _problem(500, "Internal Server Error", "it broke (simulated)")
+        self.node.topics.publish(route.artifact, request.query)
         return Response(200, {"from": route.artifact})
 
     def schemas(self) -> dict[str, Any]:
@@ -118,6 +130,19 @@ class Application:
             return zipfile.ZipFile(self.node.repository.content(artifact, classifier))
         except zipfile.BadZipFile as error:
             raise KeyError(artifact) from error
+
+
+def _numbered(pattern: re.Pattern, manifest: str) -> list[dict[str, str]]:
+    """Group the lines ``KIND.NUMBER.NAME=VALUE`` of a manifest by their number."""
+    entries: dict[str, dict[str, str]] = {}
+    for number, name, value in pattern.findall(manifest):
+        entries.setdefault(number, {})[name] = value.replace("\\", "").strip()
+    return list(entries.values())
+
+
+def _sections_of(artifact: str, switch: str) -> list[str]:
+    pairs = (pair.split("=") for pair in switch.split())
+    return [section for name, section in pairs if name == artifact.split(":")[1]]
 
 
 def _problem(status: int, title: str, detail: str) -> Response:

@@ -29,6 +29,7 @@ class Duties:
         self.had_leader = self._leads = self._registering = self._electing = False
         self.known_leader: Optional[str] = None  # the last one that an event told of
         self.overrides: Dict[str, str] = {}  # as this node shows them: it keeps them when the cluster's state is lost
+        self._began: Dict[Any, int] = {}  # (artifact, host) -> when its start was told, in milliseconds
         self._written: Optional[asyncio.Future] = None  # the leader's last write
         self._proposal: Optional[asyncio.Future] = None
 
@@ -76,6 +77,7 @@ class Duties:
 
     def synchronised(self) -> None:
         """The node has taken somebody's state, or found that there is none. One that is out of sync does none of this."""
+        self.node.topics.rebuild()
         self.overrides.update(self.node.store.items("override/"))
         self.overrides.update(self.node.store.items("override-of/%s/" % self.node.id))
         for peer, entry in self.node.store.items("lifecycle/"):
@@ -169,7 +171,11 @@ class Duties:
             elif kind == "target":
                 self.slices.believed.pop(name, None)
                 self.slices.just_set.add(name)
+            elif kind == "unloaded":  # each writes ACTIVE once more, right before it goes
+                for instance in value:
+                    self._tell_active(*instance.split("/")[1:])
             elif kind == "instance":
+                self.node.topics.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 self.node.routes.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 if value is not None:
                     self._tell_instance(*name.rsplit("/", 1), value)
@@ -177,16 +183,30 @@ class Duties:
     def _tell_instance(self, artifact, host, instance):
         details = {"artifact": artifact, "nodeId": host}
         if instance["state"] == "ACTIVATING":
+            self._began[artifact, host] = wall_ms()
             self.node.event("DEPLOYMENT_STARTED", "Deploying %s to %s" % (artifact, host), details)
         elif instance["state"] == "ACTIVE":
             self.slices.failing.started(artifact)
-            self.node.event("DEPLOYMENT_COMPLETED", "Deployed %s on %s" % (artifact, host), details)
+            self._tell_active(artifact, host)
+            if "ghost" not in instance:  # it writes ACTIVE again with its endpoints
+                self._tell_active(artifact, host)
         elif instance["state"] == "FAILED":
+            self._began.pop((artifact, host), None)
             self.slices.failing.failed(artifact, instance["reason"])
             text = "Deployment of %s failed on %s after 193ms: %s" % (artifact, host, instance["reason"])
             self.node.event("DEPLOYMENT_FAILED", text, dict(details, durationMs="193", reason=instance["reason"]), "WARNING")
             if instance["reason"] == NO_ENDPOINT:  # the node writes ACTIVE while it cleans up
-                self.node.event("DEPLOYMENT_COMPLETED", "Deployed %s on %s" % (artifact, host), details)
+                self._tell_active(artifact, host)
+
+    def _tell_active(self, artifact: str, host: str) -> None:
+        """Only the first of these events after a start has a duration."""
+        summary = f"Deployed {artifact} on {host}"
+        details = {"artifact": artifact, "nodeId": host}
+        if (artifact, host) in self._began:
+            duration = wall_ms() - self._began.pop((artifact, host))
+            summary += f" in {duration}ms"
+            details["durationMs"] = str(duration)
+        self.node.event("DEPLOYMENT_COMPLETED", summary, details)
 
     def _meet(self, peer, entry):
         """Nodes on duty are dialled although they are not in the peer list."""

@@ -31,6 +31,7 @@ from .runbook import RunbookApi
 from .settings import RUNBOOK, Exit, Settings, log_line, node_info
 from .switches import Switches
 from .tls import Certificate, from_files, realm
+from .topics import Arrival, Topics
 
 GOSSIP_OFFSET = 100
 BOOT = (2.0, 4.0)
@@ -41,7 +42,7 @@ TAKEN_MANAGEMENT_PORT, TAKEN_CLUSTER_PORT = 2.0, 4.0
 
 
 class Node:
-    def __init__(self, settings: Settings, switches: Switches, say=print, bind: str = "0.0.0.0", clock: Callable[[], float] = time.monotonic):
+    def __init__(self, settings: Settings, switches: Switches, say=print, bind: str = "0.0.0.0", clock: Callable[[], float] = time.monotonic, store_arrival: Callable[[Arrival], None] = lambda _arrival: None):
         self.settings, self.switches, self.say, self.bind, self.now = settings, switches, say, bind, clock
         self.id = settings.node_id
         self.inc = os.urandom(4).hex()
@@ -60,6 +61,8 @@ class Node:
         self.repository = Repository(self)
         self.application = Application(self)
         self.routes = RouteTable(self)
+        self.topics = Topics(self, store_arrival)
+        self._last_event = 0  # nanoseconds
         self._gossip = None
         self._tasks: set = set()
         self._done, self._code = asyncio.Event(), 0  # a node may be ended before it runs
@@ -125,7 +128,9 @@ class Node:
         return self.switches.request_latency + self.switches.request_latency_rise * (time.monotonic() - self.slower_since)
 
     def event(self, kind, summary, details, severity="INFO"):
-        stamp = datetime.now(timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.%f000Z")
+        self._last_event = max(time.time_ns(), self._last_event + 1000)
+        seconds, nanoseconds = divmod(self._last_event, 10**9)
+        stamp = f"{datetime.fromtimestamp(seconds, timezone.utc):%Y-%m-%dT%H:%M:%S}.{nanoseconds:09d}Z"
         event = {"timestamp": stamp, "type": kind, "severity": severity, "summary": summary}
         if details:
             event["details"] = details

@@ -24,7 +24,8 @@ class Repository:
         self.node = node
         # SHA-1 of failed uploads: from now on this node takes them for stored
         self.failed: set[str] = set()
-        self._loaded: set[tuple[str, str, int]] = set()  # on the leader: what its members loaded
+        # On the leader: what its members loaded, and what each writes as it becomes active.
+        self._loaded: dict[tuple[str, str, int], dict[str, Any]] = {}
         node.network.handle(loaded=self._on_loaded)
 
     # --- both
@@ -56,14 +57,18 @@ class Repository:
                 continue
             if any(self._has(name, repository) for repository in node.settings.repositories):
                 message = {"t": "loaded", "name": name, "at": instance["at"]}
+                message["topics"] = node.topics.load(name)
                 self._on_loaded(node.id, message)
                 node.network.broadcast(message)
 
     def is_loaded(self, name: str, host: str, at: int) -> bool:
         return (name, host, at) in self._loaded
 
+    def topics_of(self, name: str, host: str, at: int) -> dict[str, Any]:
+        return self._loaded[name, host, at]
+
     def _on_loaded(self, peer, message):
-        self._loaded.add((message["name"], peer, message["at"]))
+        self._loaded[message["name"], peer, message["at"]] = message["topics"]
 
     # --- local
 

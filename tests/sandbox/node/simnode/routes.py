@@ -87,14 +87,44 @@ class RouteTable:
                 label = f"{route.method} {route.path}"
                 vertices.setdefault(endpoint, _vertex(endpoint, "ENDPOINT", label, artifact))
                 edges.append({"from": endpoint, "to": slice_id, "style": "SOLID"})
+            for vertex in self._topics(artifact):
+                vertices[vertex["id"]] = vertex
+                ends = (slice_id, vertex["id"])
+                source, target = ends if vertex["type"] == "TOPIC_PUB" else reversed(ends)
+                edges.append({"from": source, "to": target, "style": "SOLID"})
+        edges += _topic_edges(list(vertices.values()))
         graph = {"nodes": list(vertices.values()), "edges": edges}
         return {name: entries for name, entries in graph.items() if entries}
+
+    def _topics(self, artifact: str) -> list[dict[str, str]]:
+        application = self.node.application
+        sections = {
+            "pub": application.published_sections(artifact),
+            "sub": [section for section, _ in application.subscribed_sections(artifact)],
+        }
+        return [
+            _vertex(f"topic-{side}:{artifact}:{name}", f"TOPIC_{side.upper()}", name, artifact)
+            for side, names in sections.items()
+            for name in names
+        ]
 
     def _is_published_here(self, artifact: str) -> bool:
         return (artifact, self.node.id) in self._published
 
     def _loaded(self) -> list[str]:
         return self.node.duties.slices.loaded()
+
+
+def _topic_edges(vertices: list[dict[str, str]]) -> list[dict[str, str]]:
+    """Connect publishers and subscribers by their section, whatever the subscriptions are."""
+    publishers = [vertex for vertex in vertices if vertex["type"] == "TOPIC_PUB"]
+    subscribers = [vertex for vertex in vertices if vertex["type"] == "TOPIC_SUB"]
+    return [
+        {"from": source["id"], "to": target["id"], "style": "DOTTED", "topicConfig": source["label"]}
+        for source in publishers
+        for target in subscribers
+        if source["label"] == target["label"]
+    ]
 
 
 def _vertex(identity: str, kind: str, label: str, artifact: str) -> dict[str, str]:

@@ -20,6 +20,10 @@ STUCK = (360.0, 390.0)  # the leader takes away what has been UNLOADING for so l
 EMPTY = 0.05  # a draining node that has nothing to give is done
 
 
+def _runs(entry: Optional[dict]) -> bool:
+    return entry is not None and "ghost" not in entry and entry["state"] in ("ACTIVE", "UNLOADING")
+
+
 class SliceEngine:
     def __init__(self, node):
         self.node = node
@@ -72,7 +76,14 @@ class SliceEngine:
             self._towards(artifact, dict(target, **self.believed.get(artifact, {})), on_duty, members, changes)
         self.just_set.clear()
         self._drain(targets, on_duty, changes)
-        return changes
+        unloaded = [key for key, entry in changes.items() if self._unloads(key, entry, members)]
+        return {"unloaded": unloaded, **changes} if unloaded else changes
+
+    def _unloads(self, key: str, entry: Any, members: set) -> bool:
+        """Does this change take a running instance from a member that stays?"""
+        if not key.startswith("instance/") or key.rpartition("/")[2] not in members:
+            return False
+        return _runs(self.node.store.get(key)) and not _runs(entry)
 
     def _left_behind(self, key: str) -> Optional[dict]:
         """What stays of an instance without a blueprint: nothing, or an old entry that counts as running."""
@@ -112,6 +123,7 @@ class SliceEngine:
                 why = reason or self.failing.race(artifact)
                 changes[key] = dict(instance, state="FAILED", reason=why) if why else dict(instance, state="ACTIVE")
                 if not why:
+                    changes.update(node.repository.topics_of(artifact, host, instance["at"]))
                     changes["override/scaling-cooldown/" + artifact] = str(wall_ms())  # the product's own note, which stays
             elif "ghost" in instance:
                 if self._after("stuck/%s/%s" % (key, instance["at"]), STUCK):

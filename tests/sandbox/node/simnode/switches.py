@@ -49,6 +49,9 @@ class Switches:
     autoscaler_caps: bool = False  # it is busy: no slice is wanted more often than nodes are connected (set it on the leader)
     forgets_routes: bool = True  # when a slice with routes leaves a node, this one forgets all routes of that node
     routed: str = ""  # slices without a JAR whose coordinates contain this text serve GET /NAME
+    drops_subscriptions: bool = True  # an instance that unloads here deletes its slice's subscriptions, though others still run
+    publishers: str = ""  # such as "cart=messaging.orders cart=messaging.refunds": the sections of slices without a JAR
+    subscribers: str = ""  # the same for subscriptions
     unloads: str = ""  # such as "cart=n1 tax=n3": where a lower count unloads first; else it goes by a hash (set it on the leader)
     forgets_scaling: bool = False  # as a new leader, it goes by the numbers in the blueprints
     reject_blueprint: bool = False  # answered "applied", but its slices are not taken

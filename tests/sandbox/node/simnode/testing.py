@@ -29,6 +29,7 @@ from .runbook import read_runbook
 from .settings import RUNBOOK, V1, Settings, read
 from .switches import Switches
 from .tls import Certificate
+from .topics import Arrival, Subscription
 
 
 class Clock:
@@ -76,6 +77,8 @@ class SimCluster:
         self.ports: Dict[str, Tuple[int, int]] = {}
         self.nodes: Dict[str, Node] = {}
         self.logs: Dict[str, List[str]] = {}
+        self.arrivals: List[Arrival] = []  # what all subscribers have stored; it outlasts the nodes
+        self._messages = itertools.count(1)
         self._runs: Dict[str, Any] = {}
         self._clock = Clock(max(0.02, self.t(1.0)))
         self._loop = asyncio.new_event_loop()
@@ -130,7 +133,7 @@ class SimCluster:
         values = Switches()
         values.update({"time_factor": self.time_factor, **self.defaults, **switches})
         self.logs[node] = []
-        simulated = Node(settings, values, self.logs[node].append, bind="127.0.0.1", clock=self._clock)
+        simulated = Node(settings, values, self.logs[node].append, bind="127.0.0.1", clock=self._clock, store_arrival=self.arrivals.append)
         self.nodes[node] = simulated
         self._runs[node] = asyncio.run_coroutine_threadsafe(simulated.run(), self._loop)
         return simulated
@@ -164,6 +167,35 @@ class SimCluster:
         self._call(lambda: node.event("SCALE_UP", "scaled up", {"artifact": artifact, "newInstances": str(instances)}))
         self._call(lambda: node.consensus.submit(changes))
         self.wait(lambda: sum(artifact in self.get(n, "/api/node/slices").get("slices", ()) for n in self.ids) >= instances, artifact)
+
+    def publish(self, node: str, artifact: str) -> str:
+        """Let a slice publish one new message to each of its topics, as for a request to ``node``. Returns the message."""
+        message = f"message={next(self._messages)}"
+        self._let_decisions_arrive()
+        self._call(lambda: self.nodes[node].topics.publish(artifact, message))
+        return message
+
+    def received(self, artifact: str, topic: Optional[str] = None) -> List[str]:
+        """The messages that have reached a subscriber, from one topic or from all."""
+        own = [arrival for arrival in self.arrivals if arrival.subscription.artifact == artifact]
+        return [arrival.message for arrival in own if topic in (None, arrival.subscription.topic)]
+
+    def subscriptions(self, node: str) -> List[Subscription]:
+        """The entries in the cluster's state, which the product's API does not show."""
+        self._let_decisions_arrive()
+        return self.nodes[node].topics.subscriptions()
+
+    def _let_decisions_arrive(self) -> None:
+        """Wait, for at most a second, until the members have applied each other's writes."""
+        under_way = [True]
+
+        def look():
+            members = [node for name, node in self.nodes.items() if node.active and not self._runs[name].done()]
+            under_way[0] = any(node.consensus.pending for node in members) or len({node.store.phase for node in members}) > 1
+
+        deadline = time.monotonic() + 1
+        while under_way[0] and time.monotonic() < deadline:
+            self._call(look)
 
     def wait_for_quiet(self, seconds: float = 2.5) -> None:
         """Until no member has seen a decision for so many product seconds: what starts then gets in sync."""
