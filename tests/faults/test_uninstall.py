@@ -9,8 +9,12 @@ from __future__ import annotations
 import re
 
 import pytest
+from blue_green import MANAGEMENT, BlueGreen
+from client import failure
+from lab import Lab
 from lab_rc4 import SECRET, Rc4Lab
 from test_former_release import former_release
+from test_switchover import ROUTE, form_blue, on, switch, version
 
 THREE = ["n1", "n2", "n3"]
 # All that has the product's name, but for the switches of the simulated node and the lock's guard.
@@ -20,6 +24,10 @@ grep aether /etc/passwd /etc/group; systemctl list-units --all --no-legend 'aeth
 """
 GUARD = "/run/aether.lock.guard"
 STATES = {"/var/lib/aether-state", "/var/lib/private/aether-state"}
+LINKS_REPOSITORIES = "1a03b442"  # collection 0.7.0
+BLUE_JARS = "/var/lib/aether/repository"
+GREEN_JARS = "/var/lib/aether-green/repository"
+IN_HOME = "/var/lib/aether/.m2/repository"
 SU = {
     "ansible_user": "ansible",
     "ansible_become_method": "su",
@@ -73,3 +81,45 @@ def test_three_lives_on_the_same_hosts(lab, tmp_path):
     given = {"aether_confirm_dead": "n3", "aether_remove_states": True}
     assert "This stays on n3" in lab.play("uninstall", THREE, *yes, given=given).text
     assert set(lab.pool.exec("n1", "sh", "-c", TRACES, check=False).stdout.split()) <= new | {GUARD}
+
+
+def on_each_host(pair, command):
+    return {pair.lab.pool.exec(host, "sh", "-c", command).stdout.strip() for host in THREE}
+
+
+def wait_until_served(pair, side):
+    def is_served():
+        return not any(failure(address, "GET", ROUTE) for address in pair.addresses(side))
+
+    pair.lab.wait(is_served, f"an answer from each member of {side}", 120)
+
+
+def test_the_old_side_of_a_switchover_goes_without_the_jars_of_the_new_one(tmp_path):
+    lab = Lab("t-old-side", THREE, tmp_path, 0.2, formation="ok", artifacts="none")
+    jar = "org/example/cart/1.1.0/cart-1.1.0.jar"
+    with lab, BlueGreen(lab, THREE, THREE) as pair:
+        lab.more = former_release(tmp_path / "collections", LINKS_REPOSITORIES)
+        form_blue(pair)
+        switch(pair, "green", *version(lab, "1.1.0"))
+        assert on_each_host(pair, f"readlink {GREEN_JARS}") == {IN_HOME}
+
+        lab.more = {}
+        assert f"are copied to {GREEN_JARS}" in on(pair, "blue", "uninstall").text
+        on_each_host(pair, f"test -s {GREEN_JARS}/{jar} -a ! -e /var/lib/aether")
+        assert "INCOMPLETE" not in on(pair, "green", "save_state").text
+        on(pair, "green", "rolling_restart")
+        wait_until_served(pair, "green")
+
+        # As the uninstall of 0.7.0 has left a host, with a node that has restarted since.
+        on_each_host(pair, f"rm -r {GREEN_JARS} && ln -s {IN_HOME} {GREEN_JARS}")
+        lab.pool.exec("n3", "systemctl", "restart", "aether-green")
+        third = pair.addresses("green", MANAGEMENT)[2]
+        lab.wait(lambda: not failure(third, "GET", "/health/ready"), "the restarted node", 120)
+        on(pair, "green", "deploy", *version(lab, "1.1.0"))
+        on_each_host(pair, f"test -s {GREEN_JARS}/{jar}")
+        wait_until_served(pair, "green")
+
+        switch(pair, "blue")
+        kinds = on_each_host(pair, f"stat -c %F {BLUE_JARS} {GREEN_JARS}")
+        assert kinds == {"directory\ndirectory"}
+        wait_until_served(pair, "blue")

@@ -18,6 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
     installation,
     relocation,
     removal,
+    shared_jars,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.kept_states import add_states
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
@@ -81,7 +82,7 @@ class Host:
 
 @pytest.fixture
 def host(tmp_path, monkeypatch):
-    for module in (installation, removal, relocation):
+    for module in (installation, removal, relocation, shared_jars):
         monkeypatch.setattr(module, "UNIT", str(tmp_path / "units" / "%s.service"))
     monkeypatch.setattr(installation, "IN_MEMORY", [str(tmp_path / "%s.former")])
     monkeypatch.setattr(installation, "COPIES", str(tmp_path / "%s-before-adopt"))

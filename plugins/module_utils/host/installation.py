@@ -38,6 +38,7 @@ from .ownership import (
 from .process import processes
 from .running import ENVIRONMENT_FILES
 from .shared_file import with_lines
+from .shared_jars import Repository, links_to, repositories
 from .unit import FENCE, UNIT, UnitFiles, foreign, is_own, named_in
 
 NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
@@ -56,6 +57,7 @@ class Part:
     again. ``folders``: they go if nothing is left in them. ``stays``: what else stays, in words;
     ``named``: the paths in these. ``facts``: they tell to which cluster the service belongs.
     ``jars``: the node's repository, from which saved states get the JARs that they lack.
+    ``linked``: repositories of other nodes that are links to this node's. They get a copy first.
     """
 
     service: str
@@ -71,6 +73,7 @@ class Part:
     named: list[str] = field(default_factory=list)
     facts: Data = field(default_factory=dict)
     jars: str = ""
+    linked: list[Repository] = field(default_factory=list)
 
 
 class Installation:
@@ -86,6 +89,11 @@ class Installation:
             if is_own(units[name])
             for folder in _folders_of(self.others[name])
         }
+        self.repositories = [
+            repository.path
+            for repository in repositories()
+            if repository.service not in leaving and not repository.is_linked_to_home
+        ]
         self.mounts = [line.split()[1] for line in read_text("/proc/self/mounts").splitlines()]
 
     def node(self, service: str, given: Mapping[str, Any], loaded_unit: str = "") -> Part:
@@ -110,6 +118,11 @@ class Installation:
         if not (part.has_unit or releases):
             return part
         part.files += self.take(part, data, own)
+        part.linked = links_to(data + "/repository")
+        part.stays += [
+            f"the JARs of the service {other.service}, which are copied to {other.path}"
+            for other in part.linked
+        ]
         shared = self.take(part, config, inside(config, *ENVIRONMENT_FILES))
         part.shared = [path for path in shared if with_lines(read_text(path), "").strip()]
         part.files += [path for path in shared if path not in part.shared]
@@ -176,10 +189,12 @@ class Installation:
             part.stays.append("%s, which the service %s uses" % (folder, user))
             return []
         part.folders.append(folder)
+        read_by_others = {step for path in self.repositories for step in _link_chain(path)}
         apart = [Path(path) for path in (*self.used, *self.mounts)]
         return [
             path
             for path in sorted(paths)
+            if not any(step.is_relative_to(_place_of(path)) for step in read_by_others)
             if os.path.islink(path)
             or not any(other.is_relative_to(os.path.realpath(path)) for other in apart)
         ]
@@ -215,6 +230,19 @@ def _folders_of(unit: str) -> list[str]:
     named = named_in(unit)
     states = read_json(named.get("config_dir", "") + "/keeper.json").get("folder")
     return [folder for folder in (*map(named.get, FOLDERS), states) if folder]
+
+
+def _place_of(path: str) -> Path:
+    """The real path of a folder, or of a link itself."""
+    return Path(os.path.realpath(os.path.dirname(path)), os.path.basename(path))
+
+
+def _link_chain(path: str) -> list[Path]:
+    """The path, and each path to which it leads."""
+    chain = [_place_of(path)]
+    while chain[-1].is_symlink() and chain[-1] not in chain[:-1]:
+        chain.append(_place_of(os.path.normpath(chain[-1].parent / chain[-1].readlink())))
+    return chain
 
 
 def _certificates(folder: str, unit: str) -> list[str]:

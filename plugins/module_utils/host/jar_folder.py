@@ -24,6 +24,7 @@ from typing import TypedDict
 
 from ..basics.checksums import checksum_of
 from .file_access import as_user, hand_over, write_whole
+from .shared_jars import is_shared, separate
 
 COPIED = ".copied"  # beside a JAR that the collection has copied; its time is that of the last use
 SPARE = 3600  # seconds; what was copied within them may be released next
@@ -94,6 +95,7 @@ class JarFolder:
 
     def store_jars(self, files: Mapping[str, str], checksums: Mapping[str, str]) -> None:
         """Both are by artifact. Each JAR is there whole, or not at all."""
+        separate(self.path)
         umask = os.umask(0o022)  # the keeper reads them, as another user
         try:
             for artifact, file in files.items():
@@ -126,6 +128,9 @@ class JarFolder:
 
         Others may have put JARs there, too, and a node may have loaded any library.
         """
+        separate(self.path)
+        if is_shared(self.path):  # by the administrator; the other node may need any JAR
+            return
         states = []  # only root can read them
         for state in Path(self.saved).rglob("state.json"):
             with suppress(FileNotFoundError):  # the keeper has just removed it
@@ -162,6 +167,11 @@ class JarFolder:
     def _create(self) -> None:
         """The folder and that in the user's home are one."""
         folder, in_home = Path(self.path), self._in_home
+        if folder.is_symlink() and not folder.exists():
+            raise OSError(
+                f"{folder} is a link to {folder.readlink()}, which does not exist."
+                " Restore that folder, or remove the link"
+            )
         if not folder.exists() and in_home.is_dir():
             folder.symlink_to(in_home.relative_to(folder.parent))
         folder.mkdir(exist_ok=True)

@@ -48,6 +48,11 @@ def stop(module: Any, service: str) -> None:
 def remove(module: Any, part: Part) -> None:
     """Its service is stopped. Ends the module if something cannot be removed."""
     try:
+        for repository in part.linked:
+            repository.replace_link()
+    except OSError as error:
+        _fail(module, str(error))
+    try:
         _remove_paths(part.files)
         for move in part.set_aside.values():
             move()

@@ -29,6 +29,8 @@ from .obstacles import is_seen
 from .ownership import change_owner, files_of_node, owner_of
 from .running import text_of
 from .shared_file import with_lines
+from .shared_jars import IN_HOME, repositories, separate
+from .unit import UNIT
 from .writable import why_no_file
 
 SNAPSHOT_FORMAT = 1
@@ -82,6 +84,10 @@ def _has_owners(file: File) -> bool:
         return False
 
 
+def _is_repository(file: File) -> bool:
+    return bool(file["directory"]) and os.path.basename(file["path"]) == "repository"
+
+
 def _follow_user(repository: File) -> None:
     """If the node gets another user, that one gets the node's files."""
     path = repository["path"]
@@ -99,11 +105,14 @@ class WrittenFiles:
         self.changed: list[str] = []
         self.diffs: list[dict[str, str]] = []
         self.replaced: dict[str, File | None] = {}
+        self.is_new = not os.path.exists(UNIT % module.params["service"])
 
     def write_all(self) -> None:
         files = list(unpacked(self.given["files"]))
         for file in files:
             self.refuse_obstacle(file)
+        for file in filter(_is_repository, files):
+            self.separate_jars(file["path"])  # while the unit names the user who can read them
         for file in files:
             (self.make_directory if file["directory"] else self.write)(file)
         if self.given["state"] != "stopped":
@@ -195,17 +204,35 @@ class WrittenFiles:
                 return
             if os.path.islink(path):  # to a folder that somebody has removed
                 os.unlink(path)
-            # Without -Dmaven.repo.local, a node reads the repository of its user.
-            former = os.path.expanduser("~%s/.m2/repository" % file["owner"])
-            is_used = os.path.isdir(former) and is_seen(former, self.given["service"])
-            if os.path.basename(path) == "repository" and is_used:
-                os.symlink(former, path)
+            in_home = os.path.expanduser(f"~{file['owner']}{IN_HOME}")
+            if _is_repository(file) and self.may_link_to(in_home):
+                os.symlink(in_home, path)
+                self.separate_jars(path)
             else:
                 os.makedirs(path)
-        elif os.path.basename(path) == "repository" and self.is_real and _has_owners(file):
+        elif _is_repository(file) and self.is_real and _has_owners(file):
             _follow_user(file)
         if not os.path.islink(path):
             self.set_attributes(file)
+
+    def may_link_to(self, in_home: str) -> bool:
+        """Whether the node keeps its user's repository, which it reads without -Dmaven.repo.local.
+
+        A new node beside another one starts empty, because they share that user.
+        """
+        service = self.given["service"]
+        if self.is_new and any(other.service != service for other in repositories()):
+            return False
+        return os.path.isdir(in_home) and is_seen(in_home, service)
+
+    def separate_jars(self, repository: str) -> None:
+        """The node reads the same JARs afterwards, so this is no reason for a restart."""
+        try:
+            if self.is_real:
+                separate(repository)
+        except OSError as error:
+            message = f"{error}. Fix that, and run the play again."
+            self.module.fail_json(msg=with_code(message, "path"))
 
     def write(self, file: File) -> None:
         path, secret = file["path"], file["secret_content"]
