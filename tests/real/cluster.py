@@ -21,6 +21,7 @@ from built import Application
 from client import Requests, Writes, failure
 from database import Database
 from lab import Lab, Result
+from topics import Topic
 
 APPLICATION_PORT = 8070
 BLUEPRINT_PLAY = "../tests/sandbox/playbooks/blueprint"
@@ -86,6 +87,7 @@ class Settings:
     linger: float = 60  # seconds for which the client goes on after a play
     minutes: float = 30  # of random plays
     seed: int = 1
+    topics: Sequence[Topic] = ()  # of the application, whose messages are counted
 
 
 class Cluster:

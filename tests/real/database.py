@@ -26,10 +26,8 @@ def program(name: str) -> str:
     return str(found[-1])
 
 
-def run(*words: str) -> None:
-    subprocess.run(
-        ["runuser", "-u", USER, "--", *words], check=True, cwd="/", stdout=subprocess.DEVNULL
-    )
+def run(*words: str) -> str:
+    return subprocess.check_output(["runuser", "-u", USER, "--", *words], cwd="/", text=True)
 
 
 @dataclass(frozen=True)
@@ -39,6 +37,12 @@ class Database:
     section: dict[str, object]
     server: Sequence[str]
     options: str
+    client: Sequence[str]
+
+    def query(self, sql: str) -> list[str]:
+        """Return a line for each row."""
+        plain = ("--tuples-only", "--no-align")
+        return run(*self.client, *plain, "--dbname=shop", "--command", sql).splitlines()
 
     def start(self) -> None:
         run(*self.server, "--options", self.options, "start")
@@ -64,10 +68,10 @@ def served(schema: Path, network: str) -> Iterator[Database]:
             PORT,
         )
         server = (program("pg_ctl"), "--pgdata", folder, "--wait", "--log", folder + "/log")
-        database = Database({"database": section}, server, options)
+        sql = (program("psql"), "--quiet", "--host", folder, "--port", str(PORT))
+        database = Database({"database": section}, server, options, sql)
         database.start()
         try:
-            sql = (program("psql"), "--quiet", "--host", folder, "--port", str(PORT))
             run(*sql, "--command", "CREATE ROLE shop LOGIN PASSWORD '%s'" % PASSWORD)
             run(*sql, "--command", "CREATE DATABASE shop OWNER shop")
             tables = "SET ROLE shop; " + schema.read_text(encoding="utf-8")

@@ -17,11 +17,12 @@ from serving import (
     counts,
     extra_vars,
     measured,
+    minimum,
     serving,
     unanswered,
     works_again,
 )
-from unloading import FEWEST, deploy_next_version, scale
+from unloading import FEWEST, REPAIRED_WITHIN, deploy_next_version, scale
 
 # Shuffled for each round, so that a short run has every play, too.
 ROUND = ("scale", "scale", "scale", "scale", "deploy", "resize", "resize", "restart")
@@ -34,6 +35,7 @@ def random_plays(cluster: Cluster) -> None:
     chance = random.Random(settings.seed)
     what = f"random plays for {settings.minutes:g} minutes"
     with serving(cluster, 5), measured(cluster, what) as run:
+        run.gap_after_autoscaler = REPAIRED_WITHIN
         for number, kind in enumerate(kinds(settings.seed), start=1):
             if run.requests.elapsed > 60 * settings.minutes:
                 break
@@ -46,7 +48,8 @@ def random_plays(cluster: Cluster) -> None:
                     assert works_again(cluster), "site did not repair the cluster"
             time.sleep(PAUSE)
             compare_status(run, number)
-            so_far = [f"{run.requests.failed} failed requests", *run.faults, *run.missed_targets()]
+            so_far = [f"{run.requests.failed} failed requests", *run.faults]
+            so_far += run.missed_targets(run.messages.lost())
             print(f"    so far: {'; '.join(so_far)}", flush=True)
 
 
@@ -82,12 +85,6 @@ def fit_into(run: Run, members: int) -> None:
     for artifact in counts(cluster):
         if counts(cluster)[artifact] > members:
             scale(run, artifact, members)
-
-
-def minimum(cluster: Cluster, artifact: str) -> int:
-    """The autoscaler may have raised it, and scale_slices refuses to go below it."""
-    slices = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
-    return next(entry["minInstances"] for entry in slices if entry["artifact"] == artifact)
 
 
 def compare_status(run: Run, number: int) -> None:

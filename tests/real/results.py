@@ -28,12 +28,16 @@ seconds are an upper limit.
 * *failed requests*: of all runs together. A client sends 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. With `ecommerce`, it
   asked four slices and went on for a minute after the play. A dash: not measured in this way.
-* `ecommerce` and `pricing-engine` are examples of the product, with several slices and PostgreSQL.
+* *lost messages*: of those whose request succeeded, until a minute after the play. Each message has
+  a number of its own, which is looked up in the subscriber's table. A dash: not counted.
+* `ecommerce`, `pricing-engine` and `url-shortener` are examples of the product, with several slices
+  and PostgreSQL.
 """
-COLUMNS = """\
-| play | Aether version | conditions | succeeded | seconds | failed requests | date |
-|---|---|---|---|---|---|---|
-"""
+COLUMNS = (
+    "| play | Aether version | conditions | succeeded | seconds | failed requests | lost messages"
+    " | date |\n|---|---|---|---|---|---|---|---|\n"
+)
+WITH_TOPICS = "with topics"  # among the conditions
 
 
 class Question(NamedTuple):
@@ -45,6 +49,15 @@ class Question(NamedTuple):
 
 
 QUESTIONS = (
+    Question(
+        "Does every message arrive?",
+        f"^(?!.*aether_graceful=false).*{WITH_TOPICS}",
+        "With `aether_graceful`, and 3 instances of each slice. Half of the requests publish a\n"
+        "message. None may be lost, and at most 2 requests may fail for each member that stops.\n"
+        "There are exceptions: the 30 s after a direct API call, a killed play and the 3 minutes\n"
+        "after it, and a `deploy` that announces the loss. In random plays, the 30 s after the\n"
+        "autoscaler unloads are one, too. At the end, messages must flow through every member.",
+    ),
     Question(
         "What do clients see of a switchover?",
         "switchover",
@@ -73,7 +86,7 @@ QUESTIONS = (
     Question("Do the plays work through a bastion?", "bastion"),
     Question(
         "Do they work on hardened hosts?",
-        "at a company",
+        "on hardened hosts",
         "With keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.",
     ),
     Question("Do they work on 1.0.0-alpha?", r"1\.0\.0-alpha"),
@@ -112,10 +125,10 @@ def labels(record: Mapping[str, object]) -> list[str]:
     return [str(record["what"]), str(record["release"]), conditions]
 
 
-def key_of(cells: Sequence[str]) -> tuple[Question, str, str]:
-    """Return what a row answers: the question, for a play and an Aether version."""
+def key_of(cells: Sequence[str]) -> tuple[Question, str, str, bool]:
+    """Return what a row answers: the question, for a play, an Aether version, and with topics."""
     question = next(q for q in QUESTIONS if re.search(q.pattern, " ".join(cells[:3])))
-    return question, cells[0], cells[1]
+    return question, cells[0], cells[1], WITH_TOPICS in cells[2]
 
 
 def rows_of(table: Path) -> dict[tuple, list[str]]:
@@ -147,14 +160,19 @@ def row(records: Sequence[Mapping[str, object]]) -> list[str]:
     warned = sum(bool(record.get("warned")) for record in records)
     ended += ["%d x with a warning, as an instance stayed away" % warned] if warned else []
     seconds = [record["seconds"] for record in records]
-    asked = [record for record in records if record["failed_requests"] is not None]
-    failed, sent = (
-        sum(record[name] for record in asked) for name in ("failed_requests", "requests")
-    )
     return [
         *labels(records[-1]),
         "; ".join(ended),
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
-        "%d of %d" % (failed, sent) if asked else "-",
+        share(records, "failed_requests", "requests"),
+        share(records, "lost_messages", "messages"),
         str(records[-1]["at"]).partition("T")[0],
     ]
+
+
+def share(records: Sequence[Mapping[str, object]], part: str, whole: str) -> str:
+    """Return "2 of 300" for the runs that have counted, or a dash if none has."""
+    counted = [record for record in records if record.get(part) is not None]
+    if not counted:
+        return "-"
+    return f"{sum(r[part] for r in counted)} of {sum(r[whole] for r in counted)}"

@@ -25,13 +25,15 @@ for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node
 import large  # noqa: E402
 import rc4  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
+from api_keys import LabWithKey  # noqa: E402
 from built import Application  # noqa: E402
 from client import Ask  # noqa: E402
 from cluster import Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
-from results import Results  # noqa: E402
+from results import WITH_TOPICS, Results  # noqa: E402
 from scenarios import SCENARIOS  # noqa: E402
+from topics import Topic, read_topics  # noqa: E402
 
 FOLDER = ROOT / ".dev" / "real"
 OF_RC4 = (
@@ -46,6 +48,13 @@ def read_requests(path: str) -> tuple[Ask, ...]:
         return tuple(Ask(**entry) for entry in entries)
     except (OSError, ValueError, KeyError, TypeError) as error:
         raise argparse.ArgumentTypeError(f"{path} must be TOML with [[request]] tables of path, body and expect ({error})") from error
+
+
+def topics_in(path: str) -> tuple[Topic, ...]:
+    try:
+        return read_topics(Path(path))
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        raise argparse.ArgumentTypeError(f"{path} must be TOML with [[topic]] tables of path, body and subscribers ({error})") from error
 
 
 def repeated(word: str) -> List[str]:
@@ -106,6 +115,15 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         help="TOML with a [[request]] for each of its slices, which clients send in turn: path, body"
         " (makes it a POST) and expect (a part of the right answer; else any 2xx is right)",
     )
+    add(
+        "--topics",
+        type=topics_in,
+        default=(),
+        metavar="PATH",
+        help="TOML with a [[topic]] for each of its topics, as tests/real/topics.py shows: clients"
+        " also publish, and lost messages are counted; needs --schema",
+    )
+    add("--api-keys", action="store_true", help="the nodes require an API key")
     add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
     add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
     add("--seed", type=int, default=Settings.seed, help="of random-plays; default %(default)s")
@@ -140,6 +158,12 @@ def parse(arguments: List[str]) -> argparse.Namespace:
             else "--slice PATH (the JAR of a slice)"
         )
         parser.exit(2, "bin/test real needs %s, which is not part of this project.\n" % missing)
+    if options.topics:
+        if not (options.schema and options.application):
+            parser.error("--topics needs --application and --schema")
+        slices = {artifact.split(":")[1] for artifact in application_of(options).slices}
+        if strangers := {name for topic in options.topics for name in topic.subscribers} - slices:
+            parser.error(f"the application has no slice {', '.join(sorted(strangers))}, which --topics names")
     release = of_jar(str(options.jar))
     options.is_rc4 = bool(release and release.generation == "rc4")
     if options.is_rc4:
@@ -166,10 +190,12 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
     results = Results(FOLDER / "results.jsonl", options.table)
     writes = ["a write every %g s" % options.write_every] if options.write_every else []
     with_database = ["with a database"] if options.schema else []
+    with_keys = ["with API keys"] if options.api_keys else []
+    with_topics = [WITH_TOPICS] if options.topics else []
     release = of_jar(str(options.jar))
     run_of = {
         "release": release.name if release else hashlib.sha256(options.jar.read_bytes()).hexdigest()[:12],
-        "conditions": ", ".join([*options.variables, *writes, *with_database]) or "-",
+        "conditions": ", ".join([*options.variables, *writes, *with_database, *with_keys, *with_topics]) or "-",
     }
 
     def report(record: dict) -> None:
@@ -182,18 +208,19 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         is_large = any(SCENARIOS[name] in large.SCENARIOS for name in options.scenarios)
         hosts = ids(max(large.SIZES) if is_large else 7)
-        lab = stack.enter_context(Lab(options.pool, hosts, folder))
+        lab = stack.enter_context((LabWithKey if options.api_keys else Lab)(options.pool, hosts, folder))
         lab.jar = options.jar.resolve()
         database = None
         if options.schema:
             database = stack.enter_context(served(options.schema, lab.pool.facts["network"]))
         config = tomllib.loads(options.config.read_text(encoding="utf-8")) if options.config else {}
         config.update(database.section if database else {})
-        if config:
+        variables = {"aether_config": config, **(lab.key_variables if options.api_keys else {})}
+        if config or options.api_keys:
             config_file = folder / "config.json"
-            config_file.write_text(json.dumps({"aether_config": config}), encoding="utf-8")
+            config_file.write_text(json.dumps(variables), encoding="utf-8")
             play_options += ["-e", f"@{config_file}"]
-        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), {"aether_config": config}, options.linger, options.minutes, options.seed)
+        settings = Settings(play_options, options.write_every, FOLDER, report, application_of(options), variables, options.linger, options.minutes, options.seed, options.topics)
         kind = rc4.Rc4Cluster if options.is_rc4 else Cluster
         yield kind(lab, Slice.read(options.slice, options.route), settings, database)
 

@@ -20,6 +20,7 @@ import graceful
 import judge
 import large
 import several_slices
+import subscriptions
 import switchover
 import unloading
 from adopt import adopt
@@ -46,22 +47,22 @@ def form(cluster: Cluster) -> None:
     cluster.measure("`site`: form 3", "site", cluster.with_new("n1", "n2", "n3"))
 
 
-def main_job_at_a_company(cluster: Cluster) -> None:
+def hardened_hosts(cluster: Cluster) -> None:
     """form, grow, restart and shrink with a strict umask, own names on 127.0.1.1, sudo, and strategy = free"""
     cluster.wipe()
     with habits(cluster.lab) as variables:
         given = ("-e", json.dumps(variables))
         three = cluster.with_new("n1", "n2", "n3")
-        cluster.measure("`site`: form 3 at a company", "site", three, *given)
+        cluster.measure("`site`: form 3 on hardened hosts", "site", three, *given)
         cluster.play_first(BLUEPRINT_PLAY, three, *given, *cluster.blueprint_options())
         cluster.has_state = True
         hosts = list(three.values())
         cluster.lab.wait(lambda: all(keeps(cluster.lab, h) for h in hosts), "the keepers to save")
         five = cluster.with_new("n4", "n5")
-        cluster.measure("`add_node`: 3 -> 5 at a company", "add_node", five, *given)
-        cluster.measure("`rolling_restart`: 5 at a company", "rolling_restart", five, *given)
+        cluster.measure("`add_node`: 3 -> 5 on hardened hosts", "add_node", five, *given)
+        cluster.measure("`rolling_restart`: 5 on hardened hosts", "rolling_restart", five, *given)
         leave = ("-e", "aether_remove=n5,n4", "-e", "aether_yes=true")
-        what = "`remove_node`: 5 -> 3 at a company"
+        what = "`remove_node`: 5 -> 3 on hardened hosts"
         cluster.measure(what, "remove_node", three, *given, *leave, inventory=five)
     cluster.wipe()
 
@@ -307,7 +308,7 @@ SCENARIOS = {
     function.__name__.replace("_", "-"): function
     for function in (
         rehearse,
-        main_job_at_a_company,
+        hardened_hosts,
         behind_a_jump_host,
         adopt,
         form,
@@ -340,6 +341,7 @@ SCENARIOS = {
         *several_slices.SCENARIOS,
         *graceful.SCENARIOS,
         *unloading.SCENARIOS,
+        *subscriptions.SCENARIOS,
         random_plays,
         *switchover.SCENARIOS,
         *large.SCENARIOS,

@@ -9,20 +9,24 @@ from __future__ import annotations
 import contextlib
 import json
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 import judge
+from autoscaler import Autoscaler
 from balancer import has_keeper
 from built import Application
 from client import Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
 from reachable import loaded_routes, lost_routes
 from several_slices import chosen
+from topics import Lost, Messages, Period, announces_loss, clock, outside
 
 VARIABLES = {"aether_graceful": True, "aether_keeper": True, "aether_yes": True}
 MOST_FAILED = 2  # requests for each member that stops
-PRINTED = 12  # failed requests; the file seen.txt has all
+PRINTED = 12  # failed requests, and lost messages; the file seen.txt has all
+ARRIVES_WITHIN = 3  # seconds from a request until the subscribers have its message
+STARTS_WITHIN = 90  # seconds, for instances
 
 
 @contextlib.contextmanager
@@ -38,8 +42,9 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
         if not all(map(has_keeper, cluster.addresses(cluster.members, APPLICATION_PORT))):
             cluster.play_first("keeper", cluster.members)
         cluster.deployed = cluster.deployed or chosen(cluster)
-        if not cluster.deployed.slices.items() <= counts(cluster).items():
+        if not restores_counts(cluster):
             deploy_afresh(cluster, cluster.deployed)
+        restore_subscriptions(cluster)
         yield
     except (AssertionError, OSError) as failure:
         if cluster.deployed and works_again(cluster):
@@ -47,6 +52,67 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
         raise ScenarioFailed(str(failure)) from failure
     finally:
         cluster.lab.variables = previous
+
+
+def restores_counts(cluster: Cluster) -> bool:
+    """Undo what an earlier scenario or the autoscaler has scaled, and tell whether that worked."""
+    slices = cluster.deployed.slices
+    wanted = counts(cluster)
+    if not slices.keys() <= wanted.keys():
+        return False
+    try:
+        if has_extra_instances(cluster) or any(wanted[name] > slices[name] for name in slices):
+            scale_to_blueprint(cluster)
+        for artifact, count in slices.items():
+            if counts(cluster)[artifact] < count:
+                scale_by_api(cluster, artifact, count)
+                wait_for_instances(cluster, artifact, count)
+    except (AssertionError, OSError) as failure:
+        print(f"    the counts were not restored: {failure}", flush=True)
+        return False
+    return slices.items() <= counts(cluster).items()
+
+
+def restore_subscriptions(cluster: Cluster) -> None:
+    """Start an instance of each subscriber last, if an earlier scenario has left it deaf."""
+    if not silent_members(cluster):
+        return
+    print("    messages do not flow, so an instance of each subscriber starts anew", flush=True)
+    for artifact in subscribers(cluster):
+        count = cluster.deployed.slices[artifact]
+        options = extra_vars(aether_artifact=artifact, aether_instances=count - 1)
+        cluster.play("scale_slices", cluster.members, *options)
+        scale_by_api(cluster, artifact, count)
+        wait_for_instances(cluster, artifact, count)
+    if silent_members(cluster):
+        deploy_afresh(cluster, cluster.deployed)
+    if silent := silent_members(cluster):
+        raise ScenarioFailed(f"before the scenario, no messages flow through {', '.join(silent)}")
+
+
+def has_extra_instances(cluster: Cluster) -> bool:
+    overrides = cluster.lab.get(cluster.members["n1"], "/api/config/overrides")
+    return bool(json.loads(overrides.get("aether-extra-instances") or "{}"))
+
+
+def scale_to_blueprint(cluster: Cluster) -> None:
+    options = extra_vars(aether_blueprint=cluster.deployed.file)
+    cluster.play_first("scale_slices", cluster.members, *options)
+
+
+def scale_by_api(cluster: Cluster, artifact: str, instances: int) -> None:
+    body = json.dumps({"artifact": artifact, "instances": instances})
+    cluster.lab.request("POST", cluster.members["n1"], "/api/scale", body)
+
+
+def wait_for_instances(cluster: Cluster, artifact: str, instances: int) -> None:
+    """Wait until so many have started. An instance is loaded some seconds before that."""
+
+    def have_started() -> bool:
+        running = [cluster.running(node, host) for node, host in cluster.members.items()]
+        return sum(artifact in slices for slices in running) >= instances
+
+    cluster.lab.wait(have_started, f"{instances} instances of {artifact}", STARTS_WITHIN)
 
 
 def deploy_afresh(cluster: Cluster, application: Application) -> None:
@@ -94,6 +160,47 @@ def counts(cluster: Cluster) -> dict[str, int]:
     }
 
 
+def minimum(cluster: Cluster, artifact: str) -> int:
+    """The autoscaler may have raised it, and scale_slices refuses to go below it."""
+    slices = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
+    return next(entry["minInstances"] for entry in slices if entry["artifact"] == artifact)
+
+
+def subscribers(cluster: Cluster) -> list[str]:
+    """Return the deployed slices that --topics names."""
+    names = {name for topic in cluster.settings.topics for name in topic.subscribers}
+    return [artifact for artifact in cluster.deployed.slices if artifact.split(":")[1] in names]
+
+
+def new_messages(cluster: Cluster) -> Messages:
+    return Messages(cluster.settings.topics, lambda sql: cluster.database.query(sql))
+
+
+def settled_losses(messages: Messages) -> list[Lost]:
+    """Return the lost messages, once the last ones have had time to arrive."""
+    if not messages.lost():
+        return []
+    time.sleep(ARRIVES_WITHIN)
+    return messages.lost()
+
+
+def silent_members(cluster: Cluster) -> list[str]:
+    """Publish on every member, past the balancer, and return those where that does not work.
+
+    Members forward to the instances in turn, so each gets a request for every instance.
+    """
+    messages = new_messages(cluster)
+    nodes = {cluster.lab.ips[host]: node for node, host in cluster.members.items()}
+    silent = set()
+    for address, node in nodes.items():
+        for publisher in messages.publishers * len(nodes):
+            if not publisher.send(f"{address}:{APPLICATION_PORT}").is_success:
+                silent.add(node)
+                break
+    silent.update(nodes[message.server] for message in settled_losses(messages))
+    return sorted(silent)
+
+
 def unanswered(cluster: Cluster) -> Iterator[str]:
     """Ask every route on every member, past the balancer, and yield what fails."""
     addresses = {node: cluster.lab.ips[host] for node, host in cluster.members.items()}
@@ -115,14 +222,24 @@ def attention(cluster: Cluster) -> str:
 
 @dataclass
 class Run:
-    """One measurement. Requests may fail only within ``disturbances``, and only so many."""
+    """One measurement. Requests may fail only within ``disturbances``, and only so many.
+
+    Messages may be lost only within ``gaps``.
+    """
 
     cluster: Cluster
     requests: Requests
+    messages: Messages
+    autoscaler: Autoscaler
+    linger: float  # seconds for which the client goes on
     most_failed: float = float("inf")
     most_seconds: float = float("inf")  # in which a request fails
     faults: list[str] = field(default_factory=list)
     disturbances: list[tuple[float, float]] = field(default_factory=list)
+    gaps: list[Period] = field(default_factory=list)
+    gap_after_autoscaler: float = 0  # seconds from each of its unloads
+    recovers_from: float | None = None  # a moment; the seconds then last until the last loss
+    plays: list[str] = field(default_factory=list)  # when each began and ended
 
     @contextlib.contextmanager
     def disturbed(self) -> Iterator[None]:
@@ -140,9 +257,13 @@ class Run:
         self, name: str, after: Mapping[str, str], *words: str, others: Sequence[str] = ()
     ) -> None:
         """Run a play after which there are these members. Its failure ends the measurement."""
+        began = time.time()
         with self.disturbed():
             inventory = {**self.cluster.members, **after}
             result = self.cluster.play(name, inventory, *words, others=others)
+        self.plays += [f"{clock(began)} {name} begins", f"{clock(time.time())} {name} ends"]
+        if name == "deploy" and announces_loss(result.output):
+            self.gaps.append(Period(began, time.time()))
         if result.code:
             raise ScenarioFailed(f"{name} failed: {judge.reason(result.output)}")
         self.cluster.members = dict(after)
@@ -151,7 +272,14 @@ class Run:
     def seconds_with_failures(self) -> int:
         return len({int(sent) for sent, _why in self.requests.failures})
 
-    def missed_targets(self) -> Iterator[str]:
+    def seconds(self, lost: Sequence[Lost]) -> float:
+        if self.recovers_from is None:
+            return sum(ended - began for began, ended in self.disturbances)
+        return lost[-1].request.began - self.recovers_from if lost else 0.0
+
+    def missed_targets(self, lost: Sequence[Lost]) -> Iterator[str]:
+        if forbidden := outside([*self.gaps, *self._gaps_of_autoscaler()], lost):
+            yield f"{len(forbidden)} messages were lost where none may be"
         if self.requests.failed > self.most_failed:
             yield f"{self.requests.failed} failed requests, not {self.most_failed} at most"
         if self.seconds_with_failures > self.most_seconds:
@@ -159,6 +287,11 @@ class Run:
         at_rest = [sent for sent, _why in self.requests.failures if not self._is_disturbed(sent)]
         if at_rest:
             yield f"{len(at_rest)} requests failed afterwards"
+
+    def _gaps_of_autoscaler(self) -> Iterator[Period]:
+        for scaling in self.autoscaler.scalings:
+            if scaling.is_down and self.gap_after_autoscaler:
+                yield Period(scaling.moment, scaling.moment + self.gap_after_autoscaler)
 
     def _is_disturbed(self, moment: float) -> bool:
         return any(began <= moment <= ended for began, ended in self.disturbances)
@@ -173,45 +306,57 @@ def measured(cluster: Cluster, what: str) -> Iterator[Run]:
     print(f"    log: {lab.more['ANSIBLE_LOG_PATH']}", flush=True)
     earlier_plays = len(lab.results)
     servers = [f"{lab.ips[host]}:{APPLICATION_PORT}" for host in ids(7)]
-    with Requests(servers, asks=chosen(cluster).requests) as requests:
-        run = Run(cluster, requests)
+    messages = new_messages(cluster)
+    asks = messages.among(chosen(cluster).requests)
+    with Requests(servers, asks=asks) as requests, Autoscaler(cluster) as autoscaler:
+        run = Run(cluster, requests, messages, autoscaler, cluster.settings.linger)
         try:
             yield run
-            time.sleep(cluster.settings.linger)
+            time.sleep(run.linger)
             run.faults += cluster.faults(cluster.members)
             if lost := list(unanswered(cluster)):
                 run.faults.append(f"{len(lost)} routes do not answer, such as {lost[0]}")
+            if silent := silent_members(cluster):
+                run.faults.append(f"no messages flow through {', '.join(silent)}")
         except (AssertionError, OSError) as failure:
             run.faults.append(str(failure))
     del lab.more["ANSIBLE_LOG_PATH"]
-    record = _record(run, what)
-    failures = _failed_requests(run)
+    lost_messages = settled_losses(messages)
+    record = _record(run, what, lost_messages)
+    failures = _with_hosts(cluster, [why for _sent, why in sorted(requests.failures)])
+    losses = _with_hosts(cluster, map(str, lost_messages))
+    events = [*run.plays, *map(str, autoscaler.scalings)]
     output = "".join(result.output for result in lab.results[earlier_plays:])
-    cluster.keep(name, output, record, *failures)
-    for line in failures[:: len(failures) // PRINTED + 1]:
+    cluster.keep(name, output, record, *sorted([*events, *failures, *losses]))
+    for line in sorted([*events, *_sample(failures), *_sample(losses)]):
         print(f"      {line}", flush=True)
     cluster.settings.report(record)
     if record["ended"] != "well":
         raise ScenarioFailed(record["ended"])
 
 
-def _record(run: Run, what: str) -> dict:
+def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:
+    is_counted = bool(run.messages.publishers)
     return {
         **dict.fromkeys(MEASURED),
         "what": what,
         "application": chosen(run.cluster).name,
-        "ended": "; ".join([*run.faults, *run.missed_targets()]) or "well",
-        "seconds": round(sum(ended - began for began, ended in run.disturbances), 1),
+        "ended": "; ".join([*run.faults, *run.missed_targets(lost)]) or "well",
+        "seconds": round(run.seconds(lost), 1),
         "requests": run.requests.sent,
         "failed_requests": run.requests.failed,
         "seconds_with_failures": run.seconds_with_failures,
+        "messages": run.messages.acknowledged if is_counted else None,
+        "lost_messages": len(lost) if is_counted else None,
     }
 
 
-def _failed_requests(run: Run) -> list[str]:
-    """Return time, host, route and answer of each."""
-    hosts = {address: host for host, address in run.cluster.lab.ips.items()}
-    return [
-        " ".join(hosts.get(word, word) for word in why.split())
-        for _sent, why in sorted(run.requests.failures)
-    ]
+def _with_hosts(cluster: Cluster, lines: Iterable[str]) -> list[str]:
+    """Return the lines with the names of the hosts in place of their addresses."""
+    hosts = {address: host for host, address in cluster.lab.ips.items()}
+    return [" ".join(hosts.get(word, word) for word in line.split()) for line in lines]
+
+
+def _sample(lines: Sequence[str]) -> set[str]:
+    """Return a few of the lines, with the first and the last."""
+    return {*lines[:: len(lines) // PRINTED + 1], *lines[-1:]}

@@ -15,6 +15,7 @@ import time
 from collections import Counter
 from collections.abc import Iterator
 
+from autoscaler import scalings
 from built import Application
 from cluster import Cluster, ScenarioFailed
 from serving import (
@@ -122,7 +123,7 @@ def scale(run: Run, artifact: str, instances: int) -> None:
     cluster = run.cluster
     expected = {**counts(cluster), artifact: instances}
     loaded_before = Counter(loaded_slices(cluster))
-    since = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
+    since = time.time()
     run.play("scale_slices", *extra_vars(aether_artifact=artifact, aether_instances=instances))
     wanted = counts(cluster)
     loaded = Counter(loaded_slices(cluster))
@@ -131,18 +132,10 @@ def scale(run: Run, artifact: str, instances: int) -> None:
         if wanted.get(name) == count and (loaded[name] == count or is_as_before):
             continue
         fault = f"{name.split(':')[1]} runs {loaded[name]} of {wanted.get(name)}, not {count}"
-        if name != artifact and name in autoscaled(cluster, since):
+        if name != artifact and name in {scaling.artifact for scaling in scalings(cluster, since)}:
             print(f"    by the autoscaler, {fault}", flush=True)
         else:
             run.faults.append(fault)
-
-
-def autoscaled(cluster: Cluster, since: str) -> Iterator[str]:
-    """Yield the slices whose count the product has changed by itself (docs/product.md 6)."""
-    for host in cluster.members.values():
-        for event in cluster.lab.get(host, f"/api/events?since={since}"):
-            if event["type"] in ("SCALE_UP", "SCALE_DOWN") and "trigger" not in event["details"]:
-                yield event["details"]["artifact"]
 
 
 def starts(cluster: Cluster) -> int:

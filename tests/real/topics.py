@@ -1,0 +1,148 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Messages with a number each, and which of them have not arrived.
+
+The file of --topics has a table for each topic::
+
+    [[topic]]
+    path = "/orders/{id}"  # a request that publishes one message; a body makes it a POST
+    [topic.subscribers]    # by the name of each slice: SQL that lists the numbers that it got
+    billing = "SELECT order_id FROM invoices"
+
+Each request has another number in place of {id}, in its path or body. The numbers start at
+1000000. If they need rows in the database, the file of --schema inserts those.
+"""
+
+from __future__ import annotations
+
+import itertools
+import re
+import time
+import tomllib
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from client import Answer, Ask
+
+PLACEHOLDER = "{id}"
+NUMBERS = itertools.count(1_000_000)
+SAME_SENTENCE = 300  # characters
+
+
+@dataclass(frozen=True)
+class Topic:
+    """A request that publishes, and for each subscriber the SQL that lists what has arrived."""
+
+    path: str
+    subscribers: Mapping[str, str]
+    body: str = ""
+
+    def __post_init__(self) -> None:
+        if PLACEHOLDER not in self.path + self.body:
+            raise ValueError(f"neither the path {self.path} nor its body has {PLACEHOLDER}")
+        if not self.subscribers or not isinstance(self.subscribers, Mapping):
+            raise ValueError(f"{self.path} has no table of subscribers")
+
+    def request(self, number: str) -> Ask:
+        return Ask(self.path.replace(PLACEHOLDER, number), self.body.replace(PLACEHOLDER, number))
+
+
+def read_topics(path: Path) -> tuple[Topic, ...]:
+    entries = tomllib.loads(path.read_text(encoding="utf-8"))["topic"]
+    return tuple(Topic(**entry) for entry in entries)
+
+
+@dataclass(frozen=True)
+class Period:
+    """From one moment to another, in seconds of ``time.time()``."""
+
+    began: float
+    ended: float
+
+    def overlaps(self, other: Period) -> bool:
+        return self.began <= other.ended and other.began <= self.ended
+
+
+@dataclass(frozen=True)
+class Lost:
+    """A message whose request succeeded on ``server``, and the subscribers that did not get it."""
+
+    number: str
+    request: Period
+    server: str
+    subscribers: tuple[str, ...]
+
+    def __str__(self) -> str:
+        missed = ", ".join(self.subscribers)
+        return f"{clock(self.request.began)} {self.server} message {self.number} lost for {missed}"
+
+
+class Publisher:
+    """Stands in for an ``Ask``: it sends a new message each time, and notes the acknowledged."""
+
+    def __init__(self, topic: Topic):
+        self.topic = topic
+        self.path = topic.path
+        self.acknowledged: dict[str, tuple[Period, str]] = {}
+
+    def send(self, member: str) -> Answer:
+        number = str(next(NUMBERS))
+        began = time.time()
+        answer = self.topic.request(number).send(member)
+        if self.accepts(answer):
+            server = answer.server or member.partition(":")[0]
+            self.acknowledged[number] = (Period(began, time.time()), server)
+        return answer
+
+    def accepts(self, answer: Answer) -> bool:
+        return answer.is_success
+
+
+class Messages:
+    """The messages of one measurement. ``query`` returns the values that some SQL selects."""
+
+    def __init__(self, topics: Iterable[Topic], query: Callable[[str], Iterable[str]]):
+        self.publishers = [Publisher(topic) for topic in topics]
+        self._query = query
+
+    @property
+    def acknowledged(self) -> int:
+        return sum(len(publisher.acknowledged) for publisher in self.publishers)
+
+    def among(self, asks: Sequence[Ask]) -> list[Ask | Publisher]:
+        """Return requests of which at least half publish."""
+        return [*asks, *self.publishers * len(asks)]
+
+    def lost(self) -> list[Lost]:
+        """Return the acknowledged messages that have not arrived yet, the oldest first."""
+        lost = []
+        for publisher in self.publishers:
+            acknowledged = dict(publisher.acknowledged)  # the client may still run
+            subscribers = publisher.topic.subscribers
+            arrived = {name: set(self._query(sql)) for name, sql in subscribers.items()}
+            for number, (request, server) in acknowledged.items():
+                if missed := tuple(name for name in subscribers if number not in arrived[name]):
+                    lost.append(Lost(number, request, server, missed))
+        return sorted(lost, key=lambda message: message.request.began)
+
+
+def outside(gaps: Sequence[Period], lost: Iterable[Lost]) -> list[Lost]:
+    """Return the messages that were lost at a time when none may be."""
+    return [message for message in lost if not any(map(message.request.overlaps, gaps))]
+
+
+def announces_loss(output: str) -> bool:
+    """Tell whether a play says that messages get lost, and names the play that avoids it."""
+    text = " ".join(output.lower().split())
+    for word in re.finditer(r"\bmessages\b(?!\.(md|html))", text):
+        nearby = text[max(0, word.start() - SAME_SENTENCE) : word.end() + SAME_SENTENCE]
+        if re.search(r"\b(lost|loses?)\b", nearby) and "switchover" in nearby:
+            return True
+    return False
+
+
+def clock(moment: float) -> str:
+    return time.strftime("%T", time.localtime(moment)) + f".{int(moment % 1 * 10)}"
