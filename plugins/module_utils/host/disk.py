@@ -15,6 +15,7 @@ import io
 import json
 import os
 import subprocess
+import zipfile
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
@@ -24,10 +25,11 @@ from urllib.parse import quote
 
 from ..basics.errors import Data
 from .file_access import as_user, hand_over, write_whole
-from .jar_folder import JarFolder
+from .jar_folder import DAMAGED, LARGEST_TEXT, JarFolder, path_of
 from .notes import DRAINS, OF_JOBS
 
 MOST_STATES = 5  # of jobs; the newest ones stay
+MANIFESTS = ("META-INF/MANIFEST.MF", "META-INF/slice/")
 INCOMPLETE = "-incomplete"  # ends the name of one that lacks JARs; it pushes out no complete one
 
 
@@ -42,6 +44,14 @@ class Disk(JarFolder):
     def configuration(self) -> str:
         """The text of aether.toml. It may have secrets."""
         return Path(self.config, "aether.toml").read_text(encoding="utf-8", errors="replace")
+
+    def read_manifests(self, artifacts: Iterable[str]) -> dict[str, str]:
+        """By artifact, a JAR with nothing but its manifests, in base64. Skips unreadable ones."""
+        found = {}
+        for artifact in artifacts:
+            with suppress(*DAMAGED), as_user(self._owner):
+                found[artifact] = _only_manifests(self._present() / path_of(artifact))
+        return found
 
     def journal(self, text: str, lines: int) -> str:
         """So many lines of the node's log, from where it last has ``text``."""
@@ -103,6 +113,15 @@ class Disk(JarFolder):
 
     def _state(self, name: str) -> Path:
         return Path(self.saved, OF_JOBS, quote(name, safe="") + ".zip")
+
+
+def _only_manifests(jar: Path) -> str:
+    made = io.BytesIO()
+    with zipfile.ZipFile(jar) as whole, zipfile.ZipFile(made, "w") as part:
+        for name in whole.namelist():
+            if name.startswith(MANIFESTS):
+                part.writestr(name, whole.open(name).read(LARGEST_TEXT))
+    return base64.b64encode(made.getvalue()).decode()
 
 
 class Answers(NamedTuple):

@@ -10,6 +10,7 @@ Answers name processes, and leave this file with the names of members.
 
 from __future__ import annotations
 
+import json
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
@@ -32,6 +33,7 @@ from ...basics.times import seconds_of, utc
 from ...cluster.model import ACTIVE, DRAINING, ON_DUTY, Processes, Replacement, View
 from ...cluster.routes import MemberRoutes, RouteTable
 from .applications import Applications
+from .handlers import Handlers
 from .ids import name_of
 from .routes import routes_of_slices
 
@@ -42,7 +44,7 @@ SECONDS = len("2026-01-31T12:00:00")
 COUNTER_BITS = 16  # of an event's time, below the milliseconds
 
 
-class Rc4(Applications):
+class Rc4(Applications, Handlers):
     NAME = "rc4"
     CAN_ACTIVATE = False
     STATUS = "/api/v1/nodes/status"
@@ -180,6 +182,11 @@ class Rc4(Applications):
             )
             for entry in found.objects("list")
         )
+
+    def glance(self, client: Client, endpoint: Endpoint) -> str:
+        tasks = self.scheduled_tasks(client, endpoint) or {}
+        paused = sorted(task for task, is_paused in tasks.items() if is_paused)
+        return super().glance(client, endpoint) + json.dumps(paused)
 
     def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
         return {

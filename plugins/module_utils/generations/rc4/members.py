@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
@@ -17,7 +17,7 @@ from ...cluster.plan import Plan, Step, Want
 from ...operations.applications.released import read_documents, rolled_back
 from ...operations.routes import RouteGuard
 from ...operations.session import Session
-from . import drain
+from . import drain, subscriptions
 from .node_change import NodeChange
 from .planner import plan_members
 
@@ -50,6 +50,9 @@ class Members:
 
     def route_guard(self, session: Session) -> RouteGuard:
         return RouteGuard(session)
+
+    def lost_subscriptions(self, session: Session) -> Mapping[str, str]:
+        return subscriptions.lost_subscriptions(session)
 
     def stuck(self, look: Look) -> str | None:
         return None

@@ -13,7 +13,7 @@ from urllib.parse import unquote
 
 from simnode.http import Request, Response
 
-from . import blueprints, replacements, repository, seats, tuning, views
+from . import blueprints, handlers, replacements, repository, seats, tuning, views
 from .answers import Failure, body_of, problem, pruned
 from .node import Node
 from .serving import caller
@@ -82,6 +82,10 @@ ENDPOINTS = {
     "GET /schema/status/*": Endpoint(OWNER, blueprints.schema),
     "POST /schema/retry/*": Endpoint(OWNER, blueprints.retry, OPERATOR),
     "POST /schema/baseline/*": Endpoint(OWNER, blueprints.baseline, OPERATOR),
+    "GET /scheduled-tasks": Endpoint(LEADER, handlers.tasks),
+    "POST /scheduled-tasks/pause/*/*/*": Endpoint(LEADER, handlers.pause, OPERATOR),
+    "POST /scheduled-tasks/resume/*/*/*": Endpoint(LEADER, handlers.resume, OPERATOR),
+    "GET /streams/declarative-consumers": Endpoint(LOCAL, handlers.consumers),
     "GET /thresholds": Endpoint(LEADER, tuning.thresholds),
     "POST /thresholds": Endpoint(LEADER, tuning.set_threshold, OPERATOR),
     "DELETE /thresholds/*": Endpoint(LEADER, tuning.delete_threshold, OPERATOR),

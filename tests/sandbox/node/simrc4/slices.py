@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 
 from simnode.application import HOLDING, Route
 
-from . import preflight, repository, seats
+from . import handlers, preflight, repository, seats
 from .state import Table
 
 if TYPE_CHECKING:
@@ -43,7 +43,10 @@ def _loaded(node: Node, artifact: str) -> Table:
     for section in preflight.missing_sections(node, found):
         return {"error": "Failed to load config for resource: " + section, "attempt": attempt}
     routes = preflight.declared(found, "route")
-    return {"routes": [[r["method"], r["path"], r.get("security", "unspecified")] for r in routes]}
+    return {
+        "routes": [[r["method"], r["path"], r.get("security", "unspecified")] for r in routes],
+        "bindings": preflight.declared(found, "reactive"),
+    }
 
 
 def _retried(node: Node, attempt: int, error: str) -> Table:
@@ -64,9 +67,12 @@ def place(node: Node) -> None:
         hosts = [peer for peer in hosts if peer in state.founders]
     load_of = Counter(host for placed in state.instances.values() for host in placed)
     instances = {}
+    unloaded = set()
     for artifact, target in state.targets.items():
         known = state.instances.get(artifact, {})
         staying = [host for host in known if host in may_stay][: target["instances"]]
+        if may_stay.intersection(known).difference(staying):
+            unloaded.add(artifact)
         free = sorted((host for host in hosts if host not in known), key=lambda h: load_of[h])
         added = free[: target["instances"] - len(staying)]
         load_of.update(added)
@@ -74,6 +80,7 @@ def place(node: Node) -> None:
         instances[artifact].update({h: {"state": "LOADING", "since": node.now} for h in added})
     routes = {a: found for a, found in node.state.routes.items() if a in instances}
     node.write(instances=instances, routes=routes)
+    handlers.unregister(node, unloaded)
 
 
 def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
@@ -90,6 +97,7 @@ def _advanced(node: Node, artifact: str, host: str, instance: Table) -> Table:
     if not is_due:  # its node lists it already
         return {"state": "ACTIVATING", "since": instance["since"]}
     node.write(routes={**node.state.routes, artifact: loaded["routes"]})
+    handlers.register(node, artifact, loaded["bindings"])
     _note_cooldown(node, artifact)
     return {"state": "ACTIVE", "since": instance["since"]}
 

@@ -34,6 +34,7 @@ class State(NamedTuple):
     targets: Table = {}  # artifact -> instances, min, owner, previous, since
     instances: Table = {}  # artifact -> node -> state, since
     routes: Table = {}  # artifact -> list of method, path, security
+    handlers: Table = {}  # category/section/artifact/method -> its entry
     schemas: Table = {}
     uploads: Table = {}  # path in the cluster's repository -> size, checksums, content
     thresholds: Table = DEFAULT_THRESHOLDS
