@@ -21,6 +21,10 @@
     aether__hosts: &hosts "{{ hostvars | default({}) | pragmatica.aether.switchover_hosts(aether_group, aether__stage) }}"
     aether__is_locked: true
 
+- name: Remove the previous state of the target
+  ansible.builtin.import_playbook: switchover_stage.yml
+  vars: {aether__stage: clear}
+
 - name: Copy the state into the target
   ansible.builtin.import_playbook: restore_state.yml
   vars:
@@ -31,6 +35,10 @@
     aether_state_path: "{{ aether__switchover.state_path }}"
     aether_state_host: ""
     aether__max_instances: "{{ groups[aether_to] | length }}"
+
+- name: Check the copy of the state
+  ansible.builtin.import_playbook: switchover_stage.yml
+  vars: {aether__stage: match}
 
 - name: Deploy the new version on the target
   ansible.builtin.import_playbook: deploy.yml

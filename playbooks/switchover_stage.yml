@@ -17,6 +17,8 @@
     aether__is_first_host: "{{ inventory_hostname == ansible_play_hosts[0] }}"
     aether__stages:
       build: {tasks: empty, name: Empty the target for standby}
+      clear: {tasks: clear, name: Remove the previous state of the target}
+      match: {tasks: match, name: Check the copy of the state}
       prove: {tasks: prove, name: Check the target}
       compare: {tasks: compare, name: Check that the source has not changed}
       open: {tasks: open, name: Put the target into the load balancer}

@@ -7,17 +7,22 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _aether_side
-short_description: Private - ask one cluster of a switchover, or wait for it
+short_description: Private - ask or prepare one cluster of a switchover
 version_added: 0.7.0
 description:
-  - Part of the play C(switchover). It changes nothing. Any version may change it.
+  - Part of the play C(switchover). Any version may change it.
 options:
   check:
-    description: What to find out, or to wait for.
+    description:
+      - What to find out, or to wait for.
+      - V(empty) deletes all state of the cluster.
+      - V(paused) and V(resumed) change its scheduled tasks.
     type: str
-    choices: [survey, unchanged, fit, stays_fit, checked, admitted, out]
+    choices:
+      [survey, unchanged, empty, equal, paused, resumed, fit, stays_fit, checked, admitted, out]
     default: survey
   expected: {description: What the plan requires of the cluster., type: dict, default: {}}
+  source_state: {description: The fingerprint of the state that is copied., type: dict, default: {}}
   check_path: {description: A path that the application must answer on each member., type: str}
   check_headers: {description: Headers for O(check_path)., type: dict}
   keeper_port: {description: "The port of the keepers, 0 without any.", type: int, default: 0}
@@ -30,7 +35,7 @@ options:
 attributes:
   diff_mode:
     support: none
-    description: Changes nothing.
+    description: Shows no difference.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

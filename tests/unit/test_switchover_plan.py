@@ -9,10 +9,12 @@ from dataclasses import replace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs import (
+    Handler,
     Manifest,
     Resource,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover import (
+    backups,
     checks,
     stages,
 )
@@ -34,7 +36,10 @@ STATE = {"blueprint shop": "1", "instances of cart": "3"}
 SERVING = Survey(is_complete=True, applications=["shop"], state=STATE, balancers={"lb": 1.0})
 ROLLBACK = Request(rollback=True, keep_source=True)
 NEW = "new"  # a host with nothing on it
-ORDER = "build form copy deploy prove compare open close observe reopen withdraw commit stop"
+ORDER = (
+    "build form clear copy match deploy prove compare open close observe reopen withdraw"
+    " commit stop"
+)
 
 
 def side(group, *phases, survey=SERVING, **facts):
@@ -206,3 +211,47 @@ def test_the_plan_names_what_runs_twice_and_what_is_lost():
     assert twice.endswith(": mail.")
     assert lost.endswith(": streams.orders of cart.")
     assert "of old cannot be read" in unknown
+
+
+def test_the_plan_names_what_stays_on_a_source_of_rc4():
+    slices = [
+        Manifest("g:mail:1", only_answers=False, subscriptions=(Handler("orders", "onOrder"),)),
+        Manifest("g:pay:1", (Resource("IdempotencyMethodInterceptor", ""),)),
+    ]
+    _twice, topics, records, keys = checks.side_effects(slices, [], is_rc4=True)
+    assert "durable topic" in topics and topics.endswith(": orders.")
+    assert "Idempotency" in records and records.endswith(": pay.")
+    assert "through the API" in keys
+    assert len(list(checks.left_on_rc4())) == 3
+
+
+def test_nothing_is_copied_or_deployed_after_a_failed_check_of_the_target():
+    planned = plan_switchover(side("blue", "active"), side("green", NEW), Request("new")).stages
+    assert not stages.Progress(planned, []).is_due("clear")
+    assert not stages.Progress(planned, ["build"]).is_due("copy")
+    assert stages.Progress(planned, ["build", "clear"]).is_due("copy")
+    assert not stages.Progress(planned, ["build", "clear"]).is_due("deploy")
+    assert stages.Progress(planned, ["build", "clear", "match"]).is_due("deploy")
+
+
+@pytest.mark.parametrize(
+    ("own", "environment", "address", "is_shared"),
+    [
+        ({}, {}, "other", True),
+        ({"remote": "https://me:hush@GIT.example.org/ops/kv/"}, {}, "other", True),
+        ({"remote": "ssh://git@git.example.org:22/ops/kv.git"}, {}, "other", True),
+        ({"remote": "git@git.example.org:ops/green.git"}, {}, "other", False),
+        ({}, {"AETHER_BACKUP_REMOTE": "/srv/green.git"}, "other", False),
+        ({"remote": "", "path": "/srv/backup/"}, {}, "same", True),
+        ({"remote": ""}, {}, "other", False),
+        ({"enabled": False}, {}, "same", False),
+    ],
+)
+def test_a_shared_backup_repository_is_refused(own, environment, address, is_shared):
+    section = {"enabled": True, "path": "/srv/backup", "remote": "git@git.example.org:ops/kv.git"}
+    blue = side("blue", "active", backups=backups.repositories(section, {}, "same"))
+    of_green = backups.repositories({**section, **own}, environment, address)
+    findings = checks.obstacles(blue, side("green", NEW, backups=of_green), ["build"])
+    sentences = " ".join(finding.sentence for finding in findings)
+    assert ("of [backup]" in sentences) == is_shared
+    assert "hush" not in sentences

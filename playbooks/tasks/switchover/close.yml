@@ -21,3 +21,8 @@
   pragmatica.aether._aether_side:
     check: out
   when: aether__is_first_host
+
+- name: Pause the scheduled tasks for the standby
+  pragmatica.aether._aether_side:
+    check: paused
+  when: aether__is_first_host

@@ -17,6 +17,11 @@
     aether_action: start
   when: aether_after_member | default('') is truthy
 
+- name: Resume the scheduled tasks that the standby has paused
+  pragmatica.aether._aether_side:
+    check: resumed
+  when: aether__is_first_host
+
 - name: Wait until the load balancer uses the cluster
   pragmatica.aether._aether_side:
     check: admitted

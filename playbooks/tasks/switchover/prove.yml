@@ -2,6 +2,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Pause the scheduled tasks of the new version
+  pragmatica.aether._aether_side:
+    check: paused
+  when: aether__is_first_host and 'deploy' in aether__switchover.stages
+
 - name: Check the members, the routes and the application
   pragmatica.aether._aether_side:
     check: fit

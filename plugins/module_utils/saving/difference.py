@@ -45,6 +45,7 @@ KINDS: dict[str, tuple[str, Callable[[Any], str]]] = {
     "no_blueprint": ("blueprint", slices_of),
     "blueprint": ("blueprint", slices_of),
     "count": ("instances of", str),
+    "pause": ("scheduled task", lambda _task: "paused"),
 }
 OVERVIEW_TITLES = {
     "blueprint": "blueprints",
@@ -54,6 +55,7 @@ OVERVIEW_TITLES = {
     "threshold": "thresholds",
     "level": "logging levels",
     "override": "configuration overrides",
+    "pause": "paused tasks",
 }
 MOST_NAMES = 10  # in a line of the overview; the result "restored" has them all
 DEPLOYMENT_NOTE = re.compile(r"aether-(blueprint|former)\.[0-9a-f]{16}")
@@ -84,8 +86,9 @@ class Difference:
     ) -> None:
         """``saved``, ``now``: name -> value."""
         title, in_words = KINDS[kind]
-        values = [in_words(part[name]) if name in part else "none" for part in (now, saved)]
-        stays = name not in saved and kind in ("level", "override", "blueprint")
+        absent = "unpaused" if kind == "pause" else "none"
+        values = [in_words(part[name]) if name in part else absent for part in (now, saved)]
+        stays = name not in saved and kind in ("level", "override", "blueprint", "pause")
         why = "%s %s: %s, not %s" % (title, name, *values)
         steps = self.newer if is_newer else self.missing
         steps.append(Step(kind, name, saved.get(name), why, stays))
@@ -94,6 +97,11 @@ class Difference:
         """What to send to restore the saved state, in this order."""
         found = self.missing + [s for s in self.newer if with_newer and not s.stays]
         return sorted(found, key=lambda step: list(KINDS).index(step.kind))
+
+    def without_pauses(self) -> Difference:
+        """A pause stands in no restore's way, and can only be restored once its slice runs."""
+        missing = [step for step in self.missing if step.kind != "pause"]
+        return Difference(missing, [step for step in self.newer if step.kind != "pause"])
 
     def sentences(self) -> list[str]:
         return [step.why for step in self.missing + self.newer]
@@ -113,6 +121,7 @@ def difference(saved: State, now: State, defaults: Thresholds, left_out: Names =
         "threshold": (saved.thresholds, now.thresholds),
         "level": (saved.levels, now.levels),
         "override": (saved.overrides, now.overrides),
+        "pause": ({t.name: t for t in saved.pauses}, {t.name: t for t in now.pauses}),
     }
     for kind, (was, there) in parts.items():
         # Overrides for all nodes come first, because they replace those for one.
@@ -143,6 +152,8 @@ def overview(steps: Collection[Step]) -> list[str]:
 def _short_name(step: Step) -> str:
     if step.kind == "count":
         return f"{short(step.name)} {step.value}"
+    if step.kind == "pause":
+        return str(step.value.in_words)
     if step.kind == "override" and DEPLOYMENT_NOTE.fullmatch(step.name):
         return "the collection's notes on deployments"
     if step.kind == "threshold" and step.value is None:

@@ -8,8 +8,12 @@ from __future__ import annotations
 
 import hashlib
 
-from ..cluster.switchover.sides import INSTANCES
+from ..cluster.switchover.sides import INSTANCES, Fingerprint
+from .difference import DEPLOYMENT_NOTE
 from .state import State
+from .tasks import Task
+
+PAUSE = "pause of "
 
 
 def checksum(value: object) -> str:
@@ -28,4 +32,29 @@ def fingerprint(state: State) -> dict[str, str]:
         parts[f"logging level {logger}"] = level
     for key, value in state.overrides.items():
         parts[f"configuration override {key}"] = value
+    for task in state.pauses:
+        parts[PAUSE + task.name] = True
     return {name: checksum(value) for name, value in parts.items()}
+
+
+def paused_in(state: Fingerprint) -> set[Task]:
+    names = [name.removeprefix(PAUSE) for name in state if name.startswith(PAUSE)]
+    return {Task(*name.rsplit("/", 2)) for name in names}
+
+
+def not_from(source: Fingerprint, copy: Fingerprint) -> list[str]:
+    """Name the parts of a copy that its source lacks, or has with another value.
+
+    Counts may differ, and so may the slices that each Aether version adds to a blueprint: each
+    slice is a part of its own. A hidden value equals any other.
+    """
+    hidden = checksum(None)
+    strays = []
+    for name, value in sorted(copy.items()):
+        if DEPLOYMENT_NOTE.search(name):
+            continue
+        may_differ = name.startswith((INSTANCES, "blueprint "))
+        is_hidden = hidden in (value, source.get(name))
+        if name not in source or not (value == source[name] or may_differ or is_hidden):
+            strays.append(name)
+    return strays

@@ -157,7 +157,7 @@ def decide(
             return Decision(SAVE, "Another host has saved this state already.")
         text = "Only %s has saved the present state. It is compared when more keepers answer."
         return Decision(WAIT, text % ", ".join(holders))
-    has_all = back and not difference(back.state, now, seen.defaults, back.lost).missing
+    has_all = back and not _lacks_parts(now, back, seen)
     if few or has_all or len(keepers.told) == 1 and stays and quiet >= 5 * TURN:
         return Decision(SAVE, "The cluster has started again, and no saved state has to come back.")
     # One keeper restores the state. If nothing changes, the next one does.
@@ -169,6 +169,12 @@ def decide(
         return Decision(RESTORE, text % (FORMED_ANEW, winner.number, winner.at))
     text = "%s The keeper of %s restores version %d."
     return Decision(WAIT, text % (FORMED_ANEW, holders[0], winner.number))
+
+
+def _lacks_parts(now: State, back: Any, seen: Seen) -> bool:
+    """A pause that cannot be restored must not keep every later state from being saved."""
+    found = difference(back.state, now, seen.defaults, back.lost)
+    return bool((found.without_pauses() if seen.quiet >= TURN else found).missing)
 
 
 def healthy_uptimes(look: Look) -> dict[str, float]:

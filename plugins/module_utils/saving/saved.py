@@ -36,7 +36,7 @@ from .blueprint_files import text_of, whole_file
 from .state import State, as_data, dormant, from_data
 from .versions import Version
 
-FORMAT = 2  # the newest; 1 without overrides for single nodes
+FORMAT = 3  # the newest; see _format_of
 PART = ".part"
 MANIFEST, STATE = "manifest.json", "state.json"
 MANIFEST_FORM = {
@@ -136,9 +136,14 @@ def finish(folder: str, about: Mapping[str, Any], state: State, texts: Mapping[s
         str(path.relative_to(folder)): {"sha256": _checksum(path), "size": path.stat().st_size}
         for path in Path(folder).rglob("*.*")
     }
-    is_first = not any(key.startswith("node/") for key in state.overrides)
-    manifest = {**about, "format": 1 if is_first else FORMAT, "files": files}
-    stored.write(Path(folder, MANIFEST), manifest)
+    stored.write(Path(folder, MANIFEST), {**about, "format": _format_of(state), "files": files})
+
+
+def _format_of(state: State) -> int:
+    """The oldest format that holds all of the state, so that earlier releases can open it."""
+    if state.pauses:
+        return 3
+    return 2 if any(key.startswith("node/") for key in state.overrides) else 1
 
 
 def read(path: str, is_new: bool = False) -> Saved:

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from ..basics.names import base
+from .tasks import Task
 
 Thresholds = Mapping[str, tuple[float, float]]
 
@@ -68,6 +69,7 @@ class State:
     ``thresholds``: metric -> (warning, critical), with the defaults. ``levels``: logger -> level.
     ``overrides``: configuration overrides, None for a value that the API hides (agreement.py).
     ``artifacts``: the JARs that the blueprints need, as far as they are found: (sha1, size).
+    ``pauses``: the scheduled tasks that people have paused.
     """
 
     blueprints: tuple[Kept, ...] = ()
@@ -76,6 +78,7 @@ class State:
     levels: Mapping[str, str] = field(default_factory=dict)
     overrides: Mapping[str, str | None] = field(default_factory=dict)
     artifacts: Mapping[str, tuple[str, int]] = field(default_factory=dict)
+    pauses: frozenset[Task] = frozenset()
 
     def names(self) -> list[str]:
         """Every artifact of the blueprints, with those that the cluster has added."""
@@ -122,7 +125,9 @@ def is_same(applied: Kept, shown: Kept) -> bool:
 
 def as_data(state: State) -> dict[str, Any]:
     """Its form in ``state.json`` and in results."""
+    pauses = [task._asdict() for task in sorted(state.pauses)]
     return {
+        **({"pauses": pauses} if pauses else {}),
         "blueprints": [
             {
                 "id": b.id,
@@ -159,6 +164,7 @@ def from_data(data: Mapping[str, Any]) -> State:
         data["levels"],
         {key: values.get(key) for key in data["overrides"]},
         {a: (entry["sha1"], entry["size"]) for a, entry in data["artifacts"].items()},
+        frozenset(Task(**task) for task in data.get("pauses", ())),
     )
 
 
@@ -183,4 +189,6 @@ def summary(state: State, parts: tuple[str, ...] = ()) -> str:
         "configuration overrides": len(state.overrides),
         "artifacts": len(state.artifacts),
     }
+    if state.pauses:
+        sizes["paused tasks"] = len(state.pauses)
     return ", ".join(f"{part}: {sizes[part]}" for part in parts or sizes)

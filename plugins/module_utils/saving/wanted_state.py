@@ -21,6 +21,7 @@ from ..basics.names import base, version_of
 from ..cluster.failures import DELETED, FAILED, Event
 from .blueprint_files import note_of
 from .state import Kept, State, is_version_of
+from .tasks import Task
 
 MOST = 200  # events to remember
 
@@ -94,11 +95,13 @@ def wanted(
     overrides = {key: value for key, value in shown.overrides.items() if key not in notes}
     counts: dict[str, int] = {}
     artifacts: dict[str, tuple[str, int]] = {}
+    pauses: set[Task] = set()
     for blueprint, source in [*((b, shown) for b in running), *((b, saved) for b in former)]:
         names, note = sorted(blueprint.artifacts), note_of(blueprint.id)
         jars = {**saved.artifacts, **source.artifacts}  # the repository may have lost some
         counts.update({a: n for a, n in (source.counts or {}).items() if a in names})
         artifacts.update({a: jars[a] for a in names if a in jars})
+        pauses.update(task for task in source.pauses if task.artifact in names)
         if note in source.overrides:
             overrides[note] = source.overrides[note]
     if {a for b in (*running, *former) for a in b.artifacts} == set(saved.names()):
@@ -109,6 +112,7 @@ def wanted(
         counts=None if shown.counts is None else counts,
         artifacts=artifacts,
         overrides=overrides,
+        pauses=frozenset(pauses),
     )
 
 

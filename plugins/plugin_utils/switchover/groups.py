@@ -14,6 +14,7 @@ from difflib import get_close_matches
 from pathlib import Path
 from typing import Any
 
+from ...module_utils.cluster.switchover.backups import repositories
 from ...module_utils.cluster.switchover.checks import collisions
 from ...module_utils.cluster.switchover.sides import Request, SideHost
 from ...module_utils.host.ports import GOSSIP_OFFSET
@@ -150,7 +151,16 @@ def side_host(node: HostVariables) -> SideHost:
         has_keeper=has_keeper,
         has_hooks=all(node.get(name) for name in HOOKS),
         has_jar=any(node.get(name) for name in ("aether_jar", "aether_jar_url", "aether_release")),
+        backups=_backups(node),
     )
+
+
+def _backups(node: HostVariables) -> frozenset[str]:
+    section: dict[str, object] = {}
+    for name in ("aether_config", "aether_host_config"):
+        given = value_of(name, node).get("backup")
+        section.update(given if isinstance(given, Mapping) else {})
+    return repositories(section, value_of("aether_extra_env", node), member_of(node)["address"])
 
 
 def _file_checksum(path: str) -> str:

@@ -46,6 +46,7 @@ def obstacles(source: Side, target: Side, stages: Sequence[str]) -> Iterator[Fin
         yield from _incomplete(source, target)
     if BUILD in stages:
         yield from _in_use(target)
+        yield from _shared_backup(source, target)
         yield from _too_small(source, target)
         for host in target.hosts:
             yield from _no_room(host, source)
@@ -81,6 +82,19 @@ def _in_use(target: Side) -> Iterator[Finding]:
         return
     sentence = f"{target.group} {reason}. Check aether_to, or remove that cluster with uninstall."
     yield Finding("target_in_use", sentence)
+
+
+def _shared_backup(source: Side, target: Side) -> Iterator[Finding]:
+    """A remote may contain a password, so only its kind is named."""
+    used = {repository for host in source.hosts for repository in host.backups}
+    shared = {repository for host in target.hosts for repository in host.backups & used}
+    kinds = sorted({repository.split()[0] for repository in shared})
+    if kinds:
+        yield Finding(
+            "not_switchable",
+            f"{source.group} and {target.group} share the {' and the '.join(kinds)} of [backup],"
+            f" so only one of them would be backed up. Give {target.group} its own.",
+        )
 
 
 def _too_small(source: Side, target: Side) -> Iterator[Finding]:
@@ -140,12 +154,20 @@ def _on_same_machine(host: SideHost, others: Sequence[SideHost]) -> list[SideHos
     return [other for other in others if other.address == host.address]
 
 
-def side_effects(slices: Sequence[Manifest], unread: Sequence[str]) -> Iterator[str]:
+def side_effects(
+    slices: Sequence[Manifest], unread: Sequence[str], is_rc4: bool = False
+) -> Iterator[str]:
     """Name what runs twice, and what does not move. ``unread``: slices without a readable JAR."""
     busy = [short(manifest.artifact) for manifest in slices if not manifest.only_answers]
     if busy:
         names = ", ".join(busy)
-        yield f"Scheduled tasks and subscriptions run on both clusters meanwhile: {names}."
+        if is_rc4:
+            yield (
+                "Subscriptions run on both clusters meanwhile, and scheduled tasks until those in"
+                f" standby are paused: {names}."
+            )
+        else:
+            yield f"Scheduled tasks and subscriptions run on both clusters meanwhile: {names}."
     in_memory = {
         f"{resource.section} of {short(manifest.artifact)}"
         for manifest in slices
@@ -161,3 +183,22 @@ def side_effects(slices: Sequence[Manifest], unread: Sequence[str]) -> Iterator[
         )
     if not (busy or in_memory or unread):
         yield "No running slice declares scheduled tasks, streams or entities."
+    if is_rc4:
+        yield from left_on_rc4(slices, is_all=not unread)
+
+
+def left_on_rc4(slices: Sequence[Manifest] = (), is_all: bool = False) -> Iterator[str]:
+    """Name what only a source of 1.0.0-rc4 holds. ``is_all``: it runs no other slices."""
+    topics = {handler.section for manifest in slices for handler in manifest.subscriptions}
+    if topics or not is_all:
+        names = f" Check: {', '.join(sorted(topics))}." if topics else ""
+        yield f"Messages that a durable topic has not delivered yet do not move.{names}"
+    guarded = {
+        short(manifest.artifact)
+        for manifest in slices
+        if any("Idempotency" in resource.kind for resource in manifest.resources)
+    }
+    if guarded or not is_all:
+        names = f" Check: {', '.join(sorted(guarded))}." if guarded else ""
+        yield f"Idempotency records do not move, so a repeated request may run again.{names}"
+    yield "Keys that were made or revoked through the API do not move."

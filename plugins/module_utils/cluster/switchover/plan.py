@@ -20,12 +20,14 @@ from ...basics.standby import ACTIVE, KEPT, PROMOTED, STANDBY, STOPPED
 from .sides import Request, Side, changes
 from .stages import (
     BUILD,
+    CLEAR,
     CLOSE,
     COMMIT,
     COMPARE,
     COPY,
     DEPLOY,
     FORM,
+    MATCH,
     OBSERVE,
     OPEN,
     PROVE,
@@ -61,7 +63,7 @@ def plan_switchover(source: Side, target: Side, request: Request) -> Plan:
     stages: tuple[str, ...] = (PROVE,)
     if outdated or not target.proof:
         deploy = (DEPLOY,) if request.blueprint else ()
-        stages = (BUILD, FORM, COPY, *deploy, PROVE)
+        stages = (BUILD, FORM, CLEAR, COPY, MATCH, *deploy, PROVE)
     if not request.stop_before_switch:
         stages += (COMPARE, *switch)
     return Plan(stages, outdated)

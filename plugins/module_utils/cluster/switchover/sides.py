@@ -40,6 +40,7 @@ class SideHost:
     has_keeper: bool = True
     has_hooks: bool = False
     has_jar: bool = True
+    backups: frozenset[str] = frozenset()  # the repositories of [backup]
     # From the host
     is_reached: bool = True
     note: Standby = field(default_factory=Standby)
@@ -66,6 +67,7 @@ class Survey:
     state: Fingerprint = field(default_factory=dict)
     balancers: Mapping[str, float] = field(default_factory=dict)  # name -> seconds between checks
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old
+    is_rc4: bool = False
 
 
 @dataclass(frozen=True)

@@ -11,7 +11,9 @@ from dataclasses import dataclass
 
 BUILD = "build"
 FORM = "form"
+CLEAR = "clear"
 COPY = "copy"
+MATCH = "match"
 DEPLOY = "deploy"
 PROVE = "prove"
 COMPARE = "compare"
@@ -63,8 +65,12 @@ class Progress:
             source_serves = REOPEN in self.passed or not self.has_begun(CLOSE)
             return self._must_revert and self.has_begun(OPEN) and source_serves
         if stage in OTHER_PLAYS:
-            return stage in self.planned and BUILD in self.passed
+            return stage in self.planned and self._is_reached(stage)
         return stage == self.next_stage
+
+    def _is_reached(self, stage: str) -> bool:
+        earlier = self.planned[: self.planned.index(stage)]
+        return self.next_stage not in earlier
 
     @property
     def _must_revert(self) -> bool:

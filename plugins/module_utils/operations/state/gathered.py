@@ -30,7 +30,7 @@ from ...cluster.blueprints import Blueprint, Document
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Look
 from ...cluster.report import columns
-from ...saving import saved, stored
+from ...saving import saved, stored, tasks
 from ...saving.agreement import agreement, continued
 from ...saving.blueprint_files import after_rollbacks, from_note, note_of, text_of, whole_file
 from ...saving.difference import Difference, difference
@@ -39,6 +39,7 @@ from ...saving.state import Kept, Part, State, as_data, dormant, summary
 from ..applications.jars import LARGEST_UPLOAD, Jars, sha1_of
 from ..session import Session, common_result
 from ..via_leader import ask_each, ask_members
+from .pauses import read_paused
 
 HEAD = ("MEMBER", "QUORUM", "STATE", "SHOWS")
 SHOWN_PARTS = ("blueprints", "slices", "thresholds")  # the lines below the table have the others
@@ -72,6 +73,7 @@ class Gathered:
         self.removed: list[str] = []
         self.without_jar: list[str] = []
         self._jars: Jars | None = None
+        self._hides_tasks = False
         self.told, silent = ask_members(session, list(look.uptimes), self._read)
         self.troubles = ["%s: %s" % entry for entry in silent.items()]
         told = self.told if source else self._with_leaders_numbers()
@@ -170,7 +172,12 @@ class Gathered:
         levels = dialect.alert_levels(client, endpoint).items()
         # A member without a quorum keeps its slices, but hides them (recording failures).
         is_hidden = not view.ready and not view.targets and any(d.slices for d in shown)
+        paused = read_paused(self.session, client, endpoint) if view.targets else set()
+        if paused is None:
+            self._hides_tasks = True
         overrides = dialect.overrides(client, endpoint)
+        pauses = frozenset(paused or ()) - tasks.from_note(overrides)
+        overrides.pop(tasks.STANDBY_NOTE, None)
         extras = extra_instances.from_note(overrides, view.targets)
         overrides.pop(extra_instances.NOTE, None)
         wanted = extra_instances.wanted_counts(extras)
@@ -180,6 +187,7 @@ class Gathered:
             {metric: (float(warning), float(critical)) for metric, (warning, critical) in levels},
             dialect.levels(client, endpoint),
             after_rollbacks(overrides, shown),
+            pauses=pauses,
         )
 
     def fetch(self, files: Mapping[str, Path]) -> None:
@@ -260,6 +268,8 @@ class Gathered:
             % (", ".join(other["members"]), "; ".join(other["difference"]))
             for other in self.agreed.others
         ]
+        if self._hides_tasks:
+            others.append("The API does not list scheduled tasks, so their pauses are unknown.")
         return " ".join(filter(None, [text, *others, self.tie(), *self.removed]))
 
     def result(self, text: str = "", **more: Any) -> Data:

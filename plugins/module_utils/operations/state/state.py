@@ -13,10 +13,11 @@ from __future__ import annotations
 import os
 import time
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 
-from ...api.client import EndpointTrouble, Write
+from ...api.client import Write
 from ...api.management.settings import OWN_NOTE
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
@@ -34,14 +35,16 @@ from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
 from ...saving.difference import Difference, Step, absent, overview, slices_of
 from ...saving.state import summary, with_counts_up_to
+from ...saving.tasks import Task
 from ..applications.configured import has_backup
 from ..applications.follow import TryAgain, with_retries
 from ..applications.jars import Jars, unlisted_members
 from ..applications.new_events import NewEvents
 from ..applications.races import MOST_TRIES, Races, keep_from_removal
 from ..session import Session
-from ..via_leader import able, ask, failing_with, key_refusals, refused, write_through
-from . import full_restart
+from ..via_leader import ask, failing_with, key_refusals, refused, write_through
+from . import full_restart, pauses
+from .backup import wait_for_writes
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances
 from .restore_guard import RestoreGuard
@@ -185,6 +188,7 @@ class Restore:
         self.done: dict[str, Step] = {}  # by its reason
         self.applied: set[str] = set()  # slices
         self.lacking: list[str] = []  # what the slices lack beyond their minimums
+        self.unpaused: dict[Task, Step] = {}  # saved pauses that the cluster still lacks
         self.downtime: float | None = None
         self.waited = Waited()
         self.routes = RestoreGuard(session)
@@ -192,7 +196,7 @@ class Restore:
 
     def compare(self, look: Look) -> Difference:
         self.now = Gathered(self.session, look, before=self.saved)
-        return self.now.difference
+        return self.now.difference.without_pauses()
 
     def carry_out(self) -> str:
         """Returns what was done, as sentences."""
@@ -200,7 +204,8 @@ class Restore:
         steps, path = self.plan(), self.saved.path
         self.put_back(steps)
         if self.session.check_mode:
-            head = "Would be restored:" if steps else f"Nothing differs from {path}."
+            self.done.update({step.why: step for step in self.unpaused.values()})
+            head = "Would be restored:" if self.done else f"Nothing differs from {path}."
             return "\n".join([head, *overview(self.done.values())])
         left = self.compare(self.session.last)
         # The product may carry out a blueprint once more, after the numbers (docs/product.md 6).
@@ -241,6 +246,9 @@ class Restore:
         lost = [name for name in lost if name not in self.of_nodes]
         if lost:
             yield f"Not restored, because it was not saved: {', '.join(lost)}."
+        if self.unpaused:
+            names = pauses.in_words(self.unpaused)
+            yield f"Warning: these tasks could not be paused: {names}. Run restore_state again."
         if self.of_nodes:
             yield (
                 f"Not restored, because it is for one node: {', '.join(self.of_nodes)}."
@@ -286,20 +294,7 @@ class Restore:
             self.replaces = self.replaces and self.params["overwrite"]
         if session.check_mode:
             return
-
-        def takes_writes() -> Polled:
-            leader = session.endpoint_of(able(session)[0])
-            try:
-                session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
-            except EndpointTrouble as error:
-                if error.trouble.kind != "unauthorized":  # the plan refuses such a key
-                    return False, "the product restores its backup (%s)" % error
-            return True, "the product has restored its backup"
-
-        waited = session.wait(takes_writes, self.params["timeout"])
-        if not waited.met:
-            text = "Nothing is restored yet: after %.0f s, %s. Run this again, and it continues."
-            raise AetherError("not_settled", text % (waited.seconds, waited.last), left=[])
+        wait_for_writes(session, self.params["timeout"])
         self.compare(session.look())
 
     def result(self, text: str = "") -> Data:
@@ -314,7 +309,8 @@ class Restore:
 
     def plan(self) -> list[Step]:
         """What to send. Raises AetherError, before anything is sent."""
-        difference, params = self.now.difference, self.params
+        difference, params = self.now.difference.without_pauses(), self.params
+        self.unpaused = {s.value: s for s in self.now.difference.missing if s.kind == "pause"}
         newer = [step.why for step in difference.newer]
         if newer and self.replaces and not params["overwrite"]:
             text = (
@@ -389,6 +385,17 @@ class Restore:
             if any(map(self._calls_others, step.value.own)):
                 keep_from_removal(self.session, self.saved.text(step.name))
 
+    def pause_tasks(self) -> None:
+        """A task is listed, and runs, from the start of its slice. A failure is only reported."""
+        if not self.unpaused:
+            return
+        with suppress(AetherError):
+            listed = self.unpaused.keys() & (pauses.read_tasks(self.session) or {}).keys()
+            for task in sorted(listed):
+                pauses.pause(self.session, [task])
+                step = self.unpaused.pop(task)
+                self.done[step.why] = step
+
     def _calls_others(self, artifact: str) -> bool:
         try:
             return artifact in self.saved.jars and bool(read_slice(self.saved.jars[artifact]).calls)
@@ -424,6 +431,7 @@ class Restore:
 
         def poll() -> Polled:
             look = self.session.observe()
+            self.pause_tasks()
             self.routes.start_repair()
             targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
             names = set(self.saved.state.names()).intersection(targets)

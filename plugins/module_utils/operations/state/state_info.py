@@ -42,7 +42,7 @@ def run(params: Options, session: Session) -> Data:
         _refuse_unfit(params, session, gathered)
     if before is not None:
         differs = gathered.difference
-        newer = [step.why for step in differs.newer]
+        newer = [step.why for step in differs.without_pauses().newer]
         result.update(
             equal=bool(gathered.told) and not differs.steps(),
             newer=newer,

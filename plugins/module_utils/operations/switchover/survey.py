@@ -9,6 +9,7 @@ from __future__ import annotations
 from dataclasses import asdict
 
 from ...basics.errors import AetherError, Data, Options
+from ...basics.release import RC4
 from ...cluster.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
 from ...saving.fingerprint import fingerprint
@@ -54,6 +55,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         state=fingerprint(gathered.state),
         balancers=balancers,
         unfit_keepers=unfit_keepers,
+        is_rc4=session.generation.name == RC4,
     )
 
 

@@ -1,0 +1,35 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Where a node of 1.0.0-rc4 keeps the product's own backup (docs/product-rc4.md 3)."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Mapping
+
+# What may stand before the path of a git remote: scheme, user, host and port.
+REMOTE = re.compile(r"(?:\w[\w+]*://)?(?:[^/]*@)?([^/:]*)(?::\d+(?=/))?[:/]?(.*)", re.S)
+
+
+def repositories(
+    section: Mapping[str, object], environment: Mapping[str, object], address: str
+) -> frozenset[str]:
+    """Name the repositories of a node, so that two spellings of one are equal."""
+
+    def setting(name: str) -> str:
+        given = str(environment.get(f"AETHER_BACKUP_{name.upper()}") or "").strip()
+        return given or str(section.get(name) or "").strip()
+
+    if setting("enabled").lower() != "true":
+        return frozenset()
+    found = set()
+    if setting("path").startswith("/"):  # any other is in the node's own folder
+        found.add(f"path {address}:{posixpath.normpath(setting('path'))}")
+    remote = REMOTE.fullmatch(setting("remote"))
+    if remote and remote[0]:
+        path = remote[2].strip("/").removesuffix(".git")
+        found.add(f"remote {remote[1].lower()}/{path}")
+    return frozenset(found)

@@ -1,0 +1,97 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Pauses and resumes scheduled tasks, for people and for a standby (docs/product-rc4.md 9).
+
+A standby notes a task before it pauses it, and resumes only noted ones. So a pause that people have
+set outlasts it, and an interrupted run leaves no pause that looks like theirs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping
+from typing import Protocol, cast, runtime_checkable
+
+from ...api.client import Client, Endpoint, Write
+from ...saving.tasks import STANDBY_NOTE, Task, as_note, from_note
+from ..applications.released import write_note
+from ..session import Session
+from ..via_leader import ask, write_through
+
+
+@runtime_checkable
+class Scheduler(Protocol):
+    """The API of a generation whose scheduled tasks can be paused."""
+
+    def scheduled_tasks(self, client: Client, endpoint: Endpoint) -> Mapping[Task, bool] | None:
+        """Read each task, and whether it is paused. None if the release does not list them."""
+
+    def set_paused(self, task: Task, paused: bool) -> Write:
+        """Return the request that pauses or resumes a task."""
+
+
+def has_tasks(session: Session) -> bool:
+    return isinstance(session.dialect, Scheduler)
+
+
+def read_paused(session: Session, client: Client, endpoint: Endpoint) -> set[Task] | None:
+    """Ask one member. None if it should list its tasks, and does not. Raises EndpointTrouble."""
+    tasks = _api(session).scheduled_tasks(client, endpoint) if has_tasks(session) else {}
+    return None if tasks is None else {task for task, is_paused in tasks.items() if is_paused}
+
+
+def read_tasks(session: Session) -> Mapping[Task, bool] | None:
+    return ask(session, _api(session).scheduled_tasks) if has_tasks(session) else {}
+
+
+def pause(session: Session, tasks: Collection[Task]) -> None:
+    """Pause listed tasks until people resume them. Raises AetherError."""
+    _set_paused(session, tasks, True)
+    _note(session, _noted(session).difference(tasks))
+
+
+def pause_for_standby(session: Session, tasks: Collection[Task]) -> None:
+    """Pause running tasks until ``end_standby``. Raises AetherError."""
+    _note(session, _noted(session).union(tasks))
+    _set_paused(session, tasks, True)
+
+
+def end_standby(session: Session) -> set[Task]:
+    """Resume the tasks that the standby has paused, and return them. Raises AetherError."""
+    noted = _noted(session)
+    listed = read_tasks(session) if noted else {}
+    paused = noted if listed is None else {task for task in noted if listed.get(task)}
+    resume(session, paused)
+    _note(session, ())
+    return paused
+
+
+def resume(session: Session, tasks: Collection[Task]) -> None:
+    _set_paused(session, tasks, False)
+
+
+def in_words(tasks: Collection[Task]) -> str:
+    return ", ".join(sorted(task.in_words for task in tasks))
+
+
+def _api(session: Session) -> Scheduler:
+    return cast(Scheduler, session.dialect)
+
+
+def _set_paused(session: Session, tasks: Collection[Task], paused: bool) -> None:
+    for task in sorted(tasks):
+
+        def took_effect(task: Task = task) -> bool:
+            return (read_tasks(session) or {}).get(task) == paused
+
+        why = f"{task.in_words} must be paused" if paused else f"{task.in_words} must run"
+        write_through(session, _api(session).set_paused(task, paused), why, took_effect)
+
+
+def _noted(session: Session) -> set[Task]:
+    return from_note(ask(session, session.dialect.overrides))
+
+
+def _note(session: Session, tasks: Collection[Task]) -> None:
+    write_note(session, STANDBY_NOTE, as_note(tasks), "note the tasks that the standby pauses")

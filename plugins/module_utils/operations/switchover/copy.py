@@ -1,0 +1,98 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Makes sure that the target of a switchover has nothing but the state of its source.
+
+With ``[backup]``, a new cluster of 1.0.0-rc4 first restores what it had when it last ran
+(docs/product-rc4.md 3). A restore copies no deletions, so that state is removed before the copy.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from ...api.client import Write
+from ...api.management.settings import DEFAULT_THRESHOLDS
+from ...basics.errors import AetherError, Data, Options
+from ...basics.waiting import SOON, Polled
+from ...cluster.switchover.sides import Expected
+from ...saving.fingerprint import not_from
+from ..session import Session
+from ..state import pauses
+from ..state.backup import wait_for_writes
+from ..via_leader import ask, write_through
+from .survey import read_fingerprint
+
+# Seconds.
+RESTORED_WITHIN = 120.0
+EMPTY_WITHIN = 60.0
+EQUAL_WITHIN = 10.0
+
+
+def clear(params: Options, session: Session) -> Data:
+    """Remove all state from a target that this run has just formed."""
+    group = Expected(**params["expected"]).group
+    if not session.dialect.HAS_BACKUP:
+        return {"msg": f"{group} has no backup of its own."}
+    session.look()
+    wait_for_writes(session, RESTORED_WITHIN)
+
+    def is_empty() -> Polled:
+        session.observe()
+        left = dict(_removals(session))
+        for name, request in left.items():
+            why = f"{group} has restored it from its own backup"
+            write_through(session, request, why, partial(_is_gone, session, name))
+        running = {i.artifact for view in session.last.reliable for i in view.instances}
+        return not (left or running), f"{group} still has {', '.join([*left, *sorted(running)])}"
+
+    waited = session.wait(is_empty, EMPTY_WITHIN, longest_pause=SOON)
+    if not waited.met:
+        raise _outdated(f"{waited.last}.")
+    tasks = pauses.read_tasks(session) or {}
+    pauses.resume(session, [task for task, is_paused in tasks.items() if is_paused])
+    return {"msg": f"{group} is empty."}
+
+
+def match(params: Options, session: Session) -> Data:
+    """The restore has shown that nothing is missing. This shows that there is nothing else."""
+    expected = Expected(**params["expected"])
+
+    def is_equal() -> Polled:
+        session.observe()
+        strays = not_from(params["source_state"], read_fingerprint(session))
+        return not strays, f"{expected.group} differs from the source in: {', '.join(strays)}"
+
+    waited = session.wait(is_equal, EQUAL_WITHIN, longest_pause=SOON)
+    if not waited.met:
+        raise _outdated(f"{waited.last}.")
+    return {"msg": f"{expected.group} has the state of the source."}
+
+
+def _removals(session: Session) -> Iterator[tuple[str, Write]]:
+    """List each part of the cluster's state, with the request that removes it."""
+    api = session.dialect
+    for identity in sorted({name for view in session.last.reliable for name in view.blueprints}):
+        yield f"blueprint {identity}", api.delete(identity)
+    for key in ask(session, api.overrides):
+        yield f"configuration override {key}", api.forget_override(key)
+    for logger in ask(session, api.levels):
+        yield f"logging level {logger}", api.forget_level(logger)
+    thresholds = ask(session, api.alert_levels)
+    for metric, levels in thresholds.items():
+        if metric not in DEFAULT_THRESHOLDS:
+            yield f"threshold {metric}", api.remove_threshold(metric)
+        elif levels != DEFAULT_THRESHOLDS[metric]:
+            yield f"threshold {metric}", api.set_threshold(metric, *DEFAULT_THRESHOLDS[metric])
+
+
+def _is_gone(session: Session, name: str) -> bool:
+    session.observe()
+    return name not in dict(_removals(session))
+
+
+def _outdated(sentence: str) -> AetherError:
+    advice = "If it has [backup], give it an empty repository."
+    return AetherError("not_proven", f"{sentence} {advice}")

@@ -1,0 +1,55 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Lets scheduled tasks run only on the cluster that has the traffic."""
+
+from __future__ import annotations
+
+from ...basics.errors import AetherError, Data, Options
+from ...cluster.switchover.sides import Expected, Fingerprint
+from ...saving.fingerprint import paused_in
+from ..session import Session
+from ..state import pauses
+
+
+def pause_tasks(params: Options, session: Session) -> Data:
+    """A failure is a warning: it must not keep the traffic from leaving a broken cluster."""
+    expected = Expected(**params["expected"])
+    try:
+        problem = _pause_all(session, params["source_state"])
+    except AetherError as error:
+        problem = error.message
+    if not problem:
+        return {"msg": f"{expected.group} runs no task that a standby can pause."}
+    warning = f"The scheduled tasks of {expected.group} may run in standby. {problem}"
+    return {"msg": warning, "warnings": [warning]}
+
+
+def _pause_all(session: Session, source: Fingerprint) -> str:
+    """Return why that is impossible. A new version of a slice gets the pauses of the source."""
+    if not pauses.has_tasks(session):
+        return ""
+    session.observe()
+    tasks = pauses.read_tasks(session)
+    if tasks is None:
+        return "Its API does not list them."
+    of_source = {task.in_any_version for task in paused_in(source)}
+    lasting = {task for task in tasks if task.in_any_version in of_source}
+    running = {task for task, is_paused in tasks.items() if not is_paused}
+    pauses.pause(session, lasting & running)
+    pauses.pause_for_standby(session, running - lasting)
+    return ""
+
+
+def resume_tasks(params: Options, session: Session) -> Data:
+    """A failure ends the stage: a cluster must not keep the traffic without its tasks."""
+    group = Expected(**params["expected"]).group
+    try:
+        # Without an answer, the generation is only assumed.
+        if not session.observe().answering or pauses.has_tasks(session):
+            pauses.end_standby(session)
+    except AetherError as error:
+        message = f"The scheduled tasks of {group} could not be resumed. {error.message}"
+        raise AetherError("not_proven", message) from error
+    return {"msg": f"{group} has no task that is paused for a standby."}
