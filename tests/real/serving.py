@@ -336,7 +336,6 @@ def measured(cluster: Cluster, what: str) -> Iterator[Run]:
 
 
 def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:
-    is_counted = bool(run.messages.publishers)
     return {
         **dict.fromkeys(MEASURED),
         "what": what,
@@ -346,8 +345,7 @@ def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:
         "requests": run.requests.sent,
         "failed_requests": run.requests.failed,
         "seconds_with_failures": run.seconds_with_failures,
-        "messages": run.messages.acknowledged if is_counted else None,
-        "lost_messages": len(lost) if is_counted else None,
+        **run.messages.figures(lost),
     }
 
 

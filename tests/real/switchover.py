@@ -16,9 +16,9 @@ import judge
 from blue_green import MANAGEMENT, BlueGreen, direction, printed_options
 from built import Application
 from client import Requests, send
-from cluster import MEASURED, SMALL, Cluster, ScenarioFailed, ids
+from cluster import MEASURED, SMALL, Cluster, ScenarioFailed, TargetMissed, ids
 from lab import Result
-from serving import VARIABLES, deploy_options
+from serving import VARIABLES, deploy_options, new_messages, settled_losses
 from several_slices import chosen
 
 ROLLBACK_WITHIN = 20.0  # seconds
@@ -62,7 +62,9 @@ class Pair:
 
         ``failing_with``: a part of the output of a play that must fail, and leave the traffic.
         """
-        with Requests(servers or self.sides.servers, asks=self.application.requests) as requests:
+        messages = new_messages(self.cluster)
+        asks = messages.among(self.application.requests)
+        with Requests(servers or self.sides.servers, asks=asks) as requests:
             result = self.play("switchover", *direction(self.idle), *words)
             time.sleep(self.cluster.settings.linger)
         faults = []
@@ -76,6 +78,8 @@ class Pair:
             faults.append(f"it took more than {within:.0f} s")
         if requests.failed:
             faults.append(f"{requests.failed} failed requests")
+        if lost := settled_losses(messages):
+            faults.append(f"{len(lost)} messages were lost")
         faults += list(self.faults(runs))[:1]
         record = {
             **dict.fromkeys(MEASURED),
@@ -85,9 +89,10 @@ class Pair:
             "seconds": round(result.seconds, 1),
             "requests": requests.sent,
             "failed_requests": requests.failed,
+            **messages.figures(lost),
         }
         name = time.strftime("%H%M%S switchover ") + what
-        self.cluster.keep(name, result.output, record, *requests.failures)
+        self.cluster.keep(name, result.output, record, *requests.failures, *map(str, lost))
         self.cluster.settings.report(record)
         if faults:
             raise ScenarioFailed(record["ended"])
@@ -174,6 +179,8 @@ def switchover_upgrade(cluster: Cluster) -> None:
     previous = os.environ.get("AETHER_PREVIOUS_JAR")
     if not previous:
         raise ScenarioFailed("set AETHER_PREVIOUS_JAR to the JAR of an earlier Aether version")
+    if cluster.settings.topics:
+        raise TargetMissed("this scenario runs the slice of --slice: leave out --topics")
     application = Application(cluster.blueprint, (cluster.slice.jar.parent,), cluster.slice.route)
     with contextlib.ExitStack() as afterwards:
         afterwards.callback(cluster.wipe)

@@ -116,6 +116,12 @@ class Messages:
         """Return requests of which at least half publish."""
         return [*asks, *self.publishers * len(asks)]
 
+    def figures(self, lost: Sequence[Lost]) -> dict[str, int]:
+        """Return what a measurement's record says of messages: nothing without topics."""
+        return (
+            {"messages": self.acknowledged, "lost_messages": len(lost)} if self.publishers else {}
+        )
+
     def lost(self) -> list[Lost]:
         """Return the acknowledged messages that have not arrived yet, the oldest first."""
         lost = []
