@@ -27,10 +27,11 @@
 
     - name: Set variables that have another name or form now
       ansible.builtin.set_fact:
-        "{{ item.name }}": "{{ item.value }}"
+        "{{ item.name }}": "{{ item.value if 'value' in item else hostvars[item.host][item.name] | from_yaml }}"
       delegate_to: "{{ item.host }}"
       delegate_facts: true
       loop: "{{ aether__inventory.translated }}"
+      no_log: "{{ 'value' not in item }}"
 
 - name: Install the exporter, the alert rules and Prometheus
   hosts: "{{ aether__watching }}"

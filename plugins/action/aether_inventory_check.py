@@ -152,8 +152,9 @@ class ActionModule(ActionBase):
             )
 
     def _set(self, host: str, name: str, value: Any) -> None:
-        """The play sets this variable for the plays that follow."""
-        self._result["translated"].append({"host": host, "name": name, "value": value})
+        """The play sets this variable for the plays that follow. It reads secrets itself."""
+        shown = {} if name == "aether_api_keys" and value else {"value": value}
+        self._result["translated"].append({"host": host, "name": name, **shown})
 
     def _of_inventory(self) -> Iterator[str]:
         """Values that cannot be used, on all hosts. Only a change needs every variable."""

@@ -10,13 +10,15 @@ shipped to a host holds its documentation and one call of :func:`run_module`.
 
 from __future__ import annotations
 
+import traceback
+from collections.abc import Iterable
 from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
 
 from .api.client import missing_httpx
 from .api.connection import CONNECTION_SPEC, environment_names
-from .api.redaction import to_show
+from .api.redaction import scrubbed, to_show
 from .api.request_log import VERBOSITY, showing_requests
 from .basics.brevity import BriefProgress, brief
 from .basics.errors import AetherError, Data, Options, with_code
@@ -26,6 +28,7 @@ from .operations.legacy_results import of_failure
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")
+SHORTEST_SECRET = 6  # as the value of a header
 
 
 def needs_cluster(operation: Any) -> bool:
@@ -46,6 +49,21 @@ def bad_options(operation: Any, errors: list[str]) -> Data:
     findings = [error.rstrip(".") + "." for error in errors]
     message = " ".join([*findings, getattr(operation, "USAGE", "")]).strip()
     return {**failure(AetherError("bad_input", message, findings=findings)), "failed": True}
+
+
+def secrets_to_hide(no_log_values: Iterable[str], options: Options) -> set[str]:
+    """List the secrets among a task's options.
+
+    The value of a header is often an ordinary word or number, which names have, too.
+    """
+    headers = map(str, (options.get("check_headers") or {}).values())
+    return set(no_log_values) - {value for value in headers if len(value) < SHORTEST_SECRET}
+
+
+def unexpected(task: str, error: Exception) -> Data:
+    """Make the result of a bug. Its text may have secrets, so Ansible does not get the error."""
+    text = with_code(f"{task}: unexpected {type(error).__name__}: {error}", "unexpected")
+    return dict(to_show({"failed": True, "msg": text, "exception": traceback.format_exc()}))
 
 
 def run_operation(
@@ -104,10 +122,16 @@ def run_module(operation: Any) -> None:
         module.fail_json(msg=with_code(missing_httpx(), "no_httpx"))
     end_with_reader()
     request_log: list[str] = []  # a module cannot print, but -vvv shows its result
-    with showing_requests(request_log.append if module.logs_requests else None):
-        result = run_operation(operation, module.params, module.check_mode)
+    try:
+        with showing_requests(request_log.append if module.logs_requests else None):
+            result = run_operation(operation, module.params, module.check_mode)
+    except Exception as error:
+        result = unexpected(operation.__name__.rpartition(".")[2], error)
     if request_log:
         result["request_log"] = request_log
+    result = scrubbed(result, secrets_to_hide(module.no_log_values, module.params))
+    for warning in result.pop("warnings", ()):
+        module.warn(warning)
     (module.fail_json if result.pop("failed", False) else module.exit_json)(**result)
 
 

@@ -63,6 +63,7 @@ msg:
 translated:
   description: >-
     Variables that have other names now, each with its C(host), the present C(name) and C(value).
+    C(aether_api_keys) that are written as one text come without C(value).
   returned: always
   type: list
   elements: dict

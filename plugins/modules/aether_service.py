@@ -17,7 +17,8 @@ description:
     M(pragmatica.aether.aether_node), which calls this module.
   - Waits until a started node answers on its management port or has ended, and for O(settle)
     seconds after that.
-  - Secrets in the node's configuration or environment are removed from everything that is returned.
+  - Secrets in the node's configuration, environment or Java options are removed from the journal
+    and the command line that are returned.
   - If everybody may read a file in O(files), everybody may enter its folder afterwards, whatever
     umask the host has.
   - Run it as root. Other users do not see which process uses a port, and may not read the journal.
@@ -294,6 +295,7 @@ from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..module_utils.api.redaction import scrubbed
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.generations.rc4.ids import name_in
@@ -303,7 +305,7 @@ from ..module_utils.host.machine import read_text
 from ..module_utils.host.notes import SOON
 from ..module_utils.host.removal import purge
 from ..module_utils.host.running import overwritten, refuse_foreign
-from ..module_utils.host.service import end, last_start
+from ..module_utils.host.service import end, last_start, secrets
 from ..module_utils.host.unit import UNIT, properties
 from ..module_utils.host.written_files import FILE, WrittenFiles
 
@@ -417,7 +419,8 @@ def main() -> None:
     if state == "stopped" and given["purge"]:
         files.changed += purge(module)
     changed = acted or bool(files.changed)
-    result = {"changed": changed, "changed_files": files.changed, "diff": files.diffs, **noted}
+    diffs = [scrubbed(diff, secrets(diff["before"], {})) for diff in files.diffs]
+    result = {"changed": changed, "changed_files": files.changed, "diff": diffs, **noted}
     if given["report"] and state != "stopped" and (is_real or not changed):
         result["start"] = last_start(module, given["timeout"], given["settle"])
     module.exit_json(**result)

@@ -187,7 +187,7 @@ def main() -> None:
     is_silent = is_running and service.reacts(given["management_port"]) is False
     shown = module.run_command(["systemctl", "cat", "--no-pager", given["service"]])[1]
     unit, secrets = split_unit(shown)
-    secrets |= module.no_log_values  # those of the start
+    secrets |= service.secrets_of_node(state)
     folder = given["config_dir"]
     paths = {*UnitFiles({"": unit}).environment_files(), *glob.glob(folder + "/*.env")}
     environment = ""

@@ -14,8 +14,7 @@ from __future__ import annotations
 
 import importlib
 import os
-import traceback
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from contextlib import closing
 from functools import partial
 from typing import Any
@@ -28,11 +27,18 @@ from ansible.utils.display import Display
 
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
-from ..module_utils.api.redaction import HIDDEN, replaced
+from ..module_utils.api.redaction import scrubbed
 from ..module_utils.api.request_log import VERBOSITY, showing_requests
 from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import Data, with_code
-from ..module_utils.run_operation import bad_options, needs_cluster, option_rules, run_operation
+from ..module_utils.run_operation import (
+    bad_options,
+    needs_cluster,
+    option_rules,
+    run_operation,
+    secrets_to_hide,
+    unexpected,
+)
 from .ansible_compat.connections import environment_of, runs_on_host, variables_to_connect
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
@@ -50,8 +56,6 @@ from .report.terminal import fitted
 from .run.lifetime import part_of_run
 from .tunnel.relay_hosts import are_of_members, way_of
 from .tunnel.via import can_only_ask_there, files_in, via_of
-
-SHORTEST_SECRET = 6  # as the value of a header
 
 
 class OperationAction(ActionBase):
@@ -191,10 +195,7 @@ class OperationAction(ActionBase):
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
         checked = ArgumentSpecValidator(spec, **option_rules(operation)).validate(arguments)
         options = checked.validated_parameters
-        # The value of a header is often an ordinary word or number, which names have, too.
-        headers = map(str, (options.get("check_headers") or {}).values())
-        words = {value for value in headers if len(value) < SHORTEST_SECRET}
-        secrets = secrets_in(checked) - words
+        secrets = secrets_to_hide(secrets_in(checked), options)
         if checked.error_messages:
             return dict(scrubbed(bad_options(operation, checked.error_messages), secrets))
         for option in getattr(operation, "FILE_OPTIONS", ()):  # it may be relative to the play
@@ -225,10 +226,8 @@ class OperationAction(ActionBase):
                     folder=C.DEFAULT_LOCAL_TMP,
                     disks=self.disks,
                 )
-        except Exception as error:  # a bug: its text may have secrets, so Ansible does not get it
-            text = "%s: unexpected %s: %s" % (self._task.action, type(error).__name__, error)
-            outcome = {"failed": True, "msg": with_code(text, "unexpected")}
-            outcome["exception"] = traceback.format_exc()
+        except Exception as error:
+            outcome = unexpected(self._task.action, error)
         return dict(scrubbed(outcome, secrets))
 
     def _request_printer(self, secrets: set[str]) -> Callable[[str], None] | None:
@@ -269,21 +268,3 @@ class OperationAction(ActionBase):
 
 def kind_of_failure(outcome: Data) -> str:
     return str((outcome.get("failure") or {}).get("kind", ""))
-
-
-def scrubbed(value: Any, secrets: Iterable[Any]) -> Any:
-    """The value with all secrets replaced, in texts and keys.
-
-    Ansible's own function is deprecated since core 2.22. That release only masks the output, and
-    registered results keep the secrets.
-    """
-    # The longest first, because one may contain another.
-    known = sorted(filter(None, map(str, secrets)), key=len, reverse=True)
-
-    def hide(found: Any) -> Any:
-        if isinstance(found, str) or str(found) in known:
-            for secret in known:
-                found = str(found).replace(secret, HIDDEN)
-        return found
-
-    return replaced(value, hide)

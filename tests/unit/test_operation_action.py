@@ -29,10 +29,7 @@ from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
 from ansible_collections.pragmatica.aether.plugins.plugin_utils import operation_action
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import (
-    HIDDEN,
-    scrubbed,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN, scrubbed
 from modules import call
 from simnode.testing import SimCluster
 

@@ -18,7 +18,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import config_check
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_preflight
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import node_secrets
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import HIDDEN, OperationAction, scrubbed
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN, scrubbed
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import OperationAction
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
 from fakes import parameters
 from hypothesis import given

@@ -51,6 +51,50 @@ _PRIVATE_KEY = re.compile(
 _OWN = ("--config", "--node-id", "--port", "--management-port", "--peers")
 _HARMLESS = re.compile(r"[0-9]{1,6}[kmg%]?|true|false|https?://[^@\s]+", re.I)
 _WITH_WORDS = re.compile(r"^(Environment|Exec\w+|SetCredential\w*)=(.*)", re.M)
+# The rule of is_secret_setting. It reads a name as words: trustStorePassword, db.pass, API_KEY.
+_WORD_OF_NAME = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])")
+_SECRET_NAME = re.compile(
+    r"passw|passphrase|secret(?!s)|\bpwd\b"
+    r"|(token|credentials?|secrets|(\b|api|access|private|licen[cs]e)key"
+    r"|(\b|store|key|db)pass|\b(pw|pin|auth|authorization))$"
+)
+_ABOUT_A_SECRET = re.compile(
+    r"\b(file|path|dir|location|ur[il]|name|id|type|provider|algorithm|length|size|ttl|timeout)$"
+)
+_SWITCH_OR_FILE = re.compile(r"true|false|(file:)?/[\w./-]*\.\w+|", re.I)
+_INNER_SETTING = re.compile(r"([\w.-]{1,100})=(?=([^,;&]{0,500}))")
+# In a text, such as a unit or a journal: with quotes around it, or up to the next blank.
+_JAVA_OPTION = re.compile(
+    r'(?<=")-(?:D|XX:|javaagent:|agent)(?:\\.|[^"\\\n]){1,4000}(?=")'
+    r"|(?<!\S)-(?:D|XX:|javaagent:|agent)\S{1,4000}"
+)
+
+
+def is_secret_setting(name: str, value: str) -> bool:
+    """Whether the name or the form of the value says that it is a secret.
+
+    This decides where a value is written, and a change of that takes a restart. So unlike the
+    other rules here, it leaves out what only tells about a secret: ``keyStore``, ``password.file``.
+    """
+    settings = [(name, value), *_INNER_SETTING.findall(value)]
+    return any(_is_named_secret(*one) for one in settings) or bool(_in_patterns(value))
+
+
+def _is_named_secret(name: str, value: str) -> bool:
+    words = " ".join(_WORD_OF_NAME.findall(name)).lower()
+    is_harmless = _ABOUT_A_SECRET.search(words) or _SWITCH_OR_FILE.fullmatch(value)
+    return bool(_SECRET_NAME.search(words)) and not is_harmless
+
+
+def is_secret_option(option: str) -> bool:
+    """Whether an argument of Java has a secret after its first ``=``."""
+    name, _equals, value = option.partition("=")
+    return name.startswith("-") and is_secret_setting(name.removeprefix("-D"), value)
+
+
+def _without_secret_option(found: re.Match[str]) -> str:
+    option = found[0]
+    return f"{option.partition('=')[0]}={HIDDEN}" if is_secret_option(option) else option
 
 
 def without_credentials(text: str) -> str:
@@ -58,6 +102,7 @@ def without_credentials(text: str) -> str:
 
     ``postgresql://shop:pw@db/shop`` -> ``postgresql://********@db/shop``
     """
+    text = _JAVA_OPTION.sub(_without_secret_option, text)
     for pattern in _CREDENTIALS:
         text = pattern.sub(r"\1" + HIDDEN, text)
     return text
@@ -65,8 +110,45 @@ def without_credentials(text: str) -> str:
 
 def credentials(text: str) -> list[str]:
     """What :func:`without_credentials` hides. Empty if the text may be shown as it is."""
+    options = filter(is_secret_option, _JAVA_OPTION.findall(text))
+    values = [option.partition("=")[2] for option in options]
+    return list(dict.fromkeys([*_in_patterns(text), *(v for v in values if v != HIDDEN)]))
+
+
+def _in_patterns(text: str) -> list[str]:
     found = (match[2].strip("\"'") for p in _CREDENTIALS for match in p.finditer(text))
     return [secret for secret in found if secret != HIDDEN]
+
+
+def quoted_forms(secrets: Iterable[Any]) -> list[str]:
+    """Each secret as it is, and as libraries quote it: in JSON, in a URL, as text or bytes.
+
+    The longest comes first, because one may contain another.
+    """
+    forms = set()
+    for secret in filter(None, map(str, secrets)):
+        for text in (secret, secret.strip()):
+            data = text.encode("utf-8", "backslashreplace")
+            forms |= {text, json.dumps(text)[1:-1], repr(text)[1:-1], repr(data)[2:-1]}
+            forms.add(quote(data, safe=""))
+    return sorted(forms - {""}, key=len, reverse=True)
+
+
+def scrubbed(value: Any, secrets: Iterable[Any]) -> Any:
+    """The value with all secrets replaced, in texts and keys.
+
+    Ansible's own function is deprecated since core 2.22. That release ignores what a module adds
+    to ``no_log_values``, and registered results keep the secrets.
+    """
+    known = quoted_forms(secrets)
+
+    def hide(found: Any) -> Any:
+        if isinstance(found, str) or str(found) in known:
+            for secret in known:
+                found = str(found).replace(secret, HIDDEN)
+        return found
+
+    return replaced(value, hide)
 
 
 def replaced(value: Any, replace: Callable[[Any], Any]) -> Any:
@@ -93,9 +175,7 @@ class Redactor:
     """
 
     def __init__(self, secrets: Iterable[str] = ()):
-        # As they are, and as they are written in JSON and in URLs.
-        forms = {f for s in secrets if s for f in (s, json.dumps(s)[1:-1], quote(s, safe=""))}
-        known = "|".join(re.escape(form) for form in sorted(forms, key=len, reverse=True))
+        known = "|".join(map(re.escape, quoted_forms(secrets)))
         self._known = re.compile(known or r"(?!)")
 
     def text(self, text: str) -> str:
@@ -143,7 +223,8 @@ def secret_values(name: str, value: Any, everything: bool = False) -> Iterator[s
 def split_argument(argument: str) -> tuple[str, str]:
     """(the argument as it may be shown, the value that is hidden)."""
     name, equals, value = argument.partition("=")
-    if not value or name in _OWN or (_HARMLESS.fullmatch(value) and not NAMED.search(name)):
+    is_named = NAMED.search(name) or is_secret_option(argument)
+    if not value or name in _OWN or (_HARMLESS.fullmatch(value) and not is_named):
         return argument, ""
     return name + equals + HIDDEN, value
 

@@ -16,7 +16,7 @@ from typing import Any
 from ..basics.files import read_json
 from .machine import read_text
 from .ownership import entries, files_of_node, inside, owner_of
-from .running import ENVIRONMENT_FILES
+from .running import ENVIRONMENT_FILES, SECRET_OPTIONS
 from .sections import settings_in
 from .shared_file import with_lines
 from .unit import UNIT, is_own, named_in
@@ -31,6 +31,7 @@ PORTS = {
     "aether_cluster_port": r" --port=(\d+)",
     "aether_management_port": r" --management-port=(\d+)",
 }
+REWRITTEN = ("aether.toml", SECRET_OPTIONS)  # a step gives them to the new user
 MOVED = "aether_%s changes, and %s stay in %s. Copy what is still needed to %s."
 
 
@@ -69,7 +70,7 @@ def _lines_of_others(path: str) -> set[str]:
 
 def _of_user(old: Mapping[str, str]) -> Iterator[str]:
     paths = {*entries(old["data_dir"]), *entries(old["config_dir"])}
-    paths -= {*files_of_node(old["data_dir"]), old["config_dir"] + "/aether.toml"}
+    paths -= {*files_of_node(old["data_dir"]), *inside(old["config_dir"], *REWRITTEN)}
     with suppress(KeyError):
         number = pwd.getpwnam(old["user"]).pw_uid
         owned = [path for path in sorted(paths) if owner_of(path) == number]

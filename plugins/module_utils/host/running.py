@@ -17,6 +17,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from ..api.redaction import is_secret_option
 from ..basics.errors import Data, with_code
 from .machine import read_text
 from .notes import RUNNING, USED_IDS
@@ -29,7 +30,9 @@ NOT_OURS = (
     " hand. If no node needs such a file, move it away."
 )
 SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
-ENVIRONMENT_FILES = ("aether.env", "secrets.env")
+SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE
+# What a process gets at its start. In each, the collection's lines stand between markers.
+ENVIRONMENT_FILES = ("aether.env", "secrets.env", SECRET_OPTIONS)
 
 
 def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
@@ -80,7 +83,8 @@ def newer(paths: Iterable[str], than: str) -> list[str]:
 
 
 def without_secrets(command: Iterable[str]) -> list[str]:
-    return [SECRET_ARGUMENT.sub(r"\1***", word) for word in command]
+    words = (f"{w.partition('=')[0]}=***" if is_secret_option(w) else w for w in command)
+    return [SECRET_ARGUMENT.sub(r"\1***", word) for word in words]
 
 
 def digest(text: str) -> str:

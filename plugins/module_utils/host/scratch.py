@@ -29,6 +29,7 @@ from pathlib import Path
 from typing import Any, Protocol, TypeVar
 
 from ..api.loopback import send
+from ..api.redaction import scrubbed
 from ..basics.errors import AetherError, Data
 from ..basics.options import options, required
 from ..basics.waiting import wait_for
@@ -37,7 +38,7 @@ from .running import text_of
 from .runtimes import old_systemd
 from .service import HEAD, reacts, secrets
 from .shared_file import with_lines
-from .systemd import read_environment
+from .systemd import read_environment, read_options
 from .unit import property_of
 from .written_files import FILE
 
@@ -95,6 +96,7 @@ class Scratch:
         self.module, self.name, self.seconds = module, name, seconds
         self.unit, self.folder, self.network = name + ".service", Path("/run", name), ""
         self.starts: Counter[str] = Counter()
+        self.secrets: set[str] = set()
 
     def __enter__(self) -> Scratch:
         self.remove()  # that of an interrupted run may still be there
@@ -173,7 +175,7 @@ class Scratch:
             "answered": answered,
             "probe_status": status,
             "exit_code": int(ended[1]) if ended else None,
-            "lines": lines,
+            "lines": scrubbed(lines, self.secrets),
         }
 
     def inside(self, ask: Callable[[], T]) -> T:
@@ -194,7 +196,7 @@ class Scratch:
         content, copy = text_of(file), home / "files" / file["path"].lstrip("/")
         if file["shared"]:
             content = with_lines(read_text(file["path"]), content)
-        self.module.no_log_values.update(secrets(content, read_environment(content)))
+        self.secrets |= secrets(content, read_environment(content), read_options(content))
         _create(copy, content, file["mode"], file["owner"], file["group"])
         return str(copy)
 
@@ -245,10 +247,10 @@ def last_words(outcome: Mapping[str, Any]) -> str:
 
 
 def with_copies(words: Sequence[str], copies: Mapping[str, str]) -> list[str]:
-    """The words, in which the copy of a file stands for it: alone, or after ``=`` or ``=-``."""
+    """The words, in which the copy of a file stands for it: alone, or after =, =- or @."""
 
     def copied(word: str) -> str:
-        found = re.fullmatch(r"([^=]*=-?)?(/.*)", word)
+        found = re.fullmatch(r"([^=]*=-?|@)?(/.*)", word)
         return (found[1] or "") + copies.get(found[2], found[2]) if found else word
 
     return [copied(word) for word in words]

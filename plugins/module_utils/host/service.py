@@ -11,18 +11,27 @@ import re
 import signal
 import socket
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
+from ..api.redaction import (
+    SHORTEST,
+    is_secret_option,
+    is_secret_setting,
+    scrubbed,
+    secret_values,
+)
 from ..basics.errors import Data
 from ..basics.waiting import wait_for
 from .machine import read_text
 from .ports import GOSSIP_OFFSET
 from .process import Process, config_in, jar_in, processes
-from .running import without_secrets
+from .running import SECRET_OPTIONS, without_secrets
+from .sections import settings_in
 from .startup import placeholders
-from .unit import Unit, main_process, properties
+from .systemd import read_environment, read_options
+from .unit import Unit, UnitFiles, main_process, properties
 
 HEAD = 128 * 1024  # bytes
 TAIL = 200  # lines
@@ -146,12 +155,42 @@ def jar_of(module: Any, unit: Unit, command: list[str]) -> tuple[str, str]:
     return target or os.path.realpath(named), module.sha256(path or named) or ""
 
 
-def secrets(text: str, environment: Mapping[str, str]) -> set[str]:
-    """All secrets in an aether.toml and an environment."""
+def secrets(text: str, environment: Mapping[str, str], options: Iterable[str] = ()) -> set[str]:
+    """All secrets in an aether.toml, an environment and options of Java."""
     found = KEY_TABLE.findall(text) + SECRET_VALUE.findall(text)
     found += [key.split(":")[0] for key in environment.get("AETHER_API_KEYS", "").split(";")]
     found += [v for name, v in environment.items() if re.search("SECRET|PASSWORD|TOKEN", name)]
+    settings = [*environment.items(), *settings_in(text).items()]
+    found += _secret_settings((name, str(value)) for name, value in settings)
+    in_environment = [word for value in environment.values() for word in value.split()]
+    for option in filter(is_secret_option, [*options, *in_environment]):
+        name, _equals, value = option.partition("=")
+        found += _secret_settings([(name.removeprefix("-D"), value)])
+        found += [option] if len(value) < SHORTEST else []
     return {s.strip() for s in found if len(s.strip()) >= SHORTEST_SECRET and s[:2] != "${"}
+
+
+def _secret_settings(settings: Iterable[tuple[str, str]]) -> list[str]:
+    """A short value is left out: it may be a word of a line by which the start is judged."""
+    found: list[str] = []
+    for name, value in settings:
+        if name != "PWD" and is_secret_setting(name, value):
+            found += list(secret_values("", value)) or [value]
+    return [secret for secret in found if len(secret) >= SHORTEST]
+
+
+def secrets_of_node(unit: Unit) -> set[str]:
+    """Those of the node's process. If it has ended, those of the files that it starts with."""
+    command = command_of(unit)
+    files = UnitFiles({"": read_text(unit["FragmentPath"])}).environment_files()
+    written = read_environment("\n".join(map(read_text, files)))
+    found = secrets(read_text(config_in(command)), written, [*command, *_in_files(command)])
+    return found | secrets("", main_process(unit).environment)
+
+
+def _in_files(command: Sequence[str]) -> list[str]:
+    paths = [word[1:] for word in command if word[:1] == "@" and word.endswith(SECRET_OPTIONS)]
+    return read_options("\n".join(map(read_text, paths)))
 
 
 def _held(use: Mapping[str, Any]) -> dict[str, str]:
@@ -166,7 +205,7 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     """What module aether_service returns as ``start``.
 
     Waits up to ``timeout`` seconds until the node answers on its management port or has ended, and
-    ``settle`` seconds after that. Adds the secrets of the node to ``module.no_log_values``.
+    ``settle`` seconds after that. The journal comes without the secrets of the node.
     """
     unit, port = wait(module, timeout, settle), module.params["cluster_port"]
     command, running = command_of(unit), not ended(unit)
@@ -174,7 +213,6 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
     jar, digest = jar_of(module, unit, command)
     config = config_in(command)
     text, environment = read_text(config), main_process(unit).environment
-    module.no_log_values.update(secrets(text, environment))
     lines, truncated = journal(module, unit["InvocationID"])
     return {
         "running": running,
@@ -185,7 +223,7 @@ def last_start(module: Any, timeout: float, settle: float) -> Data:
             "cluster": _held(use_of("udp", port, unit)),
             "gossip": _held(use_of("udp", port + GOSSIP_OFFSET, unit)),
         },
-        "lines": lines,
+        "lines": scrubbed(lines, secrets_of_node(unit)),
         "truncated": truncated,
         "command": without_secrets(command),
         "jar": jar,

@@ -67,6 +67,16 @@ def read_environment(text: str) -> dict[str, str]:
     }
 
 
+def option_lines(options: Sequence[str]) -> str:
+    """The lines of a file from which Java reads options, as in ``java @FILE``."""
+    return "".join(f'"{_escaped(option, "An argument of the service")}"\n' for option in options)
+
+
+def read_options(text: str) -> list[str]:
+    """The options that :func:`option_lines` has written."""
+    return [re.sub(r"\\(.)", r"\1", line) for line in re.findall(r'^"(.*)"$', text, re.M)]
+
+
 def _escaped(text: str, what: str) -> str:
     if not text.isprintable():
         raise ValueError("%s has a line break or another control character. Remove it." % what)

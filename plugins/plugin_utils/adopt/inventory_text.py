@@ -12,7 +12,7 @@ from typing import Any
 
 import yaml
 
-from ...module_utils.api.redaction import NAMED, credentials
+from ...module_utils.api.redaction import NAMED, credentials, is_secret_setting
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.configuration import is_hidden
 from ..inventory.variables import options
@@ -82,6 +82,7 @@ class Secrets:
 
 def _is_secret(name: str, value: Any) -> bool:
     is_named = is_hidden(name) or bool(NAMED.search(name))
+    is_named = is_named or is_secret_setting(name.removeprefix("-D"), str(value))
     return (
         not isinstance(value, bool) and value != "" and (is_named or bool(credentials(str(value))))
     )

@@ -9,6 +9,8 @@ from __future__ import annotations
 import shlex
 from typing import Any
 
+from ...module_utils.api.redaction import is_secret_option
+
 # The next word belongs to these, as to each option that begins with -- and has no "=".
 WITH_A_VALUE = ("-cp", "-classpath", "-p", "-m")
 
@@ -26,6 +28,25 @@ def java_options(value: Any) -> list[str]:
                 "Its word %d is no option of Java. Put quotes around a value with blanks" % number
             )
     return words
+
+
+def set_apart(options: list[str], path: str) -> tuple[list[str], list[str]]:
+    """Split the options into (those for the command line, those for the file ``path``).
+
+    Every user of a host sees a command line, so secrets go into the file. Other options of the
+    same name go with them, because the last one counts.
+    """
+    names = {option.partition("=")[0] for option in options if is_secret_option(option)}
+    public: list[str] = []
+    private: list[str] = []
+    for option in options:
+        if option.partition("=")[0] not in names:
+            public.append(option)
+            continue
+        if not private:
+            public.append(f"@{path}")
+        private.append(option)
+    return public, private
 
 
 def _arguments(entry: str) -> list[str]:

@@ -26,6 +26,7 @@ from ansible.module_utils.common.yaml import yaml_load
 from ansible.template import Templar
 from yaml import YAMLError
 
+from ...module_utils.api.redaction import is_secret_option
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.host.configuration import values
 from ...module_utils.host.state_folder import unit_lines
@@ -163,8 +164,14 @@ def correct_answers(given: Data, names: Collection[str], hostvars: Any) -> None:
 
 
 def corrected(given: Variables) -> Data:
-    """Those variables that have another form than roles understand, in the right form."""
+    """Those variables that have another form than roles understand, in the right form.
+
+    The play shows what it sets. Options of Java with a secret stay a text, which plugins read.
+    """
     found = {name: _understood(name, given[name]) for name in set(given) & set(options())}
+    java = found.get("aether_java_options")
+    if isinstance(java, list) and any(is_secret_option(str(option)) for option in java):
+        del found["aether_java_options"]
     return {name: value for name, value in found.items() if value not in (*EMPTY, given[name])}
 
 

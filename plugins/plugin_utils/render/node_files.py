@@ -17,15 +17,18 @@ from typing import Any
 
 from ansible.utils.vars import merge_hash
 
+from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of
-from ...module_utils.host.configuration import OF_VARIABLES, databases
+from ...module_utils.host.configuration import OF_VARIABLES, databases, values, variable
 from ...module_utils.host.node import Membership
+from ...module_utils.host.running import SECRET_OPTIONS
 from ...module_utils.host.sections import Database
 from ...module_utils.host.shared_file import with_lines
-from ...module_utils.host.systemd import arguments, environment_lines, plain_value
+from ...module_utils.host.systemd import arguments, environment_lines, option_lines, plain_value
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
+from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
 from .runtimes import java_of, python_of
 from .units import UNIT, unit
@@ -61,6 +64,8 @@ class NodeFiles:
         self.environment = self.kind.environment(self, configured)
         self.group = self["user_group"] or step.group
         self.unit_path = UNIT % self["service_name"]
+        self.options_path = f"{self['config_dir']}/{SECRET_OPTIONS}"
+        self.options, self.secret_options = set_apart(self["java_options"], self.options_path)
 
     def __getitem__(self, name: str) -> Any:
         """The variable ``aether_NAME``."""
@@ -92,6 +97,9 @@ class NodeFiles:
         toml = {"path": path, "content": content, "group": self.group, "mode": "0640"}
         if self.configuration.private:  # for the node alone, and without a diff
             toml = {**secret_file(path, content), **owner}
+        elif self._has_secret_in_toml():  # its name does not tell the product
+            toml = {**secret_file(path, content), "group": self.group, "mode": "0640"}
+        options = secret_file(self.options_path, option_lines(self.secret_options))
         secret_lines = node_secrets(self["cluster_secret"], self["api_keys"])
         lines = environment_lines(dict(sorted(self.environment.items())))
         programs = self.kind.programs().items()
@@ -104,7 +112,16 @@ class NodeFiles:
             # Others may have written lines of their own.
             {**secret_file(folder + "/secrets.env", secret_lines), "shared": True},
             {**secret_file(folder + "/aether.env", lines), "shared": True},
+            {**options, **owner, "shared": True},
         ]
+
+    def _has_secret_in_toml(self) -> bool:
+        settings = [*values(self.wanted), ("", self["repositories"] or self.step.repositories)]
+        return any(
+            is_secret_setting(name, str(value))
+            for name, value in settings
+            if variable(name) not in self.configuration.environment
+        )
 
     def unit(self) -> str:
         node, entries = self.node_id, self.step.entries
@@ -122,7 +139,7 @@ class NodeFiles:
             java=plain_value(java_of(self.variables), "aether_java"),
             python=python_of(self.variables),
             gc="UseZGC" if self["gc"] == "zgc" else "UseG1GC",
-            java_options=arguments(self["java_options"]),
+            java_options=arguments(self.options),
             more=arguments(more),
             members=arguments(members),
             peers=",".join(self.kind.peers(self.step)),
@@ -144,7 +161,8 @@ def taking_over(service: Data, runs: Variables) -> Data:
             files.append(file)
         elif file["secret_content"]:
             lines = b64decode(file["secret_content"]).decode("utf-8")
-            files.append(secret_file(file["path"], with_lines("", lines)))
+            whole = secret_file(file["path"], with_lines("", lines))
+            files.append({**{name: file[name] for name in file if name != "shared"}, **whole})
         else:
             absent.append(file["path"])
     process = {"process": runs["process"]} if runs["process"] else {}
