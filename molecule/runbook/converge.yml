@@ -9,3 +9,6 @@
   ansible.builtin.import_playbook: ../../playbooks/add_node.yml
   vars:
     aether_graceful: true
+
+- name: Check that no message is lost
+  ansible.builtin.import_playbook: messages.yml

@@ -21,6 +21,7 @@ provisioner:
     group_vars:
       aether_nodes:
         aether_balancer_delay: 0  # there is no load balancer
+        aether_config: {messaging: {orders: {topic_name: orders}}}
         aether_min_healthy_time: 1
         aether_yes: true
 scenario:

@@ -15,6 +15,7 @@
           - "{{ ansible_playbook_python }}"
           - "{{ playbook_dir }}/../../tests/sandbox/example_shop.py"
           - "{{ molecule_ephemeral_directory }}"
+          - messaging.orders
       changed_when: true
 
 - name: Deploy the application
@@ -26,6 +27,17 @@
   hosts: localhost
   gather_facts: false
   tasks:
+    - name: Publish messages through all members from now on
+      ansible.builtin.command:
+        argv:
+          - "{{ ansible_playbook_python }}"
+          - "{{ playbook_dir }}/../../tests/sandbox/messages.py"
+          - start
+          - "{{ molecule_ephemeral_directory }}/messages.log"
+          - /checkout
+          - mol-runbook
+      changed_when: true
+
     - name: Press Ctrl-C after the first step of add_node
       ansible.builtin.command:
         argv:

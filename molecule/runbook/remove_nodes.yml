@@ -9,3 +9,6 @@
   ansible.builtin.import_playbook: ../../playbooks/remove_node.yml
   vars:
     aether_remove: [n5, n4]
+
+- name: Check that no message is lost
+  ansible.builtin.import_playbook: messages.yml

@@ -10,3 +10,6 @@
   vars:
     aether_artifact: org.example:cart:1.0.0
     aether_instances: 2
+
+- name: Check that no message is lost
+  ansible.builtin.import_playbook: messages.yml

@@ -174,6 +174,7 @@ class Lab:
         self.formed: List[List[str]] = []
         self.members: List[str] = []
         self.routes: List[str] = []  # paths that every member must serve after each play of the manual
+        self.topics: Dict[str, List[str]] = {}  # a publisher's path -> the slices that must get its messages
         self.names: Dict[str, str] = {}
         self.more: Dict[str, str] = {}
         self.variables: Dict[str, object] = {}  # what the inventory says for every play
@@ -418,14 +419,15 @@ class Lab:
             self.request("POST", hosts[0], "/api/thresholds", json.dumps({"metric": "cpu.usage", "warning": 0.6, "critical": 0.85}))
         self.wait(lambda: self.active(hosts[0]) == 5, "the slices to be active")
 
-    def apply(self, hosts: Sequence[str], blueprint: str) -> None:
-        """Put a JAR for each slice of a blueprint on the hosts, and apply it, without a play."""
+    def apply(self, hosts: Sequence[str], blueprint: str, jars: Optional[Dict[str, bytes]] = None) -> None:
+        """Put a JAR for each slice of a blueprint on the hosts, and apply it, without a play. ``jars``: by the slices' names."""
         for entry in tomllib.loads(blueprint)["slices"]:
             group, name, version = entry["artifact"].split(":")
             path = f"{group.replace('.', '/')}/{name}/{version}/{name}-{version}.jar"
-            self.request("PUT", hosts[0], f"/repository/{path}", slice_jar())
+            jar = jars[name] if jars else slice_jar()
+            self.request("PUT", hosts[0], f"/repository/{path}", jar)
             for host in hosts:
-                self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path, input=base64.b64encode(slice_jar()).decode())
+                self.pool.exec(host, "sh", "-c", ON_DISK, "sh", path, input=base64.b64encode(jar).decode())
         self.request("POST", hosts[0], "/api/blueprint", blueprint)
 
     def cli(self, host: str, command: str) -> str:

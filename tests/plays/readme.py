@@ -10,9 +10,11 @@ import os
 import re
 import shlex
 import sys
+from contextlib import ExitStack
 
 from client import failure
 from lab import ROOT
+from messages import Messages, publish_through_each
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import core, oldest_core
@@ -80,12 +82,29 @@ class ReadmePlay:
         newest = self.lab.playbook
         self.lab.playbook = str(core(oldest_core()).path / "bin" / "ansible-playbook")
         try:
-            result = self.lab.play(self.name, hosts, *self.options, **variables)
+            with ExitStack() as stack:
+                ports = self._application_ports(hosts)
+                witnesses = [stack.enter_context(Messages(ports, path)) for path in self.lab.topics]
+                result = self.lab.play(self.name, hosts, *self.options, **variables)
         finally:
             self.lab.playbook = newest
         self.runs += 1
         self._ask_every_route(hosts)
+        for witness in witnesses:
+            self._judge_messages(witness)
         return result
+
+    def _application_ports(self, hosts):
+        return [f"{self.lab.ips[host]}:8070" for host in hosts if self.lab.pool.powered(host)]
+
+    def _judge_messages(self, witness):
+        subscribers = self.lab.topics[witness.path]
+        during = witness.ledger.complaints(subscribers)
+        count = len(witness.ledger.acknowledged)
+        print(f"    witness: {' '.join(during) or f'all {count} messages arrived'}", flush=True)
+        afterwards = publish_through_each(witness.members, witness.path).complaints(subscribers)
+        assert not afterwards, f"After {self.name}: {afterwards}"
+        assert not during, f"During {self.name}: {during}"
 
     def _ask_every_route(self, hosts):
         lab = self.lab

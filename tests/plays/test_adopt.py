@@ -9,25 +9,31 @@ from __future__ import annotations
 import blog
 import by_hand
 import pytest
+from example_shop import build_shop
 from inventories import make_untidy
-from lab import BLUEPRINT, SLICES, Lab, slice_jar
+from lab import BLUEPRINT, Lab, slice_jar
 
 THREE = ["n1", "n2", "n3"]
 LIBRARY = "org/example/money/2.0.0/money-2.0.0.jar"
+TOPIC = '[messaging.orders]\ntopic_name = "orders"\n'
 
 
 @pytest.fixture(scope="module")
 def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("adopt")
     with Lab("t-adopt", THREE, folder, **blog.SWITCHES, artifacts="none") as made:
-        names = [entry["artifact"].split(":") for entry in SLICES]
-        paths = ["org/example/{1}/{2}/{1}-{2}.jar".format(*name) for name in names]
+        made.routes = build_shop(folder, section="messaging.orders")
+        made.topics = {"/checkout": ["cart"]}
+        jars = {LIBRARY: slice_jar()}
+        for name in ("cart", "checkout"):
+            jar = folder / f"{name}-1.0.0.jar"
+            jars[f"org/example/{name}/1.0.0/{jar.name}"] = jar.read_bytes()
         for host in THREE:
-            by_hand.install(made, host, THREE, dict.fromkeys([*paths, LIBRARY], slice_jar()))
+            by_hand.install(made, host, THREE, jars)
+            by_hand.put(made, host, "/etc/aether/aether.toml", by_hand.TOML + TOPIC)
         by_hand.start(made, THREE)
         made.request("POST", "n1", "/api/blueprint", BLUEPRINT)
         made.wait(lambda: made.active("n1") == 5, "the slices to be active")
-        made.routes = ["/cart", "/checkout"]
         make_untidy(made)
         made.variables = {"aether_jar": ""}
         yield made

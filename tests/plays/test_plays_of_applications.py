@@ -18,6 +18,7 @@ import test_recover
 from client import Requests
 from inventories import make_untidy
 from lab import Lab
+from messages import publish_through_each
 from readme import CART, commands
 from slice_jars import slice_jar
 
@@ -25,6 +26,7 @@ MEMBERS = ["app-01", "app-02", "app-03"]
 WATCHER = "m1"
 SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % CART
 VARIABLES = {
+    "aether_config": blog.CONFIG,
     "aether_keeper": True,
     "aether_min_healthy_time": 1,
     "aether_window_seconds": 1,
@@ -144,6 +146,21 @@ def test_full_restart(lab, play):
     assert carts(lab, "app-01") == 2
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("version", "succeeds"), [("1.1.0", True), ("1.2.0", False)])
+def test_messages_flow_after_a_new_version_and_after_a_rollback(lab, version, succeeds):
+    """A subscriber that is replaced in place misses messages meanwhile."""
+    blog.write_jar(lab.folder, "tags", version)
+    (lab.folder / "blog.toml").write_text(blog.BLUEPRINT.replace("tags:1.0.0", f"tags:{version}"))
+    for host in MEMBERS:
+        lab.switch_now(host, app_errors="tags:1.2.0")
+    given = {"blueprint": "blog.toml", "aether_check_path": "/tags"}
+    lab.play("deploy", MEMBERS, given=given, ok=succeeds)
+    assert "org.example:tags:1.1.0" in lab.request("GET", "app-01", "/api/slices/status")
+    ports = [f"{lab.ips[host]}:8070" for host in MEMBERS]
+    assert publish_through_each(ports, "/posts").complaints(["tags"]) == []
+
+
 def test_undeploy(lab, play):
     lab.routes.remove("/notes/count")
     play.works(MEMBERS)
@@ -152,6 +169,7 @@ def test_undeploy(lab, play):
 
 def test_uninstall(lab, play):
     lab.routes = []
+    lab.topics = {}
     play.works(MEMBERS, monitoring=[WATCHER])
     left = "find /etc /opt /var/lib -maxdepth 3 -name 'aether*' ! -name aether-sim.json; pgrep java"
     found = {h: lab.pool.exec(h, "sh", "-c", left, check=False).stdout for h in (WATCHER, "app-01")}

@@ -19,7 +19,7 @@ THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 REPLACED, IDS = ["n1", "n2", "n6"], {"n6": "n3"}
 # Lists and numbers as texts, another spelling, and facts of the host.
 VARIABLES = {
-    "aether_config": {"app": {"greet": {"text": "Hello", "password": "geheim"}}},
+    "aether_config": {"app": {"greet": {"text": "Hello", "password": "geheim"}}, **blog.CONFIG},
     "aether_gc": "G1",
     "aether_heap": "{{ (ansible_facts.memtotal_mb > 0) | ternary(128, 0) }}m",
     "aether_java_options": "-Xss512k -Dgreeting=hello",

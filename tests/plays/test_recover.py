@@ -15,6 +15,7 @@ THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 VARIABLES = {
     # A dead host has no facts.
     "aether_heap": "{{ (ansible_facts.memtotal_mb > 0) | ternary(128, 0) }}m",
+    "aether_config": blog.CONFIG,
     "aether_connect_timeout": 1,
     "aether_keeper": True,
     "aether_yes": True,  # nobody is there to confirm

@@ -31,7 +31,7 @@ from .runbook import RunbookApi
 from .settings import RUNBOOK, Exit, Settings, log_line, node_info
 from .switches import Switches
 from .tls import Certificate, from_files, realm
-from .topics import Arrival, Topics
+from .topics import Arrival, Topics, report
 
 GOSSIP_OFFSET = 100
 BOOT = (2.0, 4.0)
@@ -42,7 +42,7 @@ TAKEN_MANAGEMENT_PORT, TAKEN_CLUSTER_PORT = 2.0, 4.0
 
 
 class Node:
-    def __init__(self, settings: Settings, switches: Switches, say=print, bind: str = "0.0.0.0", clock: Callable[[], float] = time.monotonic, store_arrival: Callable[[Arrival], None] = lambda _arrival: None):
+    def __init__(self, settings: Settings, switches: Switches, say=print, bind: str = "0.0.0.0", clock: Callable[[], float] = time.monotonic, store_arrival: Callable[[Arrival], None] = report):
         self.settings, self.switches, self.say, self.bind, self.now = settings, switches, say, bind, clock
         self.id = settings.node_id
         self.inc = os.urandom(4).hex()

@@ -120,10 +120,10 @@ def _topic_edges(vertices: list[dict[str, str]]) -> list[dict[str, str]]:
     publishers = [vertex for vertex in vertices if vertex["type"] == "TOPIC_PUB"]
     subscribers = [vertex for vertex in vertices if vertex["type"] == "TOPIC_SUB"]
     return [
-        {"from": source["id"], "to": target["id"], "style": "DOTTED", "topicConfig": source["label"]}
-        for source in publishers
-        for target in subscribers
-        if source["label"] == target["label"]
+        {"from": pub["id"], "to": sub["id"], "style": "DOTTED", "topicConfig": pub["label"]}
+        for pub in publishers
+        for sub in subscribers
+        if pub["label"] == sub["label"]
     ]
 
 

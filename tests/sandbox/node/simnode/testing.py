@@ -29,7 +29,7 @@ from .runbook import read_runbook
 from .settings import RUNBOOK, V1, Settings, read
 from .switches import Switches
 from .tls import Certificate
-from .topics import Arrival, Subscription
+from .topics import Arrival, Subscription, report
 
 
 class Clock:
@@ -133,7 +133,7 @@ class SimCluster:
         values = Switches()
         values.update({"time_factor": self.time_factor, **self.defaults, **switches})
         self.logs[node] = []
-        simulated = Node(settings, values, self.logs[node].append, bind="127.0.0.1", clock=self._clock, store_arrival=self.arrivals.append)
+        simulated = Node(settings, values, self.logs[node].append, bind="127.0.0.1", clock=self._clock, store_arrival=self._store_arrival)
         self.nodes[node] = simulated
         self._runs[node] = asyncio.run_coroutine_threadsafe(simulated.run(), self._loop)
         return simulated
@@ -184,6 +184,10 @@ class SimCluster:
         """The entries in the cluster's state, which the product's API does not show."""
         self._let_decisions_arrive()
         return self.nodes[node].topics.subscriptions()
+
+    def _store_arrival(self, arrival: Arrival) -> None:
+        self.arrivals.append(arrival)
+        report(arrival)
 
     def _let_decisions_arrive(self) -> None:
         """Wait, for at most a second, until the members have applied each other's writes."""

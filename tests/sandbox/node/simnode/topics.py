@@ -11,8 +11,10 @@ own node: a subscriber when it starts and again when it unloads, a publisher onc
 from __future__ import annotations
 
 import contextlib
+import socket
 from collections.abc import Callable
 from typing import Any, NamedTuple
+from urllib.parse import parse_qsl
 
 from .store import Inactive
 
@@ -30,6 +32,15 @@ class Subscription(NamedTuple):
 class Arrival(NamedTuple):
     subscription: Subscription
     message: str
+
+
+def report(arrival: Arrival) -> None:
+    """Tell the sender of a message that it has arrived, if the message has a host and a port."""
+    sender = dict(parse_qsl(arrival.message))
+    if "host" in sender and "port" in sender:
+        text = f"{arrival.subscription.artifact} {arrival.message}"
+        with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as connection:
+            connection.sendto(text.encode(), (sender["host"], int(sender["port"])))
 
 
 class Topics:

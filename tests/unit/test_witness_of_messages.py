@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The witness of effects counts what is lost, and only that."""
+
+from __future__ import annotations
+
+from messages import Messages, publish_through_each
+from routed import routed_cluster
+
+TOPICS = {"publishers": "cart=orders", "subscribers": "mail=orders audit=orders"}
+
+
+def test_it_names_the_subscriber_that_lost_messages():
+    with routed_cluster(3, {"cart": 3, "mail": 3, "audit": 3}, routed="cart", **TOPICS) as cluster:
+        ports = [f"127.0.0.1:{node.settings.app_port}" for node in cluster.nodes.values()]
+        assert publish_through_each(ports, "/cart").complaints(["mail", "audit"]) == []
+        cluster.set("n1", app_errors="cart")
+        with Messages(ports, "/cart") as messages:
+            cluster.wait(lambda: len(messages.ledger.acknowledged) > 3, "some messages")
+        assert messages.ledger.complaints(["mail", "audit"]) == []
+        cluster.scale("mail", 2)
+        cluster.wait(lambda: len(cluster.subscriptions("n2")) == 1, "a subscription to go")
+        (complaint,) = publish_through_each(ports, "/cart").complaints(["mail", "audit"])
+        assert complaint.startswith("mail lost 2 of 2 messages")
+        (complaint,) = publish_through_each(ports, "/none").complaints(["audit"])
+        assert complaint.startswith("No request succeeded")
