@@ -15,6 +15,7 @@
       - aether_allow_swap
       - aether_allow_unplaceable
       - aether_allow_starting
+      - aether_deploy_allow
       - aether_rollback_on_failure
       - aether_scale_timeout
       - aether_cli

@@ -71,6 +71,17 @@ options:
     description: Allow that all slices of the blueprint are down for some seconds, for O(prune) or O(rollback_on_failure).
     type: bool
     default: false
+  allow:
+    description:
+      - Codes of refusals that become warnings, as for M(pragmatica.aether.aether_deploy).
+      - This module predicts only V(no_routes) and V(scheduled_task), from the JARs that the cluster has.
+    type: list
+    elements: str
+    choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
+              no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
+              scheduled_task, values]
+    default: []
+    version_added: 0.8.0
   allow_lost_routes:
     description:
       - Lower a count even if members may lose routes. Requests then fail until one more instance has repaired them.

@@ -12,6 +12,8 @@ version_added: 0.3.0
 description:
   - Finds the JARs of the blueprint's slices, and reads what they need. Refuses everything that
     cannot run on this cluster, with all reasons at once.
+  - Names the routes and subscriptions that go or come, and the topics that lose messages while
+    their subscriber is replaced. Refuses a version that loses all routes.
   - Copies the JARs to the disks of the hosts, migrates the databases, replaces the previous
     version, and follows the new one until every member runs it.
   - Then it asks the application itself, on every member, and compares the answers with those of
@@ -66,7 +68,9 @@ options:
     type: bool
     default: true
   has_clients:
-    description: Whether to announce an outage. The target of a switchover has no clients yet.
+    description:
+      - Whether to announce an outage and lost messages. The target of a switchover has no clients
+        yet.
     type: bool
     default: true
     version_added: 0.7.0
@@ -74,7 +78,7 @@ options:
     description:
       - Let a copy of the previous version serve while the new one replaces it, so that hardly any
         request fails. It needs memory for both versions. There is no copy on 1.0.0-rc4.
-      - Slices that also do something without requests, such as scheduled tasks, get no copy. Nor do
+      - Slices that also do something without requests, such as subscribers, get no copy. Nor do
         slices that call others which are replaced, too. There is none either unless every slice of
         the cluster has an instance on every member.
     type: bool
@@ -108,11 +112,13 @@ options:
     description:
       - Codes of refusals that become warnings. These checks predict what the cluster does with
         the application, and may be wrong for your build of Aether.
+      - V(no_routes) and V(scheduled_task) were added in version 0.8.0.
     type: list
     version_added: 0.6.0
     elements: str
     choices: [bound, closed_route, few_instances, late_section, migrating, newer_library,
-              no_factory, no_jar, no_section, no_subscriber, open_route, values]
+              no_factory, no_jar, no_routes, no_section, no_subscriber, open_route,
+              scheduled_task, values]
     default: []
 attributes:
   diff_mode:

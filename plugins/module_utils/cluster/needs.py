@@ -233,6 +233,26 @@ def newer_libraries(
     return found
 
 
+def hanging_tasks(wanted: Iterable[Manifest], active: Iterable[Manifest]) -> Iterator[Finding]:
+    """Refuse scheduled tasks on the April builds, whose nodes cannot store them.
+
+    A node skips a task that lacks its section. A version of the slice that is ``active`` with the
+    same task shows that this is so here.
+    """
+    skipped = {(base(m.artifact), task.section) for m in active for task in m.scheduled_tasks}
+    for manifest in wanted:
+        name = base(manifest.artifact)
+        tasks = [task for task in manifest.scheduled_tasks if (name, task.section) not in skipped]
+        if tasks:
+            names = ", ".join(f"{task.method} ({task.section})" for task in tasks)
+            yield Finding(
+                "scheduled_task",
+                f"{manifest.artifact} has the scheduled task {names}, and this Aether version runs"
+                " none. Once a task has its section, the slice hangs at its start, and the cluster"
+                " can lose its majority. Build the slice without scheduled tasks.",
+            )
+
+
 def _without_resources(
     manifests: Sequence[Manifest], members: Sequence[MemberSettings]
 ) -> Iterator[Finding]:

@@ -111,7 +111,7 @@ def read_slice(jar: Jar) -> Manifest:
         if "Slice-Artifact" not in about:
             raise UnfitJar("is no slice: its manifest has no Slice-Artifact")
         factory = about.get("Slice-Class", "")
-        texts = (_text(archive, name) for name in filter(SLICE.fullmatch, archive.namelist()))
+        texts = [_text(archive, name) for name in filter(SLICE.fullmatch, archive.namelist())]
         # 1.0.0-alpha has the factory only among the classes of the slice.
         named = re.compile(
             r"(?m)^(slice\.factory=|impl\.classes=(.*,)?)%s(,|$)" % re.escape(factory)
@@ -129,7 +129,8 @@ def read_slice(jar: Jar) -> Manifest:
             tuple(_resources(text, code)),
             tuple(routes),
             calls,
-            not OWN_WORK.search(text),
+            # Without a manifest of its own, any of them may be the one that a node reads.
+            not any(map(OWN_WORK.search, [text] if text else texts)),
             bool(REQUIRED.search(code)),
             libraries,
             _sections(_text(archive, RESOURCES)),

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import asdict, replace
 from functools import cached_property
 
@@ -25,6 +25,7 @@ from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
 from ...module_utils.host.node import Membership
 from ...module_utils.host.slice_jar import UnfitJar, read_slice
+from ...module_utils.operations.applications.predictions import refusals_and_warnings
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
@@ -33,9 +34,11 @@ from ..hosts.facts import jar_checksum, wrong_settings
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
 from ..inventory.window import window
+from ..legacy.names import name_in_use
 from ..plain import plain
 from ..render import generations
 from ..run_state import HostResults
+from .applications import Applications
 from .groups import Groups, side_host
 from .running import Switchover
 
@@ -63,6 +66,27 @@ class Planner:
                 yield finding
             elif finding.code not in self.groups.option("aether_preflight_accept"):
                 yield replace(finding, option=f"aether_preflight_accept={finding.code}")
+        yield from self._predictions[0]
+
+    @cached_property
+    def _applications(self) -> Applications | None:
+        if self.state is None or self.plan.refusals:
+            return None
+        groups = self.groups
+        blueprint = groups.option(name_in_use("aether_blueprint", groups.inventory.here.data))
+        return Applications(
+            self.state,
+            source_generation=_generation(groups.nodes(groups.source)),
+            target_generation=_generation(groups.nodes(groups.target)),
+            blueprint=blueprint or "",
+            jar_folders=groups.option("aether_jars") or (),
+        )
+
+    @cached_property
+    def _predictions(self) -> tuple[list[Finding], list[str]]:
+        """The refusals and the warnings that the deployment would only find on a built target."""
+        findings = self._applications.findings() if self._applications else ()
+        return refusals_and_warnings(findings, self.groups.option("aether_deploy_allow"))
 
     @cached_property
     def _findings(self) -> list[Finding]:
@@ -83,7 +107,7 @@ class Planner:
         """Find out why the target's nodes could not start, or would not take the state."""
         nodes = self.groups.nodes(self.target.group)
         names = [member["id"] for member in members_of(nodes)]
-        generation = generations.of_inventory(nodes[0], []).get("generation", "")
+        generation = _generation(nodes)
         for node in nodes:
             jar = [value_of(f"aether_{name}", node) for name in ("jar", "jar_url", "jar_sha256")]
             if not node.get("aether_release"):
@@ -132,6 +156,8 @@ class Planner:
                 yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
         elif stages.OPEN in self.plan.stages:
             yield f"What streams and entities hold on {source.group} does not move."
+        if self._applications:
+            yield from self._applications.differences()
         if stages.DEPLOY in self.plan.stages:
             yield f"Migrations run while {source.group} still serves, and are never rolled back."
         if stages.OBSERVE in self.plan.stages and not self.groups.option("aether_check_path"):
@@ -140,6 +166,8 @@ class Planner:
             yield f"Unreachable, and left as they are: {', '.join(source.unreachable)}."
         for finding in self._findings:
             yield f"Accepted: {with_code(finding.sentence, finding.code)}"
+        for warning in self._predictions[1]:
+            yield f"Accepted: {warning}"
 
     def switchover(self) -> Switchover:
         """Return all that the stages need. Only for a plan without refusals."""
@@ -196,6 +224,11 @@ def read_side(groups: Groups, group: str) -> Side:
     nodes = groups.nodes(group)
     survey = next(filter(None, (HostResults(node).side_survey for node in nodes)))
     return Side(group, [_inspected(node) for node in nodes], Survey(**plain(survey)))
+
+
+def _generation(nodes: Sequence[HostVariables]) -> str:
+    """The generation of the JAR that the inventory names. Empty if it is not downloaded yet."""
+    return str(generations.of_inventory(nodes[0], []).get("generation", ""))
 
 
 def _inspected(node: HostVariables) -> SideHost:

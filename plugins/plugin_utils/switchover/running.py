@@ -98,7 +98,7 @@ class Run:
         elif stages.STOP in self.plan.stages or not self.plan.source_runs:
             yield f"{target} has the traffic. {source} is stopped; its files and saved states stay."
         else:
-            yield f"{target} has the traffic. {source} runs in standby, with its scheduled tasks."
+            yield f"{target} has the traffic. {source} runs in standby."
             flags = ["aether_rollback"] if self.plan.is_rollback else []
             if not self.plan.is_rollback:
                 yield from ("To roll back:", f"{back} -e aether_keep_source=true")

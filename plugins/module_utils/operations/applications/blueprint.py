@@ -6,9 +6,11 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+from collections.abc import Collection
+from dataclasses import dataclass, replace
 
 from ...basics.errors import Data, Options
+from ...basics.findings import Finding
 from ...basics.names import as_node_writes
 from ...basics.options import options, required
 from ...basics.text_files import read_text
@@ -28,6 +30,8 @@ from ..via_leader import (
     failing_with,
 )
 from .change import Change, validate
+from .jars import Jars
+from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
 from .request import Request
 
 SLICE_SPEC = {
@@ -38,6 +42,7 @@ SLICE_SPEC = {
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 ARGUMENT_SPEC = {
     "slices": {"type": "list", "elements": "dict", "options": SLICE_SPEC},
+    "allow": ALLOW_SPEC,
     **options("path", src=str),
     **options(artifact=str, instances=int, id=str, content=str, state=("present", "absent")),
     **options(validate_only=False, rollback_on_failure=False, prune=False, allow_downtime=False),
@@ -59,6 +64,30 @@ USAGE = (
 )
 
 
+@dataclass
+class CheckedChange(Change):
+    """A change that a user asks for. ``allow``: codes of predictions that only warn."""
+
+    allow: Collection[str] = ()
+
+    def prepare(self) -> list[Finding]:
+        refusals = super().prepare()
+        if refusals or not self.plan.applies:
+            return refusals
+        plan = self.plan
+        starting = [a for a, count in plan.wanted.items() if count and not self.seen.active(a)]
+        if not (starting or plan.gone):  # only counts change, so no JAR is fetched
+            return []
+        jars = Jars(self.session, self.look)
+        findings, remarks = predict(self, jars, read_manifests(jars, starting))
+        refusals, warnings = refusals_and_warnings(findings, self.allow)
+        self.remarks += [*remarks, *warnings]
+        if not (refusals or self.session.check_mode):
+            for line in [*remarks, *warnings]:
+                self.session.say(line)
+        return refusals
+
+
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``refused``, ``rejected``, ``failed``, ``not_settled``,
     ``overruled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``routes_at_risk``,
@@ -76,7 +105,7 @@ def run(params: Options, session: Session) -> Data:
         remarks += warnings
         text = " ".join(["The options are valid.", *remarks])
         return common_result(session, look, msg=text, remarks=remarks)
-    change = Change(request_of(params, blueprint), session, remarks)
+    change = CheckedChange(request_of(params, blueprint), session, remarks, params["allow"])
     with failing_with(lambda: change.result("")):
         return change.make()
 

@@ -29,7 +29,8 @@ from .check import Check
 from .jars import Jars
 from .messages import change_lines
 from .migrate import migrate
-from .release import PREDICTIONS, Release
+from .predictions import ALLOW_SPEC
+from .release import Release
 from .released import Former, Record, former_blueprint, renamed, rolled_back
 from .request import Request
 
@@ -37,7 +38,7 @@ FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after", "restart")  # its results
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
-    "allow": {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)},
+    "allow": ALLOW_SPEC,
     **required(src="path"),
     **options("path", jars=list),
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),

@@ -13,37 +13,26 @@ from zipfile import is_zipfile
 
 from ...api.client import EndpointTrouble
 from ...api.endpoints import at_port
-from ...basics.errors import AetherError, Options, with_code
-from ...basics.findings import WARNING, Finding
+from ...basics.errors import AetherError, Options
+from ...basics.findings import Finding
 from ...basics.names import base
-from ...basics.text_files import read_text
-from ...cluster.blueprints import Blueprint, read_for
+from ...cluster.blueprints import Blueprint
 from ...cluster.migrations import Schema, pending, still_migrating
 from ...cluster.needs import Manifest, Resource, Route, doubts_about, newer_libraries, refusals_of
 from ...cluster.slice_plan import ALLOWABLE
 from ...cluster.succession import running_version, with_id
-from ...host.slice_jar import (
-    UnfitJar,
-    files_of,
-    find_jars,
-    is_same_code,
-    read_blueprint,
-    read_slice,
-)
+from ...host.slice_jar import UnfitJar, files_of, is_same_code, read_slice
 from ..session import Session
 from ..via_leader import ask, bad_input
+from .build import read_build
 from .change import Change
 from .configured import member_settings
 from .jars import Jars, sha1_of, unlisted_members
 from .messages import refused
+from .predictions import predict, refusals_and_warnings
 from .released import read_documents
 from .request import Request
 
-# Refusals that only predict what the product does with an application. ``allow`` lifts them.
-PREDICTIONS = (
-    *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
-    *("no_factory", "no_jar", "no_section", "no_subscriber", "open_route", "values"),
-)
 PATH = re.compile(r"/[!-~]*")
 
 
@@ -89,6 +78,7 @@ class Release(Change):
             self.has_calls = any(manifest.calls for manifest in self.manifests)
             self._plan_libraries()
             self._look_at_needs()
+            self._compare_versions()
         except UnfitJar as error:
             text = "%s, or a JAR of its slices, %s." % (params["src"], error)
             raise AetherError("bad_input", text) from error
@@ -99,18 +89,19 @@ class Release(Change):
         self._refuse_or_warn()
 
     def _refuse_or_warn(self) -> None:
-        allowed, left = set(self.params["allow"]), []
+        allowed = set(self.params["allow"])
         if self.params["allow_closed_routes"]:
             allowed |= {"closed_route", "open_route"}
-        for finding in self.refusals:
-            if finding.code in allowed or finding.level == WARNING:
-                self.remarks.append(with_code(finding.sentence, finding.code))
-            elif finding.code in PREDICTIONS and not finding.option:
-                left.append(replace(finding, option="aether_deploy_allow=" + finding.code))
-            else:
-                left.append(finding)
-        if left:
-            raise refused(left)
+        refusals, warnings = refusals_and_warnings(self.refusals, allowed)
+        self.remarks += warnings
+        if refusals:
+            raise refused(refusals)
+
+    def _compare_versions(self) -> None:
+        manifests = {manifest.artifact: manifest for manifest in self.manifests}
+        findings, remarks = predict(self, self.jars, manifests, self.params["has_clients"])
+        self.refusals += findings
+        self.remarks += remarks
 
     def _read_files(self, params: Options, session: Session) -> tuple[Blueprint, list[str]]:
         """(blueprint, remarks). Raises AetherError (``bad_input``) with all that is wrong."""
@@ -123,19 +114,10 @@ class Release(Change):
             found.append("check_path is %r. Give only the path, such as /notes/count." % path)
         if found:
             raise bad_input(found)
-        self.jar = read_blueprint(source) if source.suffix == ".jar" else None
-        text = self.jar.text if self.jar else read_text(str(source))
-        blueprint, found, remarks = read_for(text, lambda: session.dialect.FLOOR)
-        if blueprint is None:
-            raise bad_input(found)
-        self.files: dict[str, Path] = {}
-        wanted = {s.artifact for s in blueprint.slices}
-        while wanted:  # also those that they call
-            jars, problems = find_jars(wanted, self.folders)
-            self.files.update(jars)
-            remarks += problems
-            wanted = {a for jar in jars.values() for a in read_slice(jar).calls} - set(self.files)
-        return blueprint, remarks
+        build = read_build(source, self.folders, lambda: session.dialect.FLOOR)
+        self.jar = build.jar
+        self.files = build.files
+        return build.blueprint, build.remarks
 
     def _replace_running_version(self) -> None:
         """Take its id. There may be several versions, but only one has the slices."""

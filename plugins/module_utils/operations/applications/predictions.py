@@ -1,0 +1,84 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What the JARs predict about a blueprint that a user applies, and how the user overrides that.
+
+Rollbacks, repairs and restores bring back what has run, and are not checked.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import replace
+
+from ...basics.errors import with_code
+from ...basics.findings import WARNING, Finding
+from ...cluster.needs import Manifest, hanging_tasks
+from ...cluster.new_version import NewVersion, lost_messages
+from ...host.slice_jar import UnfitJar, read_slice
+from .change import Change
+from .jars import Jars
+
+# Refusals that only predict what the product does with an application. ``allow`` lifts them.
+PREDICTIONS = (
+    *("bound", "closed_route", "few_instances", "late_section", "migrating", "newer_library"),
+    *("no_factory", "no_jar", "no_routes", "no_section", "no_subscriber", "open_route"),
+    *("scheduled_task", "values"),
+)
+ALLOW_SPEC = {"type": "list", "elements": "str", "default": [], "choices": list(PREDICTIONS)}
+
+
+def refusals_and_warnings(
+    findings: Iterable[Finding], allowed: Collection[str]
+) -> tuple[list[Finding], list[str]]:
+    """Split the findings. The refusal of a prediction names its override."""
+    refusals = []
+    warnings = []
+    for finding in findings:
+        if finding.code in allowed or finding.level == WARNING:
+            warnings.append(with_code(finding.sentence, finding.code))
+        elif finding.code in PREDICTIONS and not finding.option:
+            refusals.append(replace(finding, option=f"aether_deploy_allow={finding.code}"))
+        else:
+            refusals.append(finding)
+    return refusals, warnings
+
+
+def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
+    """Read these slices, and those that they call, as far as the cluster has their JARs."""
+    manifests: dict[str, Manifest] = {}
+    asked: set[str] = set()
+    wanted = set(artifacts)
+    while wanted:
+        for artifact in sorted(wanted):
+            with suppress(UnfitJar):  # also one that is nowhere
+                manifests[artifact] = read_slice(jars.read(artifact))
+        asked |= wanted
+        wanted = {called for manifest in manifests.values() for called in manifest.calls} - asked
+    return manifests
+
+
+def predict(
+    change: Change, jars: Jars, new: Mapping[str, Manifest], has_clients: bool = True
+) -> tuple[list[Finding], list[str]]:
+    """Return the findings against a planned blueprint, and what its plan has to say.
+
+    ``new``: the manifests of its slices.
+    """
+    plan, seen = change.plan, change.seen
+    is_april = change.session.dialect.IS_TRIED
+    previous = [artifact for artifact, count in plan.before.items() if count]
+    replaced = [a for a in previous if a in plan.gone or plan.step == "replace"]
+    manifests = {**read_manifests(jars, set(previous) - new.keys()), **new}
+    version = NewVersion(previous, set(plan.wanted) - set(plan.gone), manifests)
+    findings = list(version.lost_routes())
+    if is_april:
+        active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
+        findings += hanging_tasks(new.values(), active)
+    remarks = list(version.differences())
+    if has_clients:
+        subscribers = [manifests[artifact] for artifact in replaced if artifact in manifests]
+        remarks += lost_messages(subscribers, has_durable_topics=not is_april)
+    return findings, remarks

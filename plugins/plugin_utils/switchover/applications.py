@@ -1,0 +1,95 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Compares what the target of a switchover will run with the saved state of the source.
+
+The target may still be empty, so nothing here asks it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import cached_property
+from pathlib import Path
+
+from ...module_utils.basics.errors import AetherError
+from ...module_utils.basics.findings import Finding
+from ...module_utils.basics.names import base
+from ...module_utils.basics.release import ALPHA, RC4
+from ...module_utils.cluster.needs import Manifest, hanging_tasks
+from ...module_utils.cluster.new_version import NewVersion
+from ...module_utils.generations.nodes import api_of
+from ...module_utils.generations.session import Session
+from ...module_utils.host.slice_jar import UnfitJar, read_slice
+from ...module_utils.operations.applications.build import Build, read_build
+from ...module_utils.saving.saved import Saved
+
+
+@dataclass(frozen=True)
+class Applications:
+    """The applications of a switchover. A generation is empty while its JAR is not downloaded."""
+
+    saved: Saved
+    source_generation: str
+    target_generation: str
+    blueprint: str = ""  # the file of a new version
+    jar_folders: Sequence[str] = ()
+
+    def findings(self) -> Iterator[Finding]:
+        """Raises AetherError (``bad_input``) for a blueprint that cannot be read."""
+        yield from self._version.lost_routes()
+        if self.target_generation == ALPHA:
+            counts = self.saved.state.counts or {}
+            copied = [m for artifact, m in self._on_source.items() if counts.get(artifact)]
+            # What runs on an April build starts there again, as in a restore.
+            proven = [] if self.source_generation == RC4 else copied
+            yield from hanging_tasks([*copied, *self._built.values()], proven)
+
+    def differences(self) -> Iterator[str]:
+        if self.blueprint and self._build is None:
+            yield f"Routes and subscriptions are not compared: {self.blueprint} is not found."
+        yield from self._version.differences()
+
+    @cached_property
+    def _build(self) -> Build | None:
+        """None without the file: with aether_via, the deployment runs on another machine."""
+        path = Path(self.blueprint).expanduser()
+        if not path.is_file():
+            return None
+        folders = [Path(folder).expanduser() for folder in self.jar_folders] or [path.parent]
+        # Of the two generations, rc4 takes more blueprints that name no instances.
+        api = Session.with_api(api_of(self.target_generation or RC4)).api
+        try:
+            return read_build(path, folders, lambda: api.FLOOR)
+        except UnfitJar as error:
+            raise AetherError("bad_input", f"No changes were made. {path} {error}.") from error
+
+    @cached_property
+    def _built(self) -> dict[str, Manifest]:
+        return _manifests(self._build.files if self._build else {})
+
+    @cached_property
+    def _on_source(self) -> dict[str, Manifest]:
+        return _manifests(self.saved.jars)
+
+    @cached_property
+    def _version(self) -> NewVersion:
+        if self._build is None:
+            return NewVersion((), (), {})
+        blueprint = self._build.blueprint
+        counts = self.saved.state.counts or {}
+        versions = [b for b in self.saved.state.blueprints if base(b.id) == base(blueprint.id)]
+        previous = [artifact for kept in versions for artifact in kept.own if counts.get(artifact)]
+        new = [entry.artifact for entry in blueprint.slices]
+        return NewVersion(previous, new, {**self._on_source, **self._built})
+
+
+def _manifests(jars: Mapping[str, Path]) -> dict[str, Manifest]:
+    manifests = {}
+    for artifact, path in jars.items():
+        with suppress(UnfitJar):  # such as a library
+            manifests[artifact] = read_slice(path)
+    return manifests
