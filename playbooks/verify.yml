@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Check that the cluster is complete, every slice active and every route reachable.
+# Check that the cluster is complete, and every slice active and reachable.
 # Show its table, and return the cluster's lock.
 # At the end of a change, the minimum of each slice is enough.
 - name: Check the inventory
@@ -59,10 +59,10 @@
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
 
-    - name: Check that every route is reachable
+    - name: Check that requests and messages reach every slice
       ansible.builtin.fail:
         msg: |-
-          Not every route is reachable:
+          Requests or messages do not reach every slice:
           {% for sentence in aether__status.routes.problems %}
           - {{ sentence }}
           {% endfor %}

@@ -223,6 +223,14 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m15s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherRoutesLost",alertstate="firing"})', eval_time: 1m45s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: A subscription that no keeper repairs
+    interval: 15s
+    input_series:
+      - {series: 'aether_slice_loses_messages{cluster="shop",artifact="org.example:mail:1.0.0"}', values: '1 1 0 1 1 1 1'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherMessagesLost",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMessagesLost",alertstate="firing"})', eval_time: 1m15s, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: A busy node
     interval: 15s
     input_series:

@@ -56,7 +56,7 @@ def lost(cluster, disks):
         said = []
         session.progress = said.append
         session.observe()
-        return session.generation.members.lost_subscriptions(session), said
+        return session.generation.members.delivery(session, None).unsubscribed, said
 
     task = SimpleNamespace(ARGUMENT_SPEC={}, run=ask)
     return run(task, cluster, disks, cluster_secret=world.SECRET, read_timeout=3.0)

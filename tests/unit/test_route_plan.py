@@ -69,7 +69,7 @@ class Model:
         wanted = {**self.counts(), name: count}
         while len(self.hosts[name]) < count:
             self.add(name)
-        self.follow(lambda planner: planner.toward({name: count}, may_add=True))
+        self.follow(lambda planner: planner.lowering({name: count}))
         self.follow(lambda planner: planner.toward(wanted))
         self.follow(lambda planner: planner.announcing(planner.routing.at_risk()))
 
@@ -106,8 +106,15 @@ def test_a_slice_that_is_everywhere_and_known_nowhere_needs_a_restart():
     model.known["stock"].clear()
     planner = model.planner()
     assert planner.routing.lost() == []
-    assert planner.toward({"stock": 2}, may_add=True) is None
+    assert planner.lowering({"stock": 2}) is None
     assert planner.member_to_restart({"stock": 2}) == "b"
+
+
+def test_no_extra_instance_takes_the_room_of_the_drain_that_it_is_for():
+    model = Model("abc", stock="abc", pay="ab")
+    model.known["pay"] = {"a"}
+    assert model.planner().lowering({"stock": 2}) == route_plan.Move("add", "pay")
+    assert model.planner().lowering({"stock": 2}, keep_room=True) is None
 
 
 def test_a_single_instance_gets_a_second_one_before_its_member_is_drained():

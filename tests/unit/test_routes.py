@@ -511,7 +511,8 @@ def test_a_keeper_repairs_once_and_keeps_the_autoscaler_from_undoing_it(tmp_path
             host = SimpleNamespace(me=name, connect=connect, may_change=bool)
             host.other_keepers = keepers.copy
             with connect() as reading:
-                lost_routes.RouteRepairs(host).repair(reading, reading.look())
+                look = reading.look()
+                lost_routes.RouteRepairs(host).repair(reading, look, routes.read_routing(reading))
         assert not cluster.unreachable("cart")
         cluster.wait(
             lambda: cluster.get("n1", "/api/slices")["slices"][0]["minInstances"] == 3, "3"
@@ -552,3 +553,17 @@ def test_which_routes_a_member_needs_to_stay_in_the_balancer(tables, expected):
 @pytest.mark.parametrize("note", ["[]", "{", '{"a": 1}', '{"a": [0, 3]}', '{"a": [1, 2]}'])
 def test_a_damaged_or_outdated_note_names_no_extra_instance(note):
     assert extra_instances.from_note({extra_instances.NOTE: note}, {"a": 3}) == {}
+
+
+@pytest.mark.parametrize("unloaded", ["n1", pytest.param("n2", marks=pytest.mark.slow)])
+def test_an_extra_instance_neither_stops_a_drain_nor_becomes_a_wanted_one(unloaded):
+    with routed_cluster(3, {"cart": 3, "notes": 2}, unloads=f"notes={unloaded}") as cluster:
+        cluster.lose_routes()
+        run(repair_routes, cluster)
+        assert run(info, cluster)["routes"]["extra_instances"] == [artifact("notes")]
+        assert "requests may fail" in run(drain, cluster, name="n2", make_room=True)["msg"]
+        assert "n2" not in cluster.hosts("cart") + cluster.hosts("notes")
+        run(drain, cluster, name="n2", state="active")
+        assert not cluster.unreachable("cart", "notes")
+        extras = run(info, cluster)["routes"]["extra_instances"]
+        assert counts(cluster, "cart", "notes") == [3, 2 + extras.count(artifact("notes"))]

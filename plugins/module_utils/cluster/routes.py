@@ -11,10 +11,11 @@ answers 404, although every instance is active (docs/product.md 6).
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 
 from ..basics.errors import Data
+from .delivery import Delivery, Sections
 from .look import Look
 from .model import View
 from .placement import FAILED, LEAVING, LOADED
@@ -34,10 +35,12 @@ def route_name(method: str, path: str) -> str:
 
 @dataclass(frozen=True)
 class MemberRoutes:
-    """What one member says about routes."""
+    """What one member says about routes and topics."""
 
     table: RouteTable
     of_slices: Mapping[str, frozenset[str]]  # artifact that it has loaded -> its routes
+    subscribers: Sections = field(default_factory=dict)
+    publishers: Sections = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -51,12 +54,16 @@ class LostRoutes:
 
 @dataclass(frozen=True)
 class Routing:
-    """The route tables of the members, and the slices with routes that run."""
+    """How requests and messages reach the slices that run."""
 
     tables: Mapping[str, RouteTable] = field(default_factory=dict)  # by member
     routes: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
-    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)  # by artifact
+    # By artifact, of the slices with routes or subscriptions: only their unloads do harm.
+    hosts: Mapping[str, frozenset[str]] = field(default_factory=dict)
     unread: Mapping[str, str] = field(default_factory=dict)  # member -> why its table is missing
+    subscribers: Sections = field(default_factory=dict)
+    publishers: Sections = field(default_factory=dict)
+    delivery: Delivery = field(default_factory=Delivery)
 
     def lost(self) -> list[LostRoutes]:
         """List what each member neither runs nor can forward."""
@@ -73,11 +80,15 @@ class Routing:
     def lost_slices(self) -> set[str]:
         return {loss.artifact for loss in self.lost()}
 
+    def unreachable_slices(self) -> set[str]:
+        """Find the slices that have lost routes or subscriptions. A start brings both back."""
+        return self.lost_slices().union(self.delivery.unsubscribed)
+
     def forgotten_hosts(self, artifact: str) -> set[str]:
         """Find the members that run the slice, but that some table does not name for it."""
         forgotten: set[str] = set()
         for table in self.tables.values():
-            for route in self.routes[artifact]:
+            for route in self.routes.get(artifact, ()):
                 forgotten |= self.hosts[artifact].difference(table.get(route, ()))
         return forgotten
 
@@ -98,6 +109,9 @@ class Routing:
         return replicated - self.lost_slices()
 
     def problems(self) -> list[str]:
+        return [*self.route_problems(), *self.delivery.problems()]
+
+    def route_problems(self) -> list[str]:
         """Describe the lost routes, and the tables that could not be read."""
         members_by_loss: dict[tuple[str, tuple[str, ...]], list[str]] = {}
         for loss in self.lost():
@@ -115,7 +129,12 @@ class Routing:
             {"artifact": loss.artifact, "node": loss.member, "routes": list(loss.routes)}
             for loss in self.lost()
         ]
-        return {"lost": lost, "at_risk": sorted(self.at_risk()), "problems": self.problems()}
+        return {
+            "lost": lost,
+            "at_risk": sorted(self.at_risk()),
+            "lost_messages": sorted(self.delivery.losing_slices()),
+            "problems": self.problems(),
+        }
 
 
 def _listed(routes: tuple[str, ...]) -> str:
@@ -132,17 +151,27 @@ def routing_of(
     A slice without an active instance is left out: other checks name it.
     """
     reliable = {member: answers[member] for member in look.reliable_ids if member in answers}
-    routes: dict[str, frozenset[str]] = {}
-    for answer in reliable.values():
-        for artifact, own_routes in answer.of_slices.items():
-            if artifact in look.layout.targets and look.layout.active(artifact):
-                routes[artifact] = own_routes.union(routes.get(artifact, ()))
+    routes = _of_active_slices(look, (answer.of_slices for answer in reliable.values()))
+    subscribers = _of_active_slices(look, (answer.subscribers for answer in reliable.values()))
     return Routing(
         tables={member: answer.table for member, answer in reliable.items()},
         routes=routes,
-        hosts={artifact: hosts_of(look, artifact) for artifact in routes},
+        hosts={artifact: hosts_of(look, artifact) for artifact in {**routes, **subscribers}},
         unread=unread,
+        subscribers=subscribers,
+        publishers=_of_active_slices(look, (answer.publishers for answer in reliable.values())),
     )
+
+
+def _of_active_slices(
+    look: Look, answers: Iterable[Mapping[str, frozenset[str]]]
+) -> dict[str, frozenset[str]]:
+    combined: dict[str, frozenset[str]] = {}
+    for answer in answers:
+        for artifact, names in answer.items():
+            if artifact in look.layout.targets and look.layout.active(artifact):
+                combined[artifact] = names.union(combined.get(artifact, ()))
+    return combined
 
 
 def hosts_of(look: Look, artifact: str) -> frozenset[str]:

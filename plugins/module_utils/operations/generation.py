@@ -12,9 +12,11 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
 from ..cluster.blueprints import Document
+from ..cluster.delivery import Delivery
 from ..cluster.host import Host
 from ..cluster.look import Look
 from ..cluster.plan import Plan, Step, Want
+from ..cluster.routes import Routing
 from ..host.node import Node
 
 if TYPE_CHECKING:
@@ -47,6 +49,9 @@ class Members(Protocol):
 
     def route_guard(self, session: Session) -> RouteGuard:
         """What keeps the routes reachable while instances unload."""
+
+    def delivery(self, session: Session, routing: Routing) -> Delivery:
+        """Find what keeps messages from the slices of the last look."""
 
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""

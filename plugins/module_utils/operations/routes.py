@@ -2,11 +2,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Checks the routes of the members. No request goes to an application."""
+"""Checks the routes and subscriptions of the slices. No request goes to an application."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
@@ -26,7 +27,12 @@ def read_routing(session: Session) -> Routing:
     if not (session.dialect.TOPOLOGY and look.layout.targets):
         return Routing()
     answers, unread = ask_members(session, look.reliable_ids, session.dialect.member_routes)
-    return routing_of(look, answers, unread)
+    return with_delivery(session, routing_of(look, answers, unread))
+
+
+def with_delivery(session: Session, routing: Routing) -> Routing:
+    """Add what keeps messages from their subscribers."""
+    return replace(routing, delivery=session.generation.members.delivery(session, routing))
 
 
 def confirmed_routing(session: Session, timeout: float = ANNOUNCED_WITHIN) -> Routing:
@@ -51,6 +57,7 @@ class RouteGuard:
     """
 
     REPAIR = "full_restart"  # the play that brings lost routes back
+    RESUBSCRIBE = ""  # the same for subscriptions; empty if their sentences say what to do
 
     def __init__(self, session: Session):
         self.session = session
@@ -68,6 +75,9 @@ class RouteGuard:
 
     def lower(self, counts: Mapping[str, int]) -> None:
         """Unload instances one at a time. Raises AetherError (``routes_at_risk``)."""
+
+    def lower_at_once(self, counts: Mapping[str, int]) -> None:
+        """Unload the instances that ``lower`` has left, although that may cost routes."""
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         """Scale slices down until their removal costs no other one its routes.
@@ -103,6 +113,8 @@ class RouteGuard:
         routing = confirmed_routing(self.session, REACHABLE_WITHIN)
         if routing.problems():
             problems = " ".join(routing.problems())
-            message = f"Not every route is reachable. {problems} Run the play status."
+            message = (
+                f"Requests or messages do not reach every slice. {problems} Run the play status."
+            )
             raise AetherError("lost_routes", message, routes=routing.as_data())
         return []

@@ -160,6 +160,15 @@ GROUPS = {
             " The play status names the routes and the repair.",
         ),
         (
+            "AetherMessagesLost",
+            "critical",
+            "30s",
+            "max by (cluster, artifact) (aether_slice_loses_messages) == 1",
+            "{{ $labels.artifact }} on {{ $labels.cluster }} loses messages",
+            "Publishing succeeds, but the messages do not arrive, and no keeper has repaired that."
+            " The play status names the cause and the repair.",
+        ),
+        (
             "AetherBlueprintRemoved",
             "critical",
             "0s",

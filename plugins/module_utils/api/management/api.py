@@ -110,8 +110,9 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
         slices = read(client, endpoint, self.SLICES).objects("slices")
         names = ("artifact", "targetInstances", "minInstances")
         wanted = sorted(str([s.plain.get(name) for name in names]) for s in slices)
+        instance_count = sum(len(s.entries("instances")) for s in slices)
         others = [self.alert_levels(client, endpoint), self.levels(client, endpoint)]
-        seen = [status.text("leader"), sorted(peers_in(status)), wanted, others]
+        seen = [status.text("leader"), sorted(peers_in(status)), wanted, instance_count, others]
         seen += [self._sizes(client, endpoint), self.overrides(client, endpoint)]
         return json.dumps(seen, sort_keys=True)
 

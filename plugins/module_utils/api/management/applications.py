@@ -64,15 +64,15 @@ class Applications(Events):
         return table
 
     def member_routes(self, client: Client, endpoint: Endpoint) -> MemberRoutes:
-        """Read the member's table, and the routes of its own slices. Raises EndpointTrouble."""
-        of_slices: dict[str, frozenset[str]] = {}
-        for entry in read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES):
-            if entry.text("type") == "ENDPOINT":
-                artifact = entry.artifact("sliceArtifact")
-                method, _space, path = entry.text("label").partition(" ")
-                route = route_name(method, path)
-                of_slices[artifact] = of_slices.get(artifact, frozenset()) | {route}
-        return MemberRoutes(self.route_table(client, endpoint), of_slices)
+        """Read the member's table, and its slices' routes and topics. Raises EndpointTrouble."""
+        entries = read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES)
+        of_slices = {
+            artifact: frozenset(map(_route_of, labels))
+            for artifact, labels in _labels(entries, "ENDPOINT").items()
+        }
+        table = self.route_table(client, endpoint)
+        subscribers = _labels(entries, "TOPIC_SUB")
+        return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""
@@ -107,3 +107,18 @@ class Applications(Events):
         """Sections that a slice did not find on this member since it started."""
         failures = [e for e in self.slice_events(client, endpoint) if e.node == endpoint.name]
         return frozenset(name for e in failures for name in MISSING.findall(e.reason))
+
+
+def _labels(topology: list[Fields], kind: str) -> dict[str, frozenset[str]]:
+    """Group the labels of one kind of entries by their slice."""
+    labels: dict[str, frozenset[str]] = {}
+    for entry in topology:
+        if entry.text("type") == kind:
+            artifact = entry.artifact("sliceArtifact")
+            labels[artifact] = labels.get(artifact, frozenset()) | {entry.text("label")}
+    return labels
+
+
+def _route_of(label: str) -> str:
+    method, _space, path = label.partition(" ")
+    return route_name(method, path)

@@ -37,13 +37,16 @@ class Events:
 
         ``since``: the time of an event; only later ones are read.
         """
+        found = self._recent_events(client, endpoint, since)
+        return [self._event(e, e.inner("details")) for e in found if _matters(e)]
+
+    def _recent_events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
         try:
-            found = self._events(client, endpoint, since)
+            return self._events(client, endpoint, since)
         except EndpointTrouble as error:
             if since or error.trouble.kind != "not_aether":
                 raise
-            return self.slice_events(client, endpoint, utc(time.time() - RECENT))
-        return [self._event(e, e.inner("details")) for e in found if _matters(e)]
+            return self._events(client, endpoint, utc(time.time() - RECENT))
 
     def all_slice_events(self, client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
         """The events of all members that tell theirs, as ``failures`` needs them."""

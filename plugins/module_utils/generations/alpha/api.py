@@ -7,22 +7,35 @@
 from __future__ import annotations
 
 import contextlib
+from typing import NamedTuple
 
 from ...api.client import Answer, Client, Endpoint, EndpointTrouble, Write
 from ...api.management.api import Api, peers_in
 from ...api.management.repository import folder_of
 from ...api.reading import (
     ARTIFACT,
+    MOST,
     MOST_NODES,
     NODE,
     read,
     read_list,
 )
 from ...basics.errors import Data
+from ...cluster.failures import BEGUN, STARTED
 from ...cluster.model import View
 from ...cluster.routes import RouteTable
+from .topic_override import override_in, without_override
 
 LONGEST_NAME = 3000  # characters; a request line may have 4096
+OVERRIDE_SET, OVERRIDE_REMOVED = "set", "remove"
+
+
+class Step(NamedTuple):
+    """An event of an instance, or of an override for one node."""
+
+    kind: str
+    subject: str  # the artifact, or the key
+    node: str
 
 
 class V1(Api):
@@ -65,9 +78,7 @@ class V1(Api):
         topology = read(client, endpoint, "/api/cluster/topology")
         state, loaded = self._state(client, endpoint), None
         if any(i.node == node for i in state["instances"]):
-            loaded = frozenset(
-                read(client, endpoint, "/api/node/slices").entries("slices", ARTIFACT)
-            )
+            loaded = self.loaded(client, endpoint)
         return View(
             endpoint=endpoint.url,
             name=endpoint.name,
@@ -89,6 +100,32 @@ class V1(Api):
             **state,
         )
 
+    def loaded(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
+        """Read the slices that the node has loaded, by its own word."""
+        return frozenset(read(client, endpoint, "/api/node/slices").entries("slices", ARTIFACT))
+
+    def steps(self, client: Client, endpoint: Endpoint) -> tuple[list[Step], bool]:
+        """Read the member's events in its own order, and whether they reach back to its start."""
+        events = self._recent_events(client, endpoint)
+        steps = []
+        for event in events:
+            kind = event.text("type")
+            details = event.inner("details")
+            if kind in (BEGUN, STARTED):
+                steps.append(Step(kind, details.artifact("artifact"), details.node("nodeId")))
+            elif kind == "CONFIG_CHANGED":
+                node = details.text("scope").partition("node:")[2]
+                steps.append(Step(details.text("action"), details.text("key"), node))
+        return steps, len(events) < MOST
+
+    def shown_overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
+        """Read the overrides, with those that protect a subscription for the moment."""
+        return super().overrides(client, endpoint)
+
+    def overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
+        """Leave out what protects a subscription: it must never reach a saved state."""
+        return without_override(self.shown_overrides(client, endpoint))
+
     def route_table(self, client: Client, endpoint: Endpoint) -> RouteTable:
         """Leave out hosts that the member is not connected to: it answers 504 instead of asking."""
         table = super().route_table(client, endpoint)
@@ -98,9 +135,10 @@ class V1(Api):
         return {route: hosts & connected for route, hosts in table.items() if hosts & connected}
 
     def glance(self, client: Client, endpoint: Endpoint) -> str:
-        """It also changes when the member loses a route."""
+        """It also changes when the member loses a route, or has its topic names overridden."""
         routes = sorted(self.route_table(client, endpoint))
-        return f"{super().glance(client, endpoint)} {routes}"
+        override = override_in(self.shown_overrides(client, endpoint))
+        return f"{super().glance(client, endpoint)} {routes} {override}"
 
     def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
         """Nodes that a member is connected to, also passive ones that are no members.

@@ -15,8 +15,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
-from functools import partial
-from typing import Callable
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options
@@ -27,6 +25,7 @@ from ...cluster.drain_plan import (
     what_is_left,
     why_not_drained,
 )
+from ...cluster.extra_instances import wanted_counts
 from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
@@ -37,10 +36,12 @@ from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
 from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves
 from .route_guard import RouteGuard
+from .unloading import keeping_subscriptions
 
 # How many looks in a row must show that a drain does not go on. Some states last only a moment.
 LOOKS = 6
 
+MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
 CANNOT = (
     "The API '%s' can neither scale slices nor put a node back on duty. Restart %s, and it is on"
     " duty again."
@@ -153,15 +154,20 @@ class Drain:
             self.started_again = attempt
             scale = self._plan()
             self._note("draining", scale)
+            keeps_routes = True
             if scale:
                 self._put_on_duty(node)  # slices of a node that drains cannot be scaled
-                self._make_room({artifact: counts["to"] for artifact, counts in scale.items()})
+                keeps_routes = self._make_room({a: counts["to"] for a, counts in scale.items()})
                 if not self.check_mode:
                     self._plan()  # meanwhile, the cluster may have changed
-            if scale or not self.moves.states(node) & OFF_DUTY:
-                self._start()
-            if self.check_mode or self._is_finished():
-                return
+            must_start = bool(scale) or not self.moves.states(node) & OFF_DUTY
+            if must_start and keeps_routes:  # else a repair would take the room again
+                self._protect_routes()
+            with keeping_subscriptions(self.session, [node]):
+                if must_start:
+                    self._start()
+                if self.check_mode or self._is_finished():
+                    return
         text = "Something else cancelled the drain of %s again, such as a restart."
         raise AetherError("called_off", text % node)
 
@@ -188,34 +194,51 @@ class Drain:
                 deployments = ["not certain: %s" % error.message.rstrip(".")]
         return plan_drain(self.look, self.node, params["make_room"], params["allow"], deployments)
 
-    def _make_room(self, counts: Mapping[str, int]) -> None:
+    def _make_room(self, counts: Mapping[str, int]) -> bool:
+        """Lower these counts, and say whether every route has stayed reachable."""
+        keeps_routes = True
         if self.check_mode:
             self.remarks += self.guard.forecast(counts)
         else:
-            self._guarded(partial(self.guard.lower, counts))
+            keeps_routes = self._lower_safely(counts)
         for artifact, count in counts.items():
             if self.look.layout.targets.get(artifact) != count:
                 self._scale(artifact, count)
         if not self.check_mode:
             self.moves.until(lambda: unsettled(self.look, counts), PATIENCE)
+        return keeps_routes
 
-    def _guarded(self, protect: Callable[[], None]) -> None:
-        """Stop where routes are at risk, unless the task allows that."""
+    def _lower_safely(self, counts: Mapping[str, int]) -> bool:
+        """Extra instances are the collection's own, so they are no reason to refuse a drain."""
+        has_extras = bool(self.guard.extras())
         try:
-            protect()
+            self.guard.lower(counts, keep_room=True)
         except AetherError as error:
-            if error.kind != "routes_at_risk":
-                raise
-            if "lost_routes" not in self.params["allow"]:
-                error.message += " To drain all the same, set allow: [lost_routes]."
-                raise
+            if not (has_extras and error.kind == "routes_at_risk"):
+                self._raise_unless_allowed(error)
+            self.session.say(MAY_FAIL)
+            self.remarks.append(MAY_FAIL)
+            return False
+        return True
+
+    def _raise_unless_allowed(self, error: AetherError) -> None:
+        if error.kind != "routes_at_risk":
+            raise error
+        if "lost_routes" not in self.params["allow"]:
+            error.message += " To drain all the same, set allow: [lost_routes]."
+            raise error
+
+    def _protect_routes(self) -> None:
+        if self.check_mode:
+            self.remarks += self.guard.forecast_drain(self.node)
+            return
+        try:
+            self.guard.before_drain(self.node, keep_room=True)
+        except AetherError as error:
+            self._raise_unless_allowed(error)
 
     def _start(self) -> None:
         node, dialect = self.node, self.dialect
-        if self.check_mode:
-            self.remarks += self.guard.forecast_drain(node)
-        else:
-            self._guarded(partial(self.guard.before_drain, node, keep_room=True))
         before = why_not_drained(self.look, node)
         self.expected.update({node: DECOMMISSIONED, "slices": []})
         # With the runbook's API, the node itself takes the request.
@@ -349,8 +372,10 @@ class Drain:
         hold = self.params["hold"]
         intent = self.intent or self.intents.make(self.node, {}, hold)
         restore = dict(intent["restore"])
+        without_extras = wanted_counts(self.guard.extras()) if scale else {}
         for artifact, counts in scale.items():
-            restore[artifact] = {**counts, "from": restore.get(artifact, counts)["from"]}
+            wanted = {"from": without_extras.get(artifact, counts["from"])}
+            restore[artifact] = {**counts, "from": restore.get(artifact, wanted)["from"]}
         self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
         if self.check_mode:
             return

@@ -95,18 +95,10 @@ class Eviction:
             if counts:
                 self.moves.activate(self.node)
                 self._make_room(counts)
-            if self._protection_takes_room():
-                raise AetherError("not_drained", LOSES_ROUTES)
+            self.guard.before_drain(self.node, keep_room=True)
             if self.guard.empty(self.node, self.timeout):
                 return
         raise AetherError("not_drained", "No other member stays free for its slices.")
-
-    def _protection_takes_room(self) -> bool:
-        """Protect the routes, and say whether an instance that this has added blocks the drain."""
-        before = self.guard.extras()
-        self.guard.before_drain(self.node, keep_room=False)
-        added = {a for a, extra in self.guard.extras().items() if extra != before.get(a)}
-        return bool(added & without_room(self.moves.leaders_view(), self.node).keys())
 
     def _allow(self, counts: Mapping[str, int]) -> None:
         """Note how to undo these counts, and lower the minimums that forbid them."""
@@ -125,7 +117,7 @@ class Eviction:
     def _make_room(self, counts: Mapping[str, int]) -> None:
         names = some([short(artifact) for artifact in counts])
         self.session.say(f"One instance less runs until the play ends: {names}.")
-        self.guard.lower(counts)
+        self.guard.lower(counts, keep_room=True)
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A keeper repairs routes that the autoscaler, or a direct call of the API, has cost.
+"""A keeper repairs routes and subscriptions that the autoscaler, or a call of the API, has cost.
 
 The next play removes the instances that it adds, because that may take drains.
 """
@@ -16,7 +16,6 @@ from ...cluster.failures import changed_by_autoscaler
 from ...cluster.look import Look
 from ...cluster.placement import wanted_numbers
 from ...cluster.routes import Routing
-from ...operations.routes import confirmed_routing
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
 from .missing_instances import apply_again
@@ -32,15 +31,12 @@ class RouteRepairs:
         self.host = host
         self._repairs: list[tuple[float, str]] = []  # when, and of which slice
 
-    def repair(self, session: Session, look: Look) -> bool:
-        """Repair lost routes, or leave that to another keeper. True if a repair is going on.
+    def repair(self, session: Session, look: Look, routing: Routing) -> bool:
+        """Repair what is lost, or leave that to another keeper. True if a repair is going on.
 
         A slice that lacks a wanted instance although a member is free is left to other repairs.
         """
-        if not self.host.may_change(look):
-            return False
-        routing = confirmed_routing(session)
-        lost = RouteGuard(session).repairable() if routing.lost() else set()
+        lost = RouteGuard(session).repairable() if routing.unreachable_slices() else set()
         if lost and self._is_responsible(look):
             self._add_instances(routing, lost)
         return bool(lost)
@@ -48,7 +44,7 @@ class RouteRepairs:
     def _add_instances(self, routing: Routing, lost: set[str]) -> None:
         contested = self._contested()
         if lost <= contested:
-            self.host.say("Routes are lost again and again. The keeper waits before it repairs.")
+            self.host.say("Repairs are undone again and again. The keeper waits before the next.")
             return
         log(f"{' '.join(routing.problems())} The keeper starts an instance.")
         self._repairs += [(time.monotonic(), artifact) for artifact in lost - contested]

@@ -10,15 +10,18 @@ from collections.abc import Iterator, Sequence
 
 from ...basics.errors import Data, Options
 from ...cluster.blueprints import Document
+from ...cluster.delivery import Delivery
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
+from ...cluster.routes import Routing
 from ...operations import routes
 from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
 from .lost_majority import oldest_without_leader
+from .lost_subscriptions import read_delivery
 from .lowered_counts import lowered_counts
 from .node_change import NodeChange
 from .route_guard import RouteGuard
@@ -48,6 +51,9 @@ class Members:
 
     def route_guard(self, session: Session) -> routes.RouteGuard:
         return RouteGuard(session) if session.dialect.TOPOLOGY else routes.RouteGuard(session)
+
+    def delivery(self, session: Session, routing: Routing) -> Delivery:
+        return read_delivery(session, routing)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)

@@ -58,8 +58,11 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
     lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
     if lower_counts:
+        guard = session.generation.members.route_guard(session)
+        with suppress(AetherError):
+            guard.lower(lower_counts)
         with suppress(AetherError):  # the blueprint then unloads the rest, and a repair follows
-            session.generation.members.route_guard(session).lower(lower_counts)
+            guard.lower_at_once(lower_counts)
     now = wanted_numbers(session.last)
     if not set(before) <= set(now):
         reasons.update(downgraded(session))

@@ -5,6 +5,7 @@
 """Scales a slice, drains a member or puts it on duty, and waits until the members show that.
 
 The product reports neither a drain that is stuck nor the end of a scaling (docs/product.md 5).
+Whatever unloads here keeps the subscriptions.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from ...api.client import Write
 from ...basics.errors import AetherError
-from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_until
+from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_for, wait_until
 from ...cluster.drain_plan import GONE
 from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY, View
 from ...cluster.placement import unsettled, wanted_numbers
@@ -22,6 +23,7 @@ from ...cluster.report import short, some
 from ...operations.session import Session
 from ...operations.via_leader import ask, write_through
 from .missing_instances import apply_again
+from .unloading import keeping_subscriptions, remove_left_overrides
 
 OFF_DUTY = {DRAINING, DECOMMISSIONED}
 
@@ -30,6 +32,7 @@ PATIENCE = 30.0  # if the leader is lost or a node restarts, nothing moves for u
 PER_SLICE = 5.0  # a drain moves one slice at a time
 STUCK_AFTER = 9.0  # without progress; a slice seems to have no room while it moves
 INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
+UNLOADED_WITHIN = 10.0  # less than a keeper leaves the override of topic names alone
 EMPTY_AFTER = 3.0  # for the leader to notice that a node is empty
 
 
@@ -82,7 +85,12 @@ class Moves:
 
     def set_count(self, artifact: str, count: int) -> None:
         request = self.session.dialect.scale(artifact, count)
-        self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
+        hosts = self._counted_hosts(artifact)
+        unloading = hosts if len(hosts) > count else set()
+        with keeping_subscriptions(self.session, unloading, artifact) as has_subscriptions:
+            self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
+            if has_subscriptions and not self.session.check_mode:
+                wait_for(lambda: self._has_unloaded(artifact, hosts, count), UNLOADED_WITHIN)
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts."""
@@ -108,6 +116,7 @@ class Moves:
             return not self.states(member) & OFF_DUTY
 
         if not is_on_duty():
+            remove_left_overrides(self.session, [member])
             self.write(self.session.dialect.activate(member), f"put {member} on duty", is_on_duty)
 
     def empty(self, member: str, timeout: float, meanwhile: Callable[[], None]) -> bool:
@@ -124,10 +133,11 @@ class Moves:
             return progress.poll()
 
         progress = _DrainProgress(self, member)
-        if not is_off_duty():
-            self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
         timeout = timeout or PATIENCE + PER_SLICE * len(progress.left)
-        waited = wait_until(poll, timeout, self.session.say, longest_pause=SOON)
+        with keeping_subscriptions(self.session, [member]):
+            if not is_off_duty():
+                self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
+            waited = wait_until(poll, timeout, self.session.say, longest_pause=SOON)
         if progress.left and not waited.met:
             raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
         return not progress.left
@@ -162,6 +172,18 @@ class Moves:
         """Read what the leader goes by, stale entries included."""
         view: View = ask(self.session, self.session.dialect.read_view)
         return view
+
+    def _counted_hosts(self, artifact: str) -> set[str]:
+        """Find the members among which the leader chooses when it unloads an instance."""
+        entries = self.leaders_view().placed.get(artifact, ())
+        return {entry.node for entry in entries if entry.state not in GONE}
+
+    def _has_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> bool:
+        """Go by the nodes' own word, too: an entry can be ahead of its node."""
+        counted = self._counted_hosts(artifact)
+        views = self.session.observe().answering
+        still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
+        return len(counted | (still_loaded & hosts_before)) <= count
 
     def _shows(self, artifact: str, count: int) -> bool:
         return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}

@@ -40,6 +40,7 @@ from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
 from ...operations.members.start import verify_start
 from ...operations.members.trial import Canary
+from ...operations.routes import read_routing
 from ...operations.session import Session, common_result
 from ...operations.via_leader import write_through
 from . import drain
@@ -170,6 +171,8 @@ class NodeChange:
         if step.action != "stop" and not (session.check_mode and step.count):
             self.prepare()
         leads = self.check()
+        if step.action in ("restart", "stop") and self.repairs_subscriptions():
+            leads = self.check()
         is_unplanned = not step.count
         if not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
@@ -182,6 +185,14 @@ class NodeChange:
         if leads:
             self.eviction.before_leader_stops()
         return self.check()
+
+    def repairs_subscriptions(self) -> bool:
+        """Repair them before a stop, which erases the events that show the loss. True if needed."""
+        session = self.session
+        if session.check_mode or not read_routing(session).delivery.repairable_problems():
+            return False
+        RouteGuard(session).repair()
+        return True
 
     @cached_property
     def eviction(self) -> Eviction | None:

@@ -10,6 +10,7 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
+from ...cluster.delivery import Delivery
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
 from ...cluster.model import Trouble, View
@@ -112,6 +113,16 @@ class OwnNode:
         if not (below_minimum(missing, look.layout) or can_stop_unnoticed(session, me)):
             self.host.say(f"{why} Its restart would fail requests, and is left to the play site.")
             return
+        self._restart_gracefully(session, look, why)
+
+    def restart_if_it_misdirects(self, session: Session, look: Look, delivery: Delivery) -> bool:
+        """A publisher keeps the topic name of its start. One member after the other restarts."""
+        if self.host.me != min(delivery.misdirected, default=None):
+            return False
+        self._restart_gracefully(session, look, delivery.publisher_problems()[0])
+        return True
+
+    def _restart_gracefully(self, session: Session, look: Look, why: str) -> None:
         can_leave = self._is_spare(look) and not self.host.is_a_member_returning()
         if not (can_leave and self._can_write(session)):
             self.host.say(

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps routes reachable while instances unload.
+"""Keeps routes reachable while instances unload. moves.py keeps the subscriptions.
 
 route_plan.py chooses each move. The tables are read again after it, because the leader decides
 where an instance starts and which one goes. route_repair.py brings back what is lost anyway.
@@ -51,6 +51,7 @@ class RouteGuard(routes.RouteGuard):
     """See operations/routes.py. A drain passes its own ``moves`` and ``intents``."""
 
     REPAIR = "site"
+    RESUBSCRIBE = "site"
 
     def __init__(
         self, session: Session, moves: Moves | None = None, intents: Intents | None = None
@@ -75,8 +76,8 @@ class RouteGuard(routes.RouteGuard):
         extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
         planner = self._planner()
         for artifact in planner.above(counts):
-            may_have_routes = artifact in planner.routing.routes or planner.routing.unread
-            if counts[artifact] and may_have_routes:
+            may_do_harm = artifact in planner.routing.hosts or planner.routing.unread
+            if counts[artifact] and may_do_harm:
                 extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
         if extras != noted:
             self._tables.note(extras)
@@ -96,6 +97,15 @@ class RouteGuard(routes.RouteGuard):
         sentences = []
         if lost:
             sentences.append(f"One more instance would repair the lost routes of {names(lost)}.")
+        delivery = planner.routing.delivery
+        if unsubscribed := set(delivery.unsubscribed).difference(leaving):
+            sentences.append(
+                f"One more instance would repair the subscription of {names(unsubscribed)}."
+            )
+        if delivery.overridden:
+            sentences.append(f"The topic names on {names(delivery.overridden)} would be restored.")
+        if delivery.misdirected:
+            sentences.append(f"The instances on {names(delivery.misdirected)} would be moved.")
         if unfinished := self._repair.unfinished():
             sentences.append(f"An interrupted repair of {names(unfinished)} would be finished.")
         if lowered:
@@ -110,7 +120,7 @@ class RouteGuard(routes.RouteGuard):
             )
         if sentences:
             sentences.append(SIDE_EFFECTS)
-        if lowered and not planner.toward({a: counts[a] for a in lowered}, may_add=True):
+        if lowered and not planner.lowering({a: counts[a] for a in lowered}):
             member = planner.member_to_restart(counts) or "a member"
             sentences.append(f"No instance can go safely before a restart of {member}.")
         return sentences
@@ -122,8 +132,9 @@ class RouteGuard(routes.RouteGuard):
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
         return self._planner().can_lower_together(artifacts)
 
-    def lower(self, counts: Mapping[str, int]) -> None:
-        planner = self._follow(lambda planner: planner.toward(counts, may_add=True))
+    def lower(self, counts: Mapping[str, int], keep_room: bool = False) -> None:
+        """``keep_room``: a drain follows, which an instance on the last free member would block."""
+        planner = self._follow(lambda planner: planner.lowering(counts, keep_room))
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
             why = "The cluster has not kept a lower count, or has taken too long."
@@ -134,6 +145,12 @@ class RouteGuard(routes.RouteGuard):
             count = planner.layout.targets[artifact]
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
+
+    def lower_at_once(self, counts: Mapping[str, int]) -> None:
+        self.session.observe()
+        self._moves.allow(counts)
+        for artifact in self._planner().above(counts):
+            self._moves.set_count(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
@@ -170,7 +187,7 @@ class RouteGuard(routes.RouteGuard):
             table = self.session.ask_witness(self.session.dialect.route_table)
             if expected.difference(table or ()):
                 self.session.observe()
-                self.start_repair(starting=self._planner().with_surplus())
+                self.start_repair(starting=self._planner().moved_by_drain(member))
 
         is_empty = self._moves.empty(member, timeout, keep_routes)
         if is_empty:
@@ -188,7 +205,9 @@ class RouteGuard(routes.RouteGuard):
         self.session.observe()
         planner = self._planner()
         surplus = [
-            a for a in planner.with_surplus() if a in artifacts and planner.exposed_by_unload(a)
+            artifact
+            for artifact in set(planner.with_surplus()).intersection(artifacts)
+            if artifact in planner.routing.subscribers or planner.exposed_by_unload(artifact)
         ]
         self._repair.raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
@@ -218,6 +237,7 @@ class RouteGuard(routes.RouteGuard):
             self._moves.scale(artifact, count, STARTS_WITHIN)
         if self.session.actions:
             self._unload_surplus()
+        self._follow(lambda planner: planner.draining(sorted(planner.routing.delivery.misdirected)))
         planner = self._remove_extras()
         if self.session.actions:  # a second run changes nothing
             planner = self._lower_risk(planner)

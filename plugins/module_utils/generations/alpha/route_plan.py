@@ -43,7 +43,7 @@ class RoutePlanner:
     # --- which slices would lose routes?
 
     def exposed_by_unload(self, artifact: str) -> set[str]:
-        hosts = self.routing.hosts.get(artifact, frozenset())
+        hosts = self._routed_hosts(artifact)
         exposed: set[str] = set()
         for member in hosts:
             remaining = {**self.routing.hosts, artifact: hosts - {member}}
@@ -53,7 +53,7 @@ class RoutePlanner:
 
     def exposed_by_drain(self, member: str) -> set[str]:
         """A drain starts a slice elsewhere before it unloads it, so a single one is safe."""
-        own_slices = [a for a, hosts in self.routing.hosts.items() if member in hosts]
+        own_slices = [a for a in self.routing.routes if member in self.routing.hosts[a]]
         if len(own_slices) < 2:
             return set()
         return self._newly_lost(self.routing.forgetting([member]))
@@ -75,28 +75,32 @@ class RoutePlanner:
 
     # --- the next move; None if no move helps
 
-    def toward(self, counts: Mapping[str, int], may_add: bool = False) -> Move | None:
-        """Lower slices to these counts. ``may_add``: protect others with extra instances."""
+    def toward(self, counts: Mapping[str, int]) -> Move | None:
+        """Lower slices to these counts, by unloads and drains."""
         exposed = {artifact: self.exposed_by_unload(artifact) for artifact in self.above(counts)}
         for artifact, endangered in exposed.items():
             if not endangered:
                 return Move("unload", artifact)
-        drain = self.announcing(set().union(*exposed.values()))
-        if drain or not may_add:
-            return drain
-        for endangered in exposed.values():
-            if endangered.isdisjoint(counts) and all(map(self.can_add, endangered)):
+        return self.announcing(set().union(*exposed.values()))
+
+    def lowering(self, counts: Mapping[str, int], keep_room: bool = False) -> Move | None:
+        """As ``toward``, but it also protects other slices with extra instances."""
+        move = self.toward(counts)
+        if move:
+            return move
+        for endangered in map(self.exposed_by_unload, self.above(counts)):
+            has_room = all(self.can_add(artifact, keep_room) for artifact in endangered)
+            if has_room and endangered.isdisjoint(counts):
                 return Move("add", min(endangered))
         return None
 
     def before_drain(self, member: str, keep_room: bool) -> Move | None:
-        """``keep_room``: add no instance that takes the last free member, and blocks the drain."""
         exposed = self.exposed_by_drain(member)
         drain = self.announcing(exposed)
         if drain:
             return drain
-        for artifact in sorted(filter(self.can_add, exposed)):
-            if not keep_room or len(self.free_for(artifact)) > 1:
+        for artifact in sorted(exposed):
+            if self.can_add(artifact, keep_room):
                 return Move("add", artifact)
         return None
 
@@ -179,7 +183,7 @@ class RoutePlanner:
         return sorted(listed, key=lambda artifact: (-targets[artifact], artifact))
 
     def lacking(self) -> list[str]:
-        """List the slices with routes that run less often than wanted, although there is room."""
+        """List the guarded slices that run less often than wanted, although there is room."""
         room = len(self.layout.on_duty)
         hosts = self.routing.hosts
         return [a for a in hosts if len(hosts[a]) < min(self.layout.targets[a], room)]
@@ -187,9 +191,11 @@ class RoutePlanner:
     def free_for(self, artifact: str) -> frozenset[str]:
         return self.layout.on_duty.difference(self.layout.hosts[artifact])
 
-    def can_add(self, artifact: str) -> bool:
+    def can_add(self, artifact: str, keep_room: bool = False) -> bool:
+        """``keep_room``: not on the last free member, which a drain needs."""
         has_room = self.layout.targets[artifact] < len(self.layout.on_duty)
-        return has_room and bool(self.free_for(artifact)) and artifact not in self.unlisted
+        is_free = len(self.free_for(artifact)) > (1 if keep_room else 0)
+        return has_room and is_free and artifact not in self.unlisted
 
     def is_blocked(self, artifact: str) -> bool:
         """Tell whether an instance can only start after another one has gone.
@@ -213,9 +219,14 @@ class RoutePlanner:
         return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
 
     def with_surplus(self) -> list[str]:
-        """List the slices with routes of which the leader counts more instances than it wants."""
-        listed = [a for a in self.routing.routes if a not in self.unlisted]
+        """List the guarded slices of which the leader counts more instances than it wants."""
+        listed = [a for a in self.routing.hosts if a not in self.unlisted]
         return [a for a in listed if self.counted(a) > self.layout.targets[a]]
+
+    def moved_by_drain(self, member: str) -> list[str]:
+        """List the slices that the drain has just started, or that need their last free member."""
+        waiting = [a for a in self.layout.on(member) if len(self.free_for(a)) == 1]
+        return [*self.with_surplus(), *waiting]
 
     def order_of_adding(
         self, artifacts: Collection[str], started: Collection[str]
@@ -244,7 +255,11 @@ class RoutePlanner:
         return sorted(set(members), key=lambda m: (-members.count(m), m == self.layout.witness, m))
 
     def _hosts_of_leaving(self) -> set[str]:
-        return {m for artifact in self.leaving for m in self.routing.hosts.get(artifact, ())}
+        return {m for artifact in self.leaving for m in self._routed_hosts(artifact)}
+
+    def _routed_hosts(self, artifact: str) -> frozenset[str]:
+        """Only an instance with routes makes the tables forget its member."""
+        return self.routing.hosts[artifact] if artifact in self.routing.routes else frozenset()
 
     def _newly_lost(self, after: Routing) -> set[str]:
         losses = set(after.lost()).difference(self.routing.lost())

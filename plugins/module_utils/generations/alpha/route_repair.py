@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Repairs lost routes by starting instances: the members only learn of one that starts."""
+"""Repairs lost routes and subscriptions by starting instances: only a start announces them."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ from ...operations.session import Session
 from .missing_instances import align_blueprints
 from .moves import Moves
 from .route_tables import RouteTables, names
+from .unloading import remove_left_overrides
 
 # All in seconds.
 STARTS_WITHIN = 30.0  # for a new instance
@@ -39,7 +40,7 @@ class RouteRepair:
     def start(self, starting: Collection[str] = ()) -> list[str]:
         """Start an instance of each slice with lost routes at the last look, and return those."""
         planner = self._tables.planner()
-        lost = planner.routing.lost_slices().difference(starting)
+        lost = planner.routing.unreachable_slices().difference(starting)
         loaded = {a for view in self._session.last.answering for a in view.loaded or ()}
         is_removing = lost and loaded.difference(planner.layout.targets)
         if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
@@ -47,19 +48,20 @@ class RouteRepair:
         untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
         blocked = list(filter(planner.is_blocked, untreated))
         if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
-            self._session.say(f"replace an instance to repair the routes of {names(blocked)}")
+            damage = _damage(planner.routing, blocked)
+            self._session.say(f"replace an instance to repair {damage}")
             self._replace(blocked)
             return blocked
         due = list(filter(planner.can_add, untreated))
         if due:
-            self._session.say(f"start one more instance to repair the routes of {names(due)}")
+            self._session.say(f"start one more instance to repair {_damage(planner.routing, due)}")
             self.add(planner.order_of_adding(due, starting))
         return due
 
     def repairable(self) -> set[str]:
         """Find the slices with lost routes at the last look that a new instance would help."""
         planner = self._tables.planner()
-        return set(filter(planner.can_repair, planner.routing.lost_slices()))
+        return set(filter(planner.can_repair, planner.routing.unreachable_slices()))
 
     def complete(self, ignored: Collection[str] = ()) -> None:
         """Repair lost routes, and wait until they are known, or no instance can help."""
@@ -67,13 +69,15 @@ class RouteRepair:
         def lacks() -> list[str]:
             self.start(ignored)
             planner = self._tables.planner()
-            lost = planner.routing.lost_slices().difference(ignored)
+            lost = planner.routing.unreachable_slices().difference(ignored)
             awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
-            return [f"waiting for the routes of {names(awaited)}"] if awaited else []
+            return [f"waiting for {_damage(planner.routing, awaited)}"] if awaited else []
 
         if not self._tables.routing.problems():
             return
-        if confirmed_routing(self._session).lost_slices().difference(ignored):
+        routing = confirmed_routing(self._session)
+        remove_left_overrides(self._session, routing.delivery.overridden)
+        if routing.unreachable_slices().difference(ignored):
             self._moves.until(lacks, STARTS_WITHIN)
 
     def add(self, artifacts: Collection[str]) -> None:
@@ -176,3 +180,8 @@ class RouteRepair:
         """Whether an instance that was just added may still announce the routes."""
         age = time.monotonic() - self._added_at.get(artifact, NEVER)
         return age < (STARTS_WITHIN if self.is_short(artifact) else KNOWN_WITHIN)
+
+
+def _damage(routing: Routing, artifacts: Collection[str]) -> str:
+    has_lost_routes = routing.lost_slices().intersection(artifacts)
+    return f"the {'routes' if has_lost_routes else 'subscription'} of {names(artifacts)}"

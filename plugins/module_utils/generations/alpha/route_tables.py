@@ -38,7 +38,7 @@ class _Reading:
     def layout(self) -> Layout:
         """The leader counts stale entries, too, which a look leaves out."""
         layout = self.look.layout
-        is_corrected = self._session.entries.notes and self.routing.routes
+        is_corrected = self._session.entries.notes and self.routing.hosts
         view = self._session.ask_witness(self._session.dialect.read_view) if is_corrected else None
         if not (view and view.answers):
             return layout
@@ -90,8 +90,8 @@ class RouteTables:
         self._read = _Reading(self._session)
 
     def _unlisted(self) -> set[str]:
-        """Find the slices with routes that no blueprint has, in any version."""
-        routed = set(self.routing.routes)
+        """Find the guarded slices that no blueprint has, in any version."""
+        routed = set(self.routing.hosts)
         if not routed:
             return set()
         ids = self._session.last.witness.blueprints

@@ -8,8 +8,11 @@ from __future__ import annotations
 
 from ...cluster.look import Look
 from ...cluster.membership import unseen_by
+from ...cluster.routes import Routing
+from ...operations.routes import confirmed_routing
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost
+from .left_override import LeftOverride
 from .lost_parts import LostParts
 from .lost_routes import RouteRepairs
 from .own_node import OwnNode
@@ -24,6 +27,7 @@ class Upkeep:
     def __init__(self, host: KeeperHost):
         self.node, self.lost_parts = OwnNode(host), LostParts(host)
         self.routes = RouteRepairs(host)
+        self.left_override = LeftOverride(host)
 
     def before_saving(self, session: Session, look: Look) -> bool:
         if self.node.restart_if_writes_hang(session, look):
@@ -33,13 +37,17 @@ class Upkeep:
             self.node.regain_majority(session, look)
             return False
         self.node.due = None
+        if not self.still_forming(look):
+            self.left_override.remove(session, look)
         return not self.node.restart_if_out_of_sync(look)
 
     def after_saving(self, session: Session, look: Look) -> None:
-        if self.routes.repair(session, look):
+        routing = confirmed_routing(session) if self.node.host.may_change(look) else Routing()
+        if self.routes.repair(session, look, routing):
             return  # a restart, or a blueprint that is applied again, would undo that
         self.lost_parts.upload_artifacts(look)
-        self.node.restart_if_slices_are_lost(session, look)
+        if not self.node.restart_if_it_misdirects(session, look, routing.delivery):
+            self.node.restart_if_slices_are_lost(session, look)
         if self.node.host.restarts:
             return  # the look is from before its drain
         self.lost_parts.try_again(session, look)

@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
 from ...cluster.blueprints import Document
+from ...cluster.delivery import Delivery
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
+from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents, rolled_back
 from ...operations.routes import RouteGuard
 from ...operations.session import Session
@@ -51,8 +53,8 @@ class Members:
     def route_guard(self, session: Session) -> RouteGuard:
         return RouteGuard(session)
 
-    def lost_subscriptions(self, session: Session) -> Mapping[str, str]:
-        return subscriptions.lost_subscriptions(session)
+    def delivery(self, session: Session, routing: Routing) -> Delivery:
+        return Delivery(subscriptions.lost_subscriptions(session))
 
     def stuck(self, look: Look) -> str | None:
         return None

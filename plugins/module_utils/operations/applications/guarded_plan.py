@@ -16,7 +16,6 @@ from ...basics.errors import AetherError
 from ...cluster.report import short
 from ...cluster.slice_plan import SlicePlan
 from ..routes import RouteGuard
-from ..via_leader import write_through
 from .request import Request
 
 CONTINUE_AFTER_RESTART = (
@@ -84,7 +83,8 @@ class GuardedPlan:
             if "lost_routes" not in self.request.allowed:
                 error.message += CONTINUE_AFTER_RESTART
                 raise
-            self._unload_at_once()
+            self.guard.session.say("Requests may fail until lost routes are repaired.")
+            self.guard.lower_at_once(self._lowered)
         for artifact, count in self._lowered.items():
             self._expect(artifact, count)
             self.plan.slices[artifact] = replace(self.plan.slices[artifact], minimum=0)
@@ -99,13 +99,6 @@ class GuardedPlan:
                 session.say(f"{short(artifact)} gets its last instance at the end")
                 self.interim[artifact] = room - 1
                 self._expect(artifact, room - 1)
-
-    def _unload_at_once(self) -> None:
-        session = self.guard.session
-        session.say("Requests may fail until lost routes are repaired.")
-        for artifact, count in self._lowered.items():
-            request = session.dialect.scale(artifact, count)
-            write_through(session, request, f"{count} wanted", lambda: False)
 
     def expect_requested(self) -> None:
         """Make the plan show the first and the final counts, for the result."""

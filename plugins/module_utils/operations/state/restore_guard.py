@@ -36,6 +36,7 @@ class RestoreGuard:
         self._changing.update(leaving, counts.keys() - running.keys())
         if not self._lower(counts):
             self._session.say("The restore continues. Requests may fail for a few seconds.")
+            self._guard.lower_at_once(self._surplus(counts))
         self._guard.before_removal(leaving, fixed=counts)
         return True
 
@@ -51,7 +52,7 @@ class RestoreGuard:
 
     def _lower(self, counts: Mapping[str, int]) -> bool:
         """Unload the instances above these counts. False if some cannot go safely."""
-        surplus = {a: counts[a] for a in self._guard.extras() if counts.get(a)}
+        surplus = self._surplus(counts)
         try:
             if surplus:
                 self._guard.lower(surplus)
@@ -61,6 +62,9 @@ class RestoreGuard:
             self._session.say(error.message)
             return False
         return True
+
+    def _surplus(self, counts: Mapping[str, int]) -> dict[str, int]:
+        return {a: counts[a] for a in self._guard.extras() if counts.get(a)}
 
     def _counts_after(self, step: Step, now: State) -> dict[str, int]:
         if step.kind == "count":

@@ -165,9 +165,16 @@ def of_slices(
     return found
 
 
-def of_routes(routing: Routing, repair: str) -> list[ToFix]:
-    """``repair``: the play that brings lost routes back."""
-    return [ToFix(sentence, repair if routing.lost() else "") for sentence in routing.problems()]
+def of_routes(routing: Routing, repair: str, resubscribe: str) -> list[ToFix]:
+    """``repair``, ``resubscribe``: the plays that bring lost routes and subscriptions back."""
+    delivery = routing.delivery
+    of_tables = repair if routing.lost() else ""
+    return [
+        *(ToFix(sentence, of_tables) for sentence in routing.route_problems()),
+        *(ToFix(sentence, resubscribe) for sentence in delivery.repairable_problems()),
+        *(ToFix(sentence, RESTART) for sentence in delivery.publisher_problems()),
+        *(ToFix(sentence) for sentence in delivery.unknowns()),
+    ]
 
 
 def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:

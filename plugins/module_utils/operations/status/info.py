@@ -193,9 +193,8 @@ def _result(
     guard = session.generation.members.route_guard(session)
     routing = confirmed_routing(session)
     extras = guard.extras()
-    to_fix = with_hosts(
-        [*to_fix, *of_routes(routing, guard.REPAIR), *advice.of_changes(look)], compared, look
-    )
+    to_fix += of_routes(routing, guard.REPAIR, guard.RESUBSCRIBE)
+    to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     to_fix += _lowered(session, hosts)
     to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)

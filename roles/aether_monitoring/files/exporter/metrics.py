@@ -61,6 +61,7 @@ BY_LABELS = {
         "aether_slice_wanted_instances": "Wanted instances of a slice",
         "aether_slice_active_instances": "Active instances on members that answer",
         "aether_slice_routes_at_risk": "1: its routes are known on only one of its hosts",
+        "aether_slice_loses_messages": "1: its subscription is lost, or its topic name is wrong",
     },
     "artifact node": {
         "aether_slice_lost_routes": "Routes of a slice that the member answers with 404",

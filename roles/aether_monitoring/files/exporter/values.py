@@ -93,6 +93,10 @@ def of_routing(routing: Routing) -> Iterator[Sample]:
         yield "aether_slice_routes_at_risk", artifact in at_risk, artifact
         for member in routing.tables:
             yield "aether_slice_lost_routes", lost.get((artifact, member), 0), artifact, member
+    losing = routing.delivery.losing_slices()
+    with_topics = set() if routing.delivery.unread else {*routing.subscribers, *routing.publishers}
+    for artifact in sorted(losing | with_topics):
+        yield "aether_slice_loses_messages", artifact in losing, artifact
 
 
 def of_keepers(nodes: Sequence[str], reports: Mapping[str, Report]) -> Iterator[Sample]:

@@ -26,6 +26,7 @@ from aether.cluster.model import View
 from aether.cluster.routes import MemberRoutes, routing_of
 from aether.cluster.standby import prevailing
 from aether.generations.session import Session
+from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily
 
@@ -150,7 +151,7 @@ class Watcher:
         members, leader = look.members, look.leader
         samples = [sample for sample in samples if sample[2] in members]
         samples += of_look(look, events)
-        samples += of_routing(routing_of(look, routes, unread={}))
+        samples += of_routing(with_delivery(session, routing_of(look, routes, unread={})))
         if dialect.HAS_LEADER:
             samples += [("aether_member_leads", node == leader, node) for node in members]
             since = None if leader else self._leaderless_since or time.time()

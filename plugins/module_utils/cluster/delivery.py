@@ -1,0 +1,54 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Do published messages arrive? Publishing succeeds even if they do not (docs/product.md 6)."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from .report import short, some
+
+Sections = Mapping[str, frozenset[str]]  # artifact -> the sections that name its topics
+
+
+@dataclass(frozen=True)
+class Delivery:
+    """What keeps messages from their subscribers."""
+
+    unsubscribed: Mapping[str, str] = field(default_factory=dict)  # artifact -> a sentence
+    # Member -> its slices that have started with a wrong topic name, and publish to that.
+    misdirected: Mapping[str, frozenset[str]] = field(default_factory=dict)
+    overridden: frozenset[str] = frozenset()  # members on which a slice would start that way
+    unread: Mapping[str, str] = field(default_factory=dict)  # member -> why it cannot tell
+
+    def losing_slices(self) -> set[str]:
+        return set(self.unsubscribed).union(*self.misdirected.values())
+
+    def problems(self) -> list[str]:
+        return [*self.repairable_problems(), *self.publisher_problems(), *self.unknowns()]
+
+    def repairable_problems(self) -> list[str]:
+        sentences = [sentence for _artifact, sentence in sorted(self.unsubscribed.items())]
+        if self.overridden:
+            sentences.append(
+                f"A topic name is overridden on {', '.join(sorted(self.overridden))}, to protect a"
+                " subscription. Unless its play still runs, remove the override: a slice that"
+                " starts there would publish to the wrong topic."
+            )
+        return sentences
+
+    def publisher_problems(self) -> list[str]:
+        return [
+            f"Lost messages: on {member}, {some(sorted(map(short, artifacts)))} started while a"
+            " topic name was overridden, and publishes to the wrong topic."
+            for member, artifacts in sorted(self.misdirected.items())
+        ]
+
+    def unknowns(self) -> list[str]:
+        return [
+            f"The subscriptions on {member} cannot be checked: {why.rstrip('.')}."
+            for member, why in sorted(self.unread.items())
+        ]
