@@ -21,6 +21,7 @@ from pathlib import Path
 from aether.basics.checksums import checksum_of
 from aether.cluster.blueprints import coordinate_findings
 from aether.host.jar_folder import JarFolder, path_of
+from aether.host.shared_jars import separate
 from aether.saving import saved, stored
 
 FORM = {"artifacts": {str: {"sha1": str}}}
@@ -45,6 +46,10 @@ def main(path: str) -> str | None:
     """Returns why a JAR could not be written."""
     config = json.loads(Path(path).read_text(encoding="utf-8"))
     folder = JarFolder(config["jars"], config["user"], config["folder"])
+    try:
+        separate(folder.path)
+    except OSError as error:
+        return str(error)
     for artifact, sha1, file in saved_jars(config["folder"], config["cluster"]):
         if os.path.exists(os.path.join(folder.path, path_of(artifact))):
             continue
