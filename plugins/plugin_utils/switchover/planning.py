@@ -18,7 +18,12 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.report import short
 from ...module_utils.cluster.switchover import stages
-from ...module_utils.cluster.switchover.checks import ACCEPTABLE, obstacles, side_effects
+from ...module_utils.cluster.switchover.checks import (
+    ACCEPTABLE,
+    left_on_rc4,
+    obstacles,
+    side_effects,
+)
 from ...module_utils.cluster.switchover.plan import begun_earlier, phase_after, plan_switchover
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.generations.nodes import api_of
@@ -150,12 +155,14 @@ class Planner:
         if self.builds and any(host.is_installed for host in target.hosts):
             yield f"What {target.group} had before is discarded. Its saved states are set aside."
         if self.state:
-            yield from _side_effects(self.state)
+            yield from _side_effects(self.state, source.survey.is_rc4)
             yield from _fewer_instances(self.state.state, target)
             if self.state.left_out:
                 yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
         elif stages.OPEN in self.plan.stages:
             yield f"What streams and entities hold on {source.group} does not move."
+            if source.survey.is_rc4:
+                yield from left_on_rc4()
         if self._applications:
             yield from self._applications.differences()
         if stages.DEPLOY in self.plan.stages:
@@ -243,7 +250,7 @@ def _inspected(node: HostVariables) -> SideHost:
     return replace(side_host(node), **facts)
 
 
-def _side_effects(state: saved.Saved) -> Iterator[str]:
+def _side_effects(state: saved.Saved, is_rc4: bool) -> Iterator[str]:
     manifests = []
     unread = []
     for artifact in state.state.names():
@@ -251,7 +258,7 @@ def _side_effects(state: saved.Saved) -> Iterator[str]:
             manifests.append(read_slice(state.jars[artifact]))
         except (KeyError, UnfitJar):
             unread.append(artifact)
-    return side_effects(manifests, unread)
+    return side_effects(manifests, unread, is_rc4)
 
 
 def _fewer_instances(state: State, target: Side) -> Iterator[str]:
