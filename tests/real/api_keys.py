@@ -26,8 +26,11 @@ class LabWithKey(Lab):
 
     @property
     def key_variables(self) -> dict[str, object]:
-        accepted = [{"key": self.api_key, "name": "tests", "role": "ADMIN"}]
-        return {"aether_api_keys": accepted, "aether_api_key": self.api_key}
+        return {
+            "aether_api_keys": [{"key": self.api_key, "name": "tests", "role": "ADMIN"}],
+            "aether_api_key": self.api_key,
+            "aether_allow_closed_routes": True,  # the clients show the key on public routes, too
+        }
 
     def request(self, method: str, host: str, path: str, body: str | bytes | None = None) -> str:
         data = body.encode() if isinstance(body, str) else body
