@@ -215,6 +215,19 @@ def test_the_number_in_the_blueprint_counts_and_the_outage_is_announced(tmp_path
         assert "at least 3" in error.message
 
 
+def test_a_task_is_taken_and_lost_messages_are_announced(tmp_path):
+    handlers = ["reactive.count=2", "reactive.0.category=subscription", "reactive.0.config=orders"]
+    handlers += ["reactive.1.category=scheduled", "reactive.1.config=scheduling.sweep"]
+    handlers += ["reactive.0.method=onOrder", "reactive.1.method=sweep"]
+    with Members(tmp_path).start_all() as cluster:
+        given = cluster.build("1.0.0") | UNCHECKED
+        slice_jar(tmp_path / "cart-1.0.0.jar", CART, more=handlers)
+        cluster.task(deploy, **given)
+        plan = cluster.task(deploy, check_mode=True, **cluster.build("1.1.0"))["msg"]
+    assert "Messages to orders (cart) are lost" in plan
+    assert "durable topic" in plan
+
+
 def test_a_guess_does_not_block(tmp_path):
     with Members(tmp_path, accepts_few_instances=True).start_all() as cluster:
         given = cluster.build("1.0.0", "instances = 2\n") | UNCHECKED
