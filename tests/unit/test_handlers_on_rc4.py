@@ -72,6 +72,7 @@ def test_a_lost_consumer_is_named_until_the_advice_is_followed(tmp_path, has_dis
         scale(cluster, 3)
         sentence = lost(cluster, disks)[0][CART]
         assert "without the stream consumer onOrder (jobs.onOrder). Scale it to 4" in sentence
+        assert sentence in cluster.attention()
         scale(cluster, 4)
         assert lost(cluster, disks) == ({}, [])
 
