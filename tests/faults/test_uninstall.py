@@ -10,11 +10,11 @@ import re
 
 import pytest
 from blue_green import MANAGEMENT, BlueGreen
-from client import failure
+from client import Requests, failure
 from lab import Lab
 from lab_rc4 import SECRET, Rc4Lab
 from test_former_release import former_release
-from test_switchover import ROUTE, form_blue, on, switch, version
+from test_switchover import ROUTE, VARIABLES, form_blue, on, switch, version
 
 THREE = ["n1", "n2", "n3"]
 # All that has the product's name, but for the switches of the simulated node and the lock's guard.
@@ -28,6 +28,7 @@ LINKS_REPOSITORIES = "1a03b442"  # collection 0.7.0
 BLUE_JARS = "/var/lib/aether/repository"
 GREEN_JARS = "/var/lib/aether-green/repository"
 IN_HOME = "/var/lib/aether/.m2/repository"
+JAR = "org/example/cart/1.1.0/cart-1.1.0.jar"
 SU = {
     "ansible_user": "ansible",
     "ansible_become_method": "su",
@@ -96,30 +97,34 @@ def wait_until_served(pair, side):
 
 def test_the_old_side_of_a_switchover_goes_without_the_jars_of_the_new_one(tmp_path):
     lab = Lab("t-old-side", THREE, tmp_path, 0.2, formation="ok", artifacts="none")
-    jar = "org/example/cart/1.1.0/cart-1.1.0.jar"
     with lab, BlueGreen(lab, THREE, THREE) as pair:
         lab.more = former_release(tmp_path / "collections", LINKS_REPOSITORIES)
         form_blue(pair)
-        switch(pair, "green", *version(lab, "1.1.0"))
+        with Requests(pair.servers, ROUTE):
+            switch(pair, "green", *version(lab, "1.1.0"))
         assert on_each_host(pair, f"readlink {GREEN_JARS}") == {IN_HOME}
 
         lab.more = {}
         assert f"are copied to {GREEN_JARS}" in on(pair, "blue", "uninstall").text
-        on_each_host(pair, f"test -s {GREEN_JARS}/{jar} -a ! -e /var/lib/aether")
+        on_each_host(pair, f"test -s {GREEN_JARS}/{JAR} -a ! -e /var/lib/aether")
         assert "INCOMPLETE" not in on(pair, "green", "save_state").text
-        on(pair, "green", "rolling_restart")
-        wait_until_served(pair, "green")
 
-        # As the uninstall of 0.7.0 has left a host, with a node that has restarted since.
+
+def test_deploy_heals_a_lost_repository_and_a_second_cluster_gets_its_own(tmp_path):
+    lab = Lab("t-lost-jars", THREE, tmp_path, 0.2, formation="ok", artifacts="none")
+    with lab, BlueGreen(lab, THREE, THREE) as pair:
+        lab.variables.update(VARIABLES, aether_keeper=False)
+        on(pair, "green", "site")
+        on(pair, "green", "deploy", *version(lab, "1.1.0"))
+
+        # As the uninstall of 0.7.0 has left the hosts. One node has restarted since.
         on_each_host(pair, f"rm -r {GREEN_JARS} && ln -s {IN_HOME} {GREEN_JARS}")
         lab.pool.exec("n3", "systemctl", "restart", "aether-green")
         third = pair.addresses("green", MANAGEMENT)[2]
         lab.wait(lambda: not failure(third, "GET", "/health/ready"), "the restarted node", 120)
         on(pair, "green", "deploy", *version(lab, "1.1.0"))
-        on_each_host(pair, f"test -s {GREEN_JARS}/{jar}")
+        on_each_host(pair, f"test -s {GREEN_JARS}/{JAR}")
         wait_until_served(pair, "green")
 
-        switch(pair, "blue")
-        kinds = on_each_host(pair, f"stat -c %F {BLUE_JARS} {GREEN_JARS}")
-        assert kinds == {"directory\ndirectory"}
-        wait_until_served(pair, "blue")
+        on(pair, "blue", "site")
+        assert on_each_host(pair, f"stat -c %F {BLUE_JARS}; ls -A {BLUE_JARS}") == {"directory"}
