@@ -231,7 +231,7 @@ def test_a_task_is_taken_and_lost_messages_are_announced(tmp_path):
 def test_a_guess_does_not_block(tmp_path):
     with Members(tmp_path, accepts_few_instances=True).start_all() as cluster:
         given = cluster.build("1.0.0", "instances = 2\n") | UNCHECKED
-        jar, closed = tmp_path / "cart-1.0.0.jar", [("GET", "/cart/all", "role:clerk")]
+        jar, closed = tmp_path / "cart-1.0.0.jar", [("GET", "/cart/count", "role:clerk")]
         slice_jar(jar, CART, [("SqlConnector", "database")])
         assert "[no_section]" in cluster.task(deploy, check_mode=True, **given)["msg"]
         slice_jar(jar, CART, routes=closed)
