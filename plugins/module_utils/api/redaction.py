@@ -66,7 +66,7 @@ _INNER_SETTING = re.compile(r"([\w.-]{1,100})=(?=([^,;&]{0,500}))")
 # In a text, such as a unit or a journal: with quotes around it, or up to the next blank.
 _JAVA_OPTION = re.compile(
     r'(?<=")-(?:D|XX:|javaagent:|agent)(?:\\.|[^"\\\n]){1,4000}(?=")'
-    r"|(?<!\S)-(?:D|XX:|javaagent:|agent)\S{1,4000}"
+    r"|(?<![^\s=])-(?:D|XX:|javaagent:|agent)\S{1,4000}"
 )
 
 
