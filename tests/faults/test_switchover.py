@@ -101,6 +101,18 @@ def test_a_dry_run_shows_the_plan_and_changes_nothing(pair):
     assert "aether" not in left.stdout
 
 
+def test_a_version_without_routes_is_refused_before_the_target_is_built(pair):
+    new = version(pair.lab, "1.5.0")
+    slice_jar(pair.lab.folder / "cart-1.5.0.jar", "org.example:cart:1.5.0")
+    with no_failed_request(pair.servers):
+        refusal = switch(pair, "green", *new, ok=False).text
+        plan = switch(pair, "green", *new, "--check", "-e", "aether_deploy_allow=no_routes").text
+    assert "aether_deploy_allow=no_routes" in refusal
+    assert "Routes that go: GET /cart." in plan
+    left = pair.lab.pool.exec("n1", "sh", "-c", "ls -d /opt/*green* /run/*.lock", check=False)
+    assert "aether" not in left.stdout
+
+
 def test_a_change_during_the_pause_is_carried_over_and_a_rollback_undoes_the_version(pair):
     new = version(pair.lab, "2.0.0")
     before = pair.processes("blue")
