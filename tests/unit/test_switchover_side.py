@@ -10,7 +10,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.balancer
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.switchover.sides import (
     Expected,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.switchover import (
+    copy,
     fitness,
     side,
     traffic,
@@ -41,6 +43,23 @@ def test_a_late_change_of_the_source_is_named_but_not_one_of_a_count():
         cluster.deploy("blog", posts=1)
         with pytest.raises(AetherError, match="blueprint org.example:blog"):
             run(side, cluster, check="unchanged", expected=copied)
+
+
+def test_a_copy_on_april_equals_its_source_until_it_gets_more(tmp_path, monkeypatch):
+    path = str(tmp_path / "state")
+    with routed_cluster(3, {"cart": 2, "tax": 3}) as source:
+        source.post("n1", "/api/config", {"key": "greeting", "value": "hello"})
+        copied = run(side, source)["survey"]["state"]
+        run(state, source, state="saved", path=path, allow=["blueprint"])
+    with routed_cluster(3, {"cart": 2, "tax": 3}) as target:
+        run(state, target, path=path)
+        for check in ("empty", "paused", "equal", "resumed"):
+            result = run(side, target, check=check, source_state=copied)
+            assert not (result["changed"] or result.get("warnings"))
+        target.deploy("blog", posts=1)
+        monkeypatch.setattr(copy, "EQUAL_WITHIN", 0.0)
+        with pytest.raises(AetherError, match="blueprint org.example:blog"):
+            run(side, target, check="equal", source_state=copied)
 
 
 @pytest.mark.parametrize(
