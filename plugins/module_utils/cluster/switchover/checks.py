@@ -167,7 +167,7 @@ def side_effects(
                 f" standby are paused: {names}."
             )
         else:
-            yield f"Scheduled tasks and subscriptions run on both clusters meanwhile: {names}."
+            yield f"Subscriptions run on both clusters meanwhile: {names}."
     in_memory = {
         f"{resource.section} of {short(manifest.artifact)}"
         for manifest in slices
