@@ -47,8 +47,9 @@ class Deadline:
         _exchanges[exchange] = self, sockets
         _is_busy.set()
         if not _watcher.is_alive():  # also in a process that Ansible has forked
-            _watcher = threading.Thread(target=_watch, daemon=True)
-            _watcher.start()
+            watcher = threading.Thread(target=_watch, daemon=True)
+            watcher.start()  # before it is shared: another thread could start it, too
+            _watcher = watcher
         try:
             yield
         finally:
