@@ -24,6 +24,7 @@ def variables(password):
     options = ["-XshowSettings:properties", STORE + password, "-Dshop.db=pg://shop:Sesame-url@db/a"]
     return {
         "aether_keeper": True,
+        "aether_state_copy": """sh -c 'echo "got ${#0}"; exit 1' Sesame-copy""",
         "aether_java_options": " ".join(options),
         "aether_api_key": KEY,
         "aether_api_keys": json.dumps([{"key": KEY, "name": "operators", "role": "ADMIN"}]),
@@ -47,7 +48,11 @@ def test_a_password_is_set_and_changed(tmp_path):
 
         journal = lab.pool.exec("n1", "journalctl", "--unit=aether").stdout
         assert "trustStorePassword = Sesame-new" in journal  # Java has got it
+        logs = [
+            lab.pool.exec(host, "journalctl", "-u", "aether-keeper").stdout for host in lab.hosts
+        ]
+        assert "got 11" in "".join(logs)  # the command has got its password
         public = lab.pool.exec("n1", "runuser", "-u", "nobody", "--", "sh", "-c", PUBLIC).stdout
         assert "@/etc/aether/secrets.options" in public
-        for text in (public, log.read_text(), *(result.output for result in lab.results)):
+        for text in (public, *logs, log.read_text(), *(result.output for result in lab.results)):
             assert re.findall(r".{0,80}Sesame-.{0,20}", text) == []

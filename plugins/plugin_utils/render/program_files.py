@@ -80,11 +80,12 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
 
     service, node = of("keeper_service_name"), of("service_name")
     folder, copy, program = of("keeper_dir"), of("state_copy"), "/opt/" + service
+    copy_command = copy if " " in copy else ""  # its arguments may have a password
     config = {
         "member": me,
         "cluster": of("cluster_name"),
         "folder": folder,
-        "copy": copy,
+        "copy": "" if copy_command else copy,
         "jars": jar_folder_of(variables),
         "user": of("user"),
         "restore": of("restore") == "auto",
@@ -114,7 +115,11 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},
         secret_file(
             "/etc/%s/secrets.env" % service,
-            secrets(AETHER_API_KEY=of("keeper_api_key"), AETHER_CLUSTER_SECRET=secret),
+            secrets(
+                AETHER_API_KEY=of("keeper_api_key"),
+                AETHER_CLUSTER_SECRET=secret,
+                AETHER_STATE_COPY=" ".join(copy_command.splitlines()),
+            ),
         ),
         {"path": UNIT % service, "content": unit(KEEPER_UNIT, variables, folders=folders)},
     ]

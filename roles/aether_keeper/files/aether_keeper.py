@@ -139,6 +139,7 @@ def main(path: str) -> str | None:
     files = own_files(path)
     with open(path, encoding="utf-8") as file:
         config = SimpleNamespace(**json.load(file))
+    config.copy = os.environ.get("AETHER_STATE_COPY") or config.copy
     config.options.update(secrets_from_environment(), connect_timeout=CONNECT_TIMEOUT)
     if HTTPX_ERROR is not None:
         text = "%s lacks the Python library httpx. Install it, or set aether_keeper_python."

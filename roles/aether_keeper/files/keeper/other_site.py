@@ -59,6 +59,8 @@ class OtherSite:
             subprocess.run(words, stdin=subprocess.DEVNULL, timeout=LONGEST_COPY, check=True)
             stored.write(self._note, note.encode())
         except (OSError, ValueError, subprocess.SubprocessError) as error:
+            if isinstance(error, (subprocess.CalledProcessError, subprocess.TimeoutExpired)):
+                error.cmd = words[0]  # its arguments may have a password
             why = "The state is not copied to the other site: %s" % error
         if why and why != self._said:
             log(why)
