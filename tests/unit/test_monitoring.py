@@ -23,6 +23,7 @@ from fakes import run
 from programs import imported
 from prometheus_client import CollectorRegistry, generate_latest
 from prometheus_client.parser import text_string_to_metric_families
+from routed import artifact, routed_cluster
 from simnode.testing import SimCluster, free_ports
 from simnode.tls import Certificate
 from watching import lay_out, load
@@ -183,6 +184,7 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_blueprint_removed",
         "aether_slice_lost_routes",
         "aether_slice_routes_at_risk",
+        "aether_slice_loses_messages",
         "aether_member_ended",
         "aether_cluster_halted",
         "aether_cluster_stopped",
@@ -230,6 +232,17 @@ def test_the_age_of_the_saved_state_is_told(exporter, three):
     assert numbers("aether_state_saved_timestamp_seconds", node="n2") == 1797531616
     assert 50 < time.time() - numbers("aether_state_confirmed_timestamp_seconds", node="n2") < 90
     assert told["table"][-1] == "Saved state: version 3 of 2026-12-17T18:20:16Z, on n1, n2, n3."
+
+
+def test_a_lost_subscription_is_exported_until_an_instance_starts(exporter):
+    topics = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
+    with routed_cluster(3, {"cart": 3, "mail": 3}, **topics) as cluster:
+        watcher = watch(exporter, cluster)
+        for count, is_lost in ((3, 0), (1, 1), (2, 0)):
+            cluster.scale("mail", count)
+            numbers = scrape(exporter, watcher)
+            assert numbers("aether_slice_loses_messages", artifact=artifact("mail")) == is_lost
+            assert bool(cluster.losing("cart", "mail")) == is_lost
 
 
 def test_a_cluster_that_a_switchover_has_stopped_is_no_outage(exporter, three, monkeypatch):

@@ -18,8 +18,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
     session as any_api,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    api,
     eviction,
     left_override,
+    lost_subscriptions,
     missing_instances,
     own_drain,
     topic_override,
@@ -309,6 +311,39 @@ def test_a_publisher_that_has_started_under_an_override_is_found_and_replaced():
 
         run(repair, cluster)
         assert cluster.losing("cart", "mail") == []
+
+
+def log_of(story):
+    """Read words such as "begun:n1@5": what n1's events tell of mail or of the override, and when."""
+    kinds = {"begun": "DEPLOYMENT_STARTED", "told": "DEPLOYMENT_COMPLETED"}
+    steps = []
+    for word in story.split():
+        kind, _colon, place = word.partition(":")
+        node, _at, second = place.partition("@")
+        if kind in kinds:
+            steps.append(api.Step(kinds[kind], "mail", node, int(second)))
+        else:
+            steps += [api.Step(kind, key, node) for key in (topic_override.NOTE, ORDERS)]
+    return lost_subscriptions.MemberLog("n1", steps, loaded=(), overridden=())
+
+
+@pytest.mark.parametrize(
+    ("story", "is_lost"),
+    [
+        ("begun:n1@0 told:n1@1 told:n1@50", True),
+        ("begun:n1@0 told:n1@1 set:n1 told:n1@50 remove:n1", False),
+        ("begun:n1@0 told:n1@1 set:n1 told:n1@50 remove:n1 told:n1@51", False),  # told twice
+        ("begun:n1@0 set:n1 told:n1@30 remove:n1 told:n1@90", True),  # its start was told late
+        ("begun:n1@0 told:n1@1 set:n2 told:n1@50 remove:n2", True),
+        ("begun:n1@0 told:n1@1 set:n1 told:n1@50", True),  # another member has removed it
+        ("begun:n1@0 told:n1@1 told:n1@50 begun:n2@51 told:n2@52", False),
+        ("begun:n1@0 told:n1@1 begun:n2@49 told:n1@50 told:n2@50", True),  # as in a drain
+        ("begun:n1@0 told:n1@1 told:n1@50 begun:n2@51", True),
+        ("told:n1@0", False),  # an entry from before the member's restart
+    ],
+)
+def test_what_the_events_of_a_member_prove(story, is_lost):
+    assert log_of(story).has_lost("mail", ["messaging.orders"]) is is_lost
 
 
 def test_events_that_cannot_be_read_are_no_success(monkeypatch):

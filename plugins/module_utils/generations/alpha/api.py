@@ -17,10 +17,12 @@ from ...api.reading import (
     MOST,
     MOST_NODES,
     NODE,
+    Fields,
     read,
     read_list,
 )
 from ...basics.errors import Data
+from ...basics.times import seconds_of
 from ...cluster.failures import BEGUN, STARTED
 from ...cluster.model import View
 from ...cluster.routes import RouteTable
@@ -36,6 +38,7 @@ class Step(NamedTuple):
     kind: str
     subject: str  # the artifact, or the key
     node: str
+    second: int = 0  # by the clock of the member that tells it
 
 
 class V1(Api):
@@ -112,7 +115,8 @@ class V1(Api):
             kind = event.text("type")
             details = event.inner("details")
             if kind in (BEGUN, STARTED):
-                steps.append(Step(kind, details.artifact("artifact"), details.node("nodeId")))
+                artifact = details.artifact("artifact")
+                steps.append(Step(kind, artifact, details.node("nodeId"), _second_of(event)))
             elif kind == "CONFIG_CHANGED":
                 node = details.text("scope").partition("node:")[2]
                 steps.append(Step(details.text("action"), details.text("key"), node))
@@ -191,6 +195,14 @@ class V1(Api):
         """The nodes that the product made workers (docs/product.md 2)."""
         nodes = read(client, endpoint, "/api/nodes").objects("nodes", MOST_NODES)
         return [node.node("nodeId") for node in nodes if node.text("role") == "WORKER"]
+
+
+def _second_of(event: Fields) -> int:
+    whole_seconds = event.text("timestamp").removesuffix("Z").partition(".")[0]
+    try:
+        return seconds_of(f"{whole_seconds}Z")
+    except ValueError:
+        raise event.unfit("a time", "timestamp") from None
 
 
 v1 = V1()

@@ -5,7 +5,7 @@
 """Finds lost subscriptions in the members' events: no request shows the subscription itself.
 
 An instance that unloads is told as started once more, and then is gone (docs/product.md 6). Each
-member is judged by its own events alone, in their order, so no clocks are compared.
+member is judged by its own events alone, so no clocks of two hosts are compared.
 """
 
 from __future__ import annotations
@@ -23,6 +23,8 @@ from ...operations.session import Session
 from ...operations.via_leader import ask_members
 from .api import OVERRIDE_REMOVED, OVERRIDE_SET, Step, v1
 from .topic_override import NOTE, key_of, override_in
+
+REPEATED_WITHIN = 3  # seconds; a busy cluster tells one unload several times
 
 
 @dataclass(frozen=True)
@@ -44,7 +46,9 @@ class MemberLog:
         told_at = [at for at in self._positions(STARTED, subscriber) if at > begun_at]
         if not told_at or self._starts_after(told_at[-1], subscriber):
             return False
-        return all(self._overridden_at(at, sections) != set(sections) for at in told_at)
+        since = self.steps[told_at[-1]].second - REPEATED_WITHIN
+        of_unload = [at for at in told_at if self.steps[at].second >= since]
+        return all(self._overridden_at(at, sections) != set(sections) for at in of_unload)
 
     def misdirects(self, publisher: str, sections: Collection[str]) -> bool:
         """Tell whether the instance on this member has started with the unused topic name."""
@@ -56,8 +60,11 @@ class MemberLog:
         return any(self._overridden_at(at, sections) for at in loading)
 
     def _positions(self, kind: str, artifact: str) -> list[int]:
-        step = Step(kind, artifact, self.member)
-        return [at for at, each in enumerate(self.steps) if each == step]
+        return [
+            at
+            for at, step in enumerate(self.steps)
+            if (step.kind, step.subject, step.node) == (kind, artifact, self.member)
+        ]
 
     def _starts_after(self, position: int, artifact: str) -> bool:
         begun_on = set()
