@@ -59,7 +59,8 @@ options:
         not every member is healthy. V(unsettled), a slice on the node does not have the wanted
         number of active instances. V(no_room), no other node can take a slice. You can override
         that with O(api=runbook) only; with other APIs such a drain never ends.
-        V(lost_routes), making room could cost a slice its routes for some seconds.
+        V(lost_routes), making room could cost a slice its routes for some seconds. That is
+        only a warning while slices have extra instances that a play has left.
     type: list
     elements: str
     choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]

@@ -7,15 +7,16 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_routes
-short_description: Make every route reachable on every member
+short_description: Repair lost routes and subscriptions
 version_added: 0.7.0
 description:
   - Compares the routes of the running slices with the route table of each member. It sends no
     request to an application.
-  - On 1.0.0-alpha and the April candidate, a slice with lost routes gets one more instance. The
-    task then removes extra instances where that is safe. For that it may drain members, and put
-    them back on duty.
-  - Fails if a route stays lost. M(pragmatica.aether.aether_info) only reports lost routes.
+  - On 1.0.0-alpha and the April candidate, a slice with lost routes or a lost subscription gets one
+    more instance. Topic names that a killed play has left overridden are restored. The task
+    then removes extra instances where that is safe. For that it may drain members, and put them
+    back on duty.
+  - Fails if one of them stays lost. M(pragmatica.aether.aether_info) only reports them.
 attributes:
   diff_mode:
     support: none

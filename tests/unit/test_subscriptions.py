@@ -314,7 +314,7 @@ def test_a_publisher_that_has_started_under_an_override_is_found_and_replaced():
 
 
 def log_of(story):
-    """Read words such as "begun:n1@5": what n1's events tell of mail or of the override, and when."""
+    """Read words such as "begun:n1@5": what n1 tells of mail or of the override, and when."""
     kinds = {"begun": "DEPLOYMENT_STARTED", "told": "DEPLOYMENT_COMPLETED"}
     steps = []
     for word in story.split():
