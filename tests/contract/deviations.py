@@ -23,7 +23,6 @@ DEVIATIONS = {
     ("rc1", "[45]-nodes", "node1-GET-api-topology", ".*"): DRAWING,
     ("rc1", "5-nodes", "node[123]-GET-api-cluster-topology", ".workerCount"): "the product counted the second newcomer as a worker, not the first; the node counts none",
     ("rc1", "2-of-3-after-kill9", "node1-GET-api-events", ".SCALE_UP"): SCALE_UP,
-    ("rc1", "bad-versions", "2-events", ".DEPLOYMENT_COMPLETED"): "the old version, of which the product wrote an old entry again",
     ("rc1", "builtin-deploy", "09-events", ".SCALE_UP"): SCALE_UP,
     ("rc1", "quick-restart-stuck", "node2-GET-api-health", ".nodeCount"): STALE_PEER,
     ("rc1", "quick-restart-stuck", "node2-GET-api-status", ".cluster.nodeCount"): STALE_PEER,
