@@ -295,7 +295,8 @@ def test_a_new_version_of_one_slice_keeps_the_others_of_its_blueprint():
         with no_outage(cluster, "news"):
             result = change(cluster, content=text, allow_swap=True)
         assert counts(cluster, "news") == [2]
-        assert result["msg"].split()[-4:] == ["cart", "1.0.0", "2.0.0", "3"]
+        table = result["msg"].partition("Routes and subscriptions")[0]
+        assert table.split()[-4:] == ["cart", "1.0.0", "2.0.0", "3"]
 
 
 def test_scaling_stops_at_the_last_safe_count_and_continues_after_a_restart():

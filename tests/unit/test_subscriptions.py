@@ -164,13 +164,26 @@ def test_a_subscriber_without_routes_is_protected_too():
         assert len(cluster.hosts("mail")) == 1
 
 
+def test_a_restore_of_another_version_of_a_subscriber_announces_its_gap(tmp_path):
+    saved = {"path": str(tmp_path / "state"), "overwrite": True, "stable_for": 0.0}
+    with shop(3, {"cart": 3, "mail": 3}) as cluster:
+        run(state, cluster, state="saved", allow=["blueprint"], path=saved["path"])
+        cluster.deploy("shop", "2.0.0", cart=3, mail=3)
+        dry_run = run(state, cluster, check_mode=True, **saved)["msg"]
+        assert "Messages to messaging.orders, messaging.tokens (mail) are lost" in dry_run
+        said = []
+        run(state, cluster, progress=said.append, **saved)
+        assert any(line.startswith("Messages to") for line in said)
+        assert cluster.losing("cart", "mail") == []
+
+
 def test_undoing_the_autoscaler_costs_no_subscription():
     with shop(3, {"cart": 3, "mail": 1}, routed="") as cluster:
         cluster.autoscale_to("mail", 3)
         before = {artifact("cart"): [3, 1], artifact("mail"): [1, 1]}
         with connect(cluster) as writing, every_subscription_kept(cluster):
             writing.look()
-            missing_instances.undo_autoscaling(writing, before, room=3)
+            missing_instances.undo_autoscaling(writing, before, room=2)
             cluster.wait_for_count("mail", 1)
 
 
@@ -339,6 +352,8 @@ def log_of(story):
         ("begun:n1@0 told:n1@1 told:n1@50 begun:n2@51 told:n2@52", False),
         ("begun:n1@0 told:n1@1 begun:n2@49 told:n1@50 told:n2@50", True),  # as in a drain
         ("begun:n1@0 told:n1@1 told:n1@50 begun:n2@51", True),
+        ("begun:n1@0 told:n1@1 told:n1@50 begun:n1@51", True),
+        ("begun:n1@0 told:n1@1 set:n1 told:n1@50 remove:n1 begun:n1@51", False),
         ("told:n1@0", False),  # an entry from before the member's restart
     ],
 )

@@ -96,7 +96,9 @@ class Eviction:
                 self.moves.activate(self.node)
                 self._make_room(counts)
             self.guard.before_drain(self.node, keep_room=True)
-            if self.guard.empty(self.node, self.timeout):
+            # The moves for that can leave a stale entry on the only free member.
+            has_room = not without_room(self.moves.leaders_view(), self.node)
+            if has_room and self.guard.empty(self.node, self.timeout):
                 return
         raise AetherError("not_drained", "No other member stays free for its slices.")
 

@@ -39,12 +39,10 @@ class MemberLog:
 
     def has_lost(self, subscriber: str, sections: Collection[str]) -> bool:
         """Tell whether an unprotected unload on this member is newer than every start."""
-        begins = self._positions(BEGUN, subscriber)
-        if subscriber in self.loaded or (self.is_complete and not begins):
-            return False  # without a begin, the entry is from before the member's restart
-        begun_at = max(begins, default=-1)
-        told_at = [at for at in self._positions(STARTED, subscriber) if at > begun_at]
-        if not told_at or self._starts_after(told_at[-1], subscriber):
+        told_at = self._positions(STARTED, subscriber)
+        if not (told_at and self._is_unload(told_at[-1], subscriber)):
+            return False
+        if self._starts_after(told_at[-1], subscriber):
             return False
         since = self.steps[told_at[-1]].second - REPEATED_WITHIN
         of_unload = [at for at in told_at if self.steps[at].second >= since]
@@ -65,6 +63,14 @@ class MemberLog:
             for at, step in enumerate(self.steps)
             if (step.kind, step.subject, step.node) == (kind, artifact, self.member)
         ]
+
+    def _is_unload(self, position: int, artifact: str) -> bool:
+        """Tell whether the instance has gone with this event, which is its last one."""
+        begins = self._positions(BEGUN, artifact)
+        if self.is_complete and not any(at < position for at in begins):
+            return False  # the entry is from before the member's restart
+        has_successor = any(at > position for at in begins)  # which may be loaded already
+        return has_successor or artifact not in self.loaded
 
     def _starts_after(self, position: int, artifact: str) -> bool:
         begun_on = set()

@@ -37,9 +37,10 @@ def keeping_subscriptions(
     Raises AetherError before the block if they cannot be protected.
     """
     keys_by_member = _subscribed_keys(session, members, artifact)
+    if keys_by_member and not session.check_mode:
+        _wait_for_starts(session, members)
+        keys_by_member = _subscribed_keys(session, members, artifact)  # with those that started
     overrides = {member: _plan(session, member, keys) for member, keys in keys_by_member.items()}
-    if overrides and not session.check_mode:
-        _wait_for_starts(session, overrides.keys())
     try:
         for member, override in overrides.items():
             _set(session, member, override)

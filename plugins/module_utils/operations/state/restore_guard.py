@@ -10,8 +10,10 @@ from collections.abc import Mapping
 
 from ...basics.errors import AetherError
 from ...basics.names import base
+from ...cluster.report import short
 from ...saving.difference import Step
 from ...saving.state import Kept, State
+from ..routes import read_routing
 from ..session import Session
 
 
@@ -21,11 +23,14 @@ class RestoreGuard:
         self._guard = session.generation.members.route_guard(session)
         self._counts: dict[str, int] = {}  # all that the restore sets; 0 removes a slice
         self._changing: set[str] = set()  # slices that start or leave
+        self._gaps: list[str] = []
 
     def prepare(self, step: Step, now: State) -> bool:
         """Prepare for a step. False if it must not be sent: ``finish`` lowers that count."""
         counts = self._counts_after(step, now)
         self._counts.update(counts)
+        if step.kind == "blueprint":
+            self._announce_lost_messages(counts)
         if not counts or self._session.check_mode:
             return True
         running = self._session.observe().layout.targets
@@ -46,9 +51,22 @@ class RestoreGuard:
     def finish(self) -> list[str]:
         """Return remarks. Raises AetherError (``lost_routes``)."""
         if self._session.check_mode:
-            return self._guard.forecast(self._counts)
+            return [*self._gaps, *self._guard.forecast(self._counts)]
         self._lower(self._counts)
         return self._guard.finish()
+
+    def _announce_lost_messages(self, counts: Mapping[str, int]) -> None:
+        """A subscriber's running version unloads before the saved one starts."""
+        replaced = {artifact for artifact, count in counts.items() if not count}
+        subscribers = read_routing(self._session).subscribers if replaced else {}
+        for artifact in sorted(replaced.intersection(subscribers)):
+            sentence = (
+                f"Messages to {', '.join(sorted(subscribers[artifact]))} ({short(artifact)}) are"
+                " lost until the saved version has started. The play switchover changes versions"
+                " without that, on a second cluster."
+            )
+            self._gaps.append(sentence)
+            self._session.say(sentence)
 
     def _lower(self, counts: Mapping[str, int]) -> bool:
         """Unload the instances above these counts. False if some cannot go safely."""
