@@ -87,7 +87,7 @@ replace_node:
   aether_confirm_dead:
     type: str
     description: >-
-      The same id once more, where the old host cannot be reached, to say that it never comes back; this or O(aether_old_host) is needed. For
+      The id in O(aether_replace), to declare that its unreachable host never comes back. This or O(aether_old_host) is needed. For
       C(full_restart) and C(recover) the ids, with commas between them, that stand in the members' lists and not in the inventory any more.
       For C(uninstall) also those whose hosts are unreachable.
   aether_old_host:

@@ -17,9 +17,13 @@
         content: |
           {{ 'Every member is healthy.' if cluster.complete else 'The cluster needs attention.' }}
 
-          {{ cluster.table | join('\n') }}
+          {% for row in cluster.table %}
+          {{ row }}
+          {% endfor %}
 
-          {{ cluster.slice_table | join('\n') }}
+          {% for row in cluster.slice_table %}
+          {{ row }}
+          {% endfor %}
         mode: "0644"
       delegate_to: localhost
       become: false

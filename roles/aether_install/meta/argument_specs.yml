@@ -34,7 +34,7 @@ argument_specs:
         type: str
         default: java
         description: >-
-          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in F(/usr/lib/jvm), F(/opt) or another usual
+          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in C(/usr/lib/jvm), C(/opt) or another usual
           folder is used.
       aether_java_version:
         type: int

@@ -148,7 +148,9 @@ argument_specs:
         version_added: 0.6.0
         type: path
         default: ""
-        description: The same after the change has succeeded, before the member returns to the load balancer.
+        description: >-
+          A file of tasks on the controller. They run on each host after its member has changed successfully, before it
+          returns to the load balancer, and know the same variables as O(aether_before_member).
       aether_drain:
         type: str
         choices: [never, when_possible, always]
