@@ -10,7 +10,7 @@ module: aether_adopt
 short_description: Part of play adopt - prepare a host whose node was installed by hand
 version_added: 0.5.0
 description:
-  - Keeps a copy of the node's unit and configuration in F(/var/backups/SERVICE-before-adopt).
+  - Keeps a copy of the node's unit and configuration in C(/var/backups/SERVICE-before-adopt).
   - Copies the JAR that runs to the builds in O(install_dir), and every JAR of the node's Maven
     repository to O(data_dir). That folder and O(user) must exist.
   - A node without a unit gets one with its present command, which is not started.

@@ -53,7 +53,7 @@ java:
   version_added: 0.5.0
   sample: /usr/lib/jvm/jre-25/bin/java
 python:
-  description: The Python for the programs of the collection. It is F(/usr/bin/python3), unless that
+  description: The Python for the programs of the collection. It is C(/usr/bin/python3), unless that
     is missing or older than 3.9.
   returned: always
   type: str
@@ -68,7 +68,7 @@ user_exists:
   type: bool
 makes_group:
   description: Whether C(useradd) would also create a group of the same name, because there is none
-    yet and F(/etc/login.defs) says so.
+    yet and C(/etc/login.defs) says so.
   returned: always
   type: bool
 group_exists:

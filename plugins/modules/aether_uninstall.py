@@ -36,7 +36,7 @@ options:
     type: path
     default: /var/lib/aether-state
   lock_path:
-    description: The file with the cluster's lock. Collection 0.3 kept a copy of it in F(/var/lib).
+    description: The file with the cluster's lock. Collection 0.3 kept a copy of it in C(/var/lib).
     type: path
     default: /run/aether.lock
   keeper_service_name:

@@ -174,6 +174,7 @@ def test_a_report(cluster, systemd, tmp_path):
     run("report.yml", tmp_path, cluster, systemd)
     report = (tmp_path / "report.txt").read_text(encoding="utf-8")
     assert report.startswith("The cluster needs attention.") and "n3" in report and "can lose 0" in report
+    assert "\\n" not in report
 
 
 def test_the_play_of_readme_runs_on_a_new_cluster_and_with_a_slice(cluster, systemd, tmp_path):

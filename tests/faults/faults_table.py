@@ -15,6 +15,9 @@ those tests. The majority is sampled every 200 ms from outside, by a witness tha
 *Afterwards*: the play that ran when the fault was fixed. Where a test provokes several faults one after the other, one play at its end serves them all;
 a dash: the play survived the fault, or the test ends there.
 
+The faults of `switchover`, lost routes and 1.0.0-rc4 have no lines here. Their tests are `test_switchover.py`,
+`test_lost_routes.py` and `test_*rc4*.py` in `tests/faults`.
+
 | while | fault | API | what happened | majority | afterwards |
 |---|---|---|---|---|---|
 """

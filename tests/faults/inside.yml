@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Nothing but the lock: in, a while there, and out again. Beside test_lock.py.
-- name: Be inside for a while
+- name: Hold the cluster's lock
   hosts: aether_nodes
   gather_facts: false
   tasks:
@@ -13,7 +13,7 @@
       vars:
         aether_doing: inside.yml
 
-    - name: Be inside
+    - name: Wait with the lock
       ansible.builtin.command:
         argv: [sh, -c, 'echo in "$0" >> "$1"; sleep "$2"; echo out "$0" >> "$1"', "{{ me }}", "{{ log }}", "{{ stay }}"]
       changed_when: false

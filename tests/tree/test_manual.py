@@ -11,9 +11,10 @@ import re
 from generated import LINK_TARGET, ROOT, contents, outdated_pages, with_examples
 
 MANUAL = sorted(ROOT.glob("docs/**/*.md"))
+MAPS = [ROOT / "playbooks" / "README.md", ROOT / "tests" / "README.md"]
 PAGES = {
     page: page.read_text(encoding="utf-8")
-    for page in [*MANUAL, *ROOT.glob("*.md"), *ROOT.glob("roles/*/README.md")]
+    for page in [*MANUAL, *ROOT.glob("*.md"), *ROOT.glob("roles/*/README.md"), *MAPS]
 }
 ONLY_FOR_SPHINX = re.compile(r"^ *(?:```|:::)\{\w.*|(?<!\S)\{[\w-]+\}`\w.*|^\(\w+\)=$", re.M)
 
