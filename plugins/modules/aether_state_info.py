@@ -202,7 +202,7 @@ path:
   returned: when O(directory) is given
   type: str
 unfinished:
-  description: The same, but empty without an interrupted full restart.
+  description: As RV(path), but empty without an interrupted full restart.
   returned: when O(directory) is given
   type: str
 phase:

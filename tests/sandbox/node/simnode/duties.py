@@ -20,6 +20,7 @@ from .store import Inactive, wall_ms
 REGISTER = 2.0  # between two attempts to write that it is on duty
 FIRST_ELECTION, PER_RANK = 2.0, 1.0  # the first leader is elected so late, each next id in the peer list tries later
 ELECTION = (0.5, 0.75)  # between two attempts
+MEETS_WITHIN = 2.0
 
 
 class Duties:
@@ -32,6 +33,7 @@ class Duties:
         self._began: Dict[Any, int] = {}  # (artifact, host) -> when its start was told, in milliseconds
         self._written: Optional[asyncio.Future] = None  # the leader's last write
         self._proposal: Optional[asyncio.Future] = None
+        self._meets_until = 0.0
 
     @property
     def leader(self) -> Optional[str]:
@@ -82,6 +84,7 @@ class Duties:
         self.overrides.update(self.node.store.items("override-of/%s/" % self.node.id))
         for peer, entry in self.node.store.items("lifecycle/"):
             self._meet(peer, entry)
+        self._meets_until = self.node.now() + self.node.t(MEETS_WITHIN)
         if self.node.store.get("leader"):
             self._tell_leader(self.node.store.get("leader"))
             self._propose()
@@ -139,6 +142,8 @@ class Duties:
         if self._written is not None and not self._written.done():
             return
         node, led = self.node, self._leads
+        if not led and self._is_meeting():
+            return
         self._leads = self.leader == node.id and not node.leaving
         if not self._leads:
             return
@@ -207,6 +212,11 @@ class Duties:
             summary += f" in {duration}ms"
             details["durationMs"] = str(duration)
         self.node.event("DEPLOYMENT_COMPLETED", summary, details)
+
+    def _is_meeting(self) -> bool:
+        """A real node is connected to the nodes on duty before it leads. This one dials only twice a second."""
+        on_duty = {peer for peer, entry in self.node.store.items("lifecycle/") if entry["state"] == "ON_DUTY"}
+        return self.node.now() < self._meets_until and not on_duty <= set(self.node.members())
 
     def _meet(self, peer, entry):
         """Nodes on duty are dialled although they are not in the peer list."""
