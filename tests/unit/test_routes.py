@@ -440,6 +440,7 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
         ({"n1": "UNLOADING", "n2": "ACTIVE", "n3": "ACTIVE"}, False),
         ({"n1": "UNLOADING", "n2": "ACTIVE", "n3": "ACTIVE", "n4": "LOADING"}, True),
         ({"n2": "ACTIVE", "n3": "ACTIVE", "n4": "ACTIVE"}, True),
+        ({"n1": "ACTIVE", "n2": "ACTIVE", "n3": "ACTIVE", "n4": "LOADING"}, True),
     ],
 )
 def test_only_a_slice_that_a_drain_has_moved_twice_is_surplus(entries, is_surplus):

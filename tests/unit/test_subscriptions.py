@@ -23,6 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     left_override,
     lost_subscriptions,
     missing_instances,
+    moves,
     own_drain,
     topic_override,
     unloading,
@@ -145,6 +146,22 @@ def test_a_lower_count_costs_no_subscription(how, tmp_path):
         }[how]
         with every_subscription_kept(cluster):
             run(operation, cluster, stable_for=0.0, **options)
+        assert len(cluster.hosts("mail")) == 1
+
+
+def test_a_lower_count_that_is_carried_out_twice_costs_no_subscription(monkeypatch):
+    def write_and_repeat(self, *request):
+        write(self, *request)
+        late.start()
+
+    write = moves.Moves.write
+    monkeypatch.setattr(moves.Moves, "write", write_and_repeat)
+    with shop(3, {"cart": 3, "mail": 3}, routed="") as cluster:
+        late = threading.Timer(1.0, cluster.scale, ["mail", 1])  # as the leader's recount
+        with connect(cluster) as writing, every_subscription_kept(cluster):
+            writing.observe()
+            moves.Moves(writing).set_count(artifact("mail"), 2)
+            late.join()
         assert len(cluster.hosts("mail")) == 1
 
 

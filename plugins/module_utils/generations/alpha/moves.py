@@ -15,7 +15,7 @@ from collections.abc import Callable, Mapping, Sequence
 
 from ...api.client import Write
 from ...basics.errors import AetherError
-from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_for, wait_until
+from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_until
 from ...cluster.drain_plan import GONE
 from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY, View
 from ...cluster.placement import unsettled, wanted_numbers
@@ -33,6 +33,7 @@ PER_SLICE = 5.0  # a drain moves one slice at a time
 STUCK_AFTER = 9.0  # without progress; a slice seems to have no room while it moves
 INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
 UNLOADED_WITHIN = 10.0  # less than a keeper leaves the override of topic names alone
+RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
 EMPTY_AFTER = 3.0  # for the leader to notice that a node is empty
 
 
@@ -52,11 +53,14 @@ def without_room(view: View, node: str) -> dict[str, int]:
 
 
 def surplus_after_move(view: View, node: str) -> list[str]:
-    """List the slices that have left ``node``, and have more instances than wanted elsewhere."""
+    """List the slices that have more instances than wanted beside ``node``.
+
+    Its own entry does not matter: a stale one is why the leader has moved the slice again.
+    """
     surplus = []
     for artifact, count in view.targets.items():
         live = {i.node for i in view.placed.get(artifact, ()) if i.state not in GONE}
-        if node not in live and len(live) > count:
+        if len(live - {node}) > count:
             surplus.append(artifact)
     return surplus
 
@@ -90,7 +94,7 @@ class Moves:
         with keeping_subscriptions(self.session, unloading, artifact) as has_subscriptions:
             self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
             if has_subscriptions and not self.session.check_mode:
-                wait_for(lambda: self._has_unloaded(artifact, hosts, count), UNLOADED_WITHIN)
+                self._wait_until_unloaded(artifact, hosts, count)
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts."""
@@ -178,12 +182,16 @@ class Moves:
         entries = self.leaders_view().placed.get(artifact, ())
         return {entry.node for entry in entries if entry.state not in GONE}
 
-    def _has_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> bool:
-        """Go by the nodes' own word, too: an entry can be ahead of its node."""
-        counted = self._counted_hosts(artifact)
-        views = self.session.observe().answering
-        still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
-        return len(counted | (still_loaded & hosts_before)) <= count
+    def _wait_until_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> None:
+        """Wait for the leader's recount, too: if the entry comes back, it unloads another one."""
+
+        def poll() -> Polled:
+            counted = self._counted_hosts(artifact)
+            views = self.session.observe().answering
+            still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
+            return len(counted | (still_loaded & hosts_before)) <= count, ""
+
+        wait_until(poll, UNLOADED_WITHIN, stable_for=RECOUNTS_AFTER, longest_pause=SOON)
 
     def _shows(self, artifact: str, count: int) -> bool:
         return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}

@@ -30,14 +30,13 @@ from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
 from .missing_instances import apply_again, start_missing
-from .moves import PER_SLICE, Moves, surplus_after_move
+from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
 
 # All in seconds.
 MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
-RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
 
 MOST_FAILED_DRAINS = 2  # of one member
 MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
@@ -241,6 +240,7 @@ class RouteGuard(routes.RouteGuard):
         planner = self._remove_extras()
         if self.session.actions:  # a second run changes nothing
             planner = self._lower_risk(planner)
+            self._unload_surplus()  # those moves can leave a stale entry, too
         extras = self.extras()
         if NOTE in self._tables.overrides:
             self._tables.note(extras)
