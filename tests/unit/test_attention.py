@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import symptoms
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
@@ -20,7 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
-    ToFix,
+    Advised,
     attention_lines,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
@@ -47,9 +45,12 @@ def of(everyone, ids=None, **differs):
 
 
 def to_fix(observation, slices=(), keepers=None, workers=()):
-    return attention.needs_attention(
-        observation, advice.of_members(observation, workers), slices, (), keepers
-    )
+    members = advice.of_members(observation, workers)
+    return advised(attention.needs_attention(observation, members, slices, (), keepers))
+
+
+def advised(found):
+    return attention.with_remedies(found, "", in_standby=False)
 
 
 def of_slices(observation, old_entries=()):
@@ -77,7 +78,6 @@ def plays(observation, **more):
             {"rolling_restart": {"n3"}},
             Want("restart"),
         ),
-        (of(FIVE, n5={"leader": None}), {"rolling_restart": {"n5"}}, Want("restart")),
         (of(FIVE, **{i: gone(i) for i in FIVE}), {"site": set(FIVE)}, Want("start")),
     ],
 )
@@ -155,7 +155,7 @@ def running(states, wanted, ids=THREE, **differs):
     ],
 )
 def test_slices_have_the_play_that_helps(observation, play, part):
-    (found,) = of_slices(observation)
+    (found,) = advised(of_slices(observation))
     assert found.play == play and part in found.sentence
 
 
@@ -169,7 +169,7 @@ def test_slices_count_when_the_members_are_well():
 def test_an_old_entry_matters_only_where_an_instance_is_missing():
     old = ["The cluster shows %s on n2 as ACTIVE. This is old." % CART]
     assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
-    (found,) = of_slices(running({"n1": "ACTIVE"}, 2), old)
+    (found,) = advised(of_slices(running({"n1": "ACTIVE"}, 2), old))
     assert found.play == "site" and old[0] in found.sentence
 
 
@@ -196,7 +196,11 @@ def test_summary_of_fifteen_members_has_a_line_for_each():
 
 
 def test_each_command_stands_once_below_what_it_fixes():
-    found = [ToFix("n2 is down.", "site"), ToFix("The key is wrong."), ToFix("n3 is down.", "site")]
+    found = [
+        Advised("down", "n2 is down.", "site"),
+        Advised("unauthorized", "The key is wrong.", ""),
+        Advised("down", "n3 is down.", "site"),
+    ]
     assert attention_lines(found, "ansible-playbook -i x") == [
         "",
         "Needs attention:",
@@ -204,6 +208,7 @@ def test_each_command_stands_once_below_what_it_fixes():
         "- n3 is down.",
         "    ansible-playbook -i x pragmatica.aether.site",
         "- The key is wrong.",
+        "    No play fixes this.",
     ]
     assert attention_lines([], "ansible-playbook") == []
 
@@ -212,20 +217,10 @@ def test_a_long_sentence_is_wrapped_and_its_command_is_not():
     sentence = (
         "org.example:" + "a-long-name-" * 5 + "x:1.0.0 does not start. " + "It says why. " * 9
     )
-    _empty, _head, *lines, command = attention_lines([ToFix(sentence, "site")], "x" * 100)
+    _empty, _head, *lines, command = attention_lines([Advised("", sentence, "site")], "x" * 100)
     assert len(lines) == 3 and max(map(len, lines)) <= 96
     assert " ".join(lines).split() == ["-", *sentence.split()]
     assert command.endswith("x pragmatica.aether.site")
-
-
-def test_every_finding_of_quorum_has_its_play():
-    written = set(symptoms.SYMPTOMS)
-    remarks = {"state_evidence_none", "would_not_survive", "lost_majority"}
-    assert written - remarks <= set(advice.PLAYS) and not remarks & set(advice.PLAYS)
-    root = Path(__file__).resolve().parents[2]
-    assert all(
-        (root / "playbooks" / (play + ".yml")).exists() for play in advice.PLAYS.values() if play
-    )
 
 
 @pytest.mark.parametrize(

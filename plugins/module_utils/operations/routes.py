@@ -56,9 +56,6 @@ class RouteGuard:
     This one only checks. A generation whose members forget routes overrides the other methods.
     """
 
-    REPAIR = "full_restart"  # the play that brings lost routes back
-    RESUBSCRIBE = ""  # the same for subscriptions; empty if their sentences say what to do
-
     def __init__(self, session: Session):
         self.session = session
 

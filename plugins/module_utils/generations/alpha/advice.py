@@ -10,29 +10,18 @@ from collections.abc import Collection, Sequence
 
 from ...cluster.look import Look
 from ...cluster.refusals import MOST
-from ...operations.status.attention import RESTART, START, ToFix, about
+from ...cluster.remedies import REMEDIES, play_for
+from ...operations.status.attention import ToFix, of_nodes
 
-# Code of symptoms.py -> play that fixes it. Empty: the sentence says what to do.
-PLAYS = {
-    "down": START,
-    "hanging": START,
-    "not_ready": START,
-    "no_state": START,
-    "no_quorum": START,
-    "no_leader": RESTART,
-    "dead_leader": RESTART,
-    "two_leaders": RESTART,
-    "split_views": RESTART,
-    "lists_differ": RESTART,
-    "not_on_duty": RESTART,
-    "unauthorized": "",
-    "tls": "",
-    "not_aether": "",
-    "release": "",
-    "foreign": "",
-    "wrong_id": "",
-    "runs_twice": "",
-}
+NOT_ADDED = (
+    "The inventory has %s, and not every peer list does. If a removal was interrupted, run"
+    " remove_node again."
+)
+NOT_REMOVED = (
+    "The peer lists have %s, and the inventory does not. Put each host back into the inventory,"
+    " and remove the member."
+)
+RECOVER = "If the majority is lost for good, recover what is left."
 WORKER = (
     "%s is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
     " says. Take core_max out of aether_config, and CORE_MAX out of aether_extra_env."
@@ -65,36 +54,27 @@ def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
     lists = [view.core_nodes for view in look.answering if view.core_nodes]
     new = [i for i in look.ids if any(i not in peers for peers in lists)]
     removed = sorted(frozenset().union(*lists) - look.listed)
-    about_lists = about(
-        (
-            [i for i in new if i not in workers],
-            "The inventory has %s, and not every peer list does. If a removal was interrupted, run"
-            " remove_node again.",
-            "add_node",
-        ),
-        (
-            removed,
-            "The peer lists have %s, and the inventory does not. Put each host back into the"
-            " inventory, and remove the member.",
-            "remove_node -e aether_remove=%s" % ",".join(removed),
-        ),
-    )
+    about_lists = [
+        *of_nodes("not_added", [i for i in new if i not in workers], NOT_ADDED),
+        *of_nodes("not_removed", removed, NOT_REMOVED),
+    ]
     causes: dict[str | None, ToFix] = {
-        node: ToFix(WORKER % node, "add_node" if node in new else START) for node in workers
+        node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
     }
     for reason in look.reasons:
         of_lists = reason.code == "lists_differ" and (about_lists or workers)
-        if reason.code in PLAYS and reason.node not in new and not of_lists:
-            causes.setdefault(reason.node, ToFix(reason.sentence, PLAYS[reason.code]))
+        if reason.code in REMEDIES and reason.node not in new and not of_lists:
+            causes.setdefault(reason.node, ToFix(reason.code, reason.sentence))
     if look.holds("majority"):
         return [*causes.values(), *about_lists]
     # Only members that are down count: the problems of the others result from that.
     down = [m.id for m in look.members.values() if m.id in causes and not m.answers]
-    found = [causes[i] for i in down]
-    found = found or [entry._replace(play=entry.play and START) for entry in causes.values()]
-    can_recover = len(down) < len(look.members) and all(entry.play for entry in found)
+    found = [causes[i] for i in down] or [
+        entry._replace(code="no_majority") if play_for(entry.code) else entry
+        for entry in causes.values()
+    ]
+    can_recover = len(down) < len(look.members) and all(play_for(entry.code) for entry in found)
     if can_recover and not look.quorate:  # else a new leader is elected within half a minute
-        text = "If the majority is lost for good, recover what is left."
-        options = " -e aether_remove=%s -e aether_remove_dead=true" % ",".join(down)
-        found.append(ToFix(text, "recover" + (options if down else "")))
+        code = "lost_hosts" if down else "lost_for_good"
+        found.append(ToFix(code, RECOVER, {"nodes": ",".join(down)}))
     return found

@@ -49,9 +49,6 @@ SIDE_EFFECTS = (
 class RouteGuard(routes.RouteGuard):
     """See operations/routes.py. A drain passes its own ``moves`` and ``intents``."""
 
-    REPAIR = "site"
-    RESUBSCRIBE = "site"
-
     def __init__(
         self, session: Session, moves: Moves | None = None, intents: Intents | None = None
     ):

@@ -8,9 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
+from ...basics.release import RC4
 from ...basics.times import utc
 from ...cluster.look import Look
-from ...operations.status.attention import START, ToFix, about
+from ...cluster.remedies import REMEDIES, play_for
+from ...operations.status.attention import ToFix, of_nodes
 from .node import Node
 from .seats import Seats
 
@@ -28,8 +30,15 @@ BLOCKS = (
     "The cluster's replacement is used up: its record of %s and %s stays open (%s). A member that"
     " ends cannot come back until the next full restart. Plan that downtime, or a switchover."
 )
-# Findings whose sentence says what to do.
-OF_SETUP = ("unauthorized", "tls", "not_aether", "release", "foreign", "wrong_id", "runs_twice")
+NO_SEAT = "%s is in the inventory, and has no seat in the cluster."
+NOT_REMOVED = (
+    "%s has a seat, and is not in the inventory. Put its host back into the inventory, and remove"
+    " the member."
+)
+ENDS = "A drain cannot be undone: the node ends."
+STOP_IT = "If it stays so, stop its service, and run site."
+# No play fixes these on any version.
+OF_SETUP = tuple(code for code in REMEDIES if not play_for(code))
 
 
 class Advice:
@@ -41,45 +50,42 @@ class Advice:
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
     ) -> list[ToFix]:
-        wrong = [ToFix(reason.sentence) for reason in look.reasons if reason.code in OF_SETUP]
+        wrong = [ToFix(r.code, r.sentence) for r in look.reasons if r.code in OF_SETUP]
         down, running = _down(look), [view.id for view in look.answering]
-        silent = about(([node for node in down if node not in hosts_up], SILENT, START))
         if self.is_halted(look):
-            return [ToFix(HALTED, START), *(silent if hosts_up else ())]
+            silent = of_nodes("down", [node for node in down if node not in hosts_up], SILENT)
+            return [ToFix("halted", HALTED), *(silent if hosts_up else ())]
         voters = frozenset[str]().union(*(view.core_nodes for view in look.answering))
         new = [node for node in look.ids if voters and node not in voters]
         gone = [node for node in down if node not in new]
-        play = "full_restart" if Seats(look).is_used_up() else START
-        absent = about(
-            ([node for node in gone if node in hosts_up], REBOOTED, play),
-            ([node for node in gone if node not in hosts_up], SILENT, play),
-        )
+        code = "cannot_replace" if Seats(look).is_used_up() else "down"
+        absent = [
+            *of_nodes(code, [node for node in gone if node in hosts_up], REBOOTED),
+            *of_nodes(code, [node for node in gone if node not in hosts_up], SILENT),
+        ]
         if not look.holds("majority"):
-            halts = [] if wrong or look.quorate else running
-            whole = (halts, HALTS, START) if voters else (running, FORMING, START)
-            return [*wrong, *about(whole), *absent] or _unhealthy(look, new)
-        removed = sorted(voters - look.listed)
-        seats = about(
-            (new, "%s is in the inventory, and has no seat in the cluster.", "add_node"),
-            (
-                removed,
-                "%s has a seat, and is not in the inventory. Put its host back into the inventory,"
-                " and remove the member.",
-                "remove_node -e aether_remove=%s" % ",".join(removed),
-            ),
-        )
-        return [*wrong, *absent, *_unhealthy(look, new), *seats]
+            whole = of_nodes("forming", running, FORMING)
+            if voters:
+                whole = of_nodes("halting", [] if wrong or look.quorate else running, HALTS)
+            return [*wrong, *whole, *absent] or _unhealthy(look, new)
+        return [
+            *wrong,
+            *absent,
+            *_unhealthy(look, new),
+            *of_nodes("not_added", new, NO_SEAT),
+            *of_nodes("not_removed", sorted(voters - look.listed), NOT_REMOVED),
+        ]
 
     def of_changes(self, look: Look) -> list[ToFix]:
         seats = Seats(look)
         record = seats.open
-        found = [ToFix(finding.sentence, "full_restart") for finding in seats.idle()]
+        found = [ToFix("idle_member", finding.sentence) for finding in seats.idle()]
         if record and seats.is_used_up():
             why = record.reason or record.phase
-            found.append(ToFix(BLOCKS % (record.old, record.new, why), "full_restart"))
+            found.append(ToFix("cannot_replace", BLOCKS % (record.old, record.new, why)))
         elif record:
             text = OPEN % (record.old, record.new, record.phase, utc(record.ends))
-            found.append(ToFix(text, START))
+            found.append(ToFix("replacing", text))
         return found
 
     def ended(self, look: Look, hosts_up: Collection[str]) -> dict[str, bool]:
@@ -99,11 +105,15 @@ def _down(look: Look) -> list[str]:
 
 def _unhealthy(look: Look, new: Collection[str]) -> list[ToFix]:
     """The first finding of each member that runs, because it causes the others."""
-    left_out = (*OF_SETUP, "down", "lists_differ", "lost_majority", "state_evidence_none")
     causes: dict[str | None, ToFix] = {}
     for reason in look.reasons:
-        if reason.code not in left_out and reason.node not in new:
-            drains = reason.code == "not_on_duty"
-            more = " A drain cannot be undone: the node ends." if drains else ""
-            causes.setdefault(reason.node, ToFix(reason.sentence + more, START))
+        code, sentence = reason.code, reason.sentence
+        if code not in REMEDIES or code in (*OF_SETUP, "down", "lists_differ"):
+            continue
+        if not play_for(code, RC4):
+            sentence += f" {ENDS if code == 'not_on_duty' else STOP_IT}"
+        elif Seats(look).is_used_up():
+            code = "cannot_replace"
+        if reason.node not in new:
+            causes.setdefault(reason.node, ToFix(code, sentence))
     return list(causes.values())

@@ -14,8 +14,9 @@ from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
+from ...cluster.remedies import play_for
 from ..session import Session
-from .comparison import PLAYS, compare, merged, play_for
+from .comparison import compare, merged
 
 # A node that a play starts gets its files from the inventory.
 ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
@@ -78,6 +79,6 @@ def drift(
 
 
 def _note(session: Session, finding: Finding) -> str:
-    play = play_for(session, PLAYS.get(finding.code, ""))
+    play = play_for(finding.code, session.generation.name)
     advice = "" if play in finding.sentence else " Run %s." % play
     return with_code(finding.sentence + advice, finding.code)

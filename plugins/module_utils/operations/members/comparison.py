@@ -21,18 +21,6 @@ from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
 from .start import is_api_open
 
-# Code -> the play that ends it. The sentences of the others say what to do.
-PLAYS = {
-    "not_ours": "adopt",
-    "missing_jar": "site",
-    "former_address": "rolling_restart",
-    "former_addresses": "full_restart",
-    "not_applied": "rolling_restart",
-    "not_enabled": "rolling_restart",
-    "other_release": "upgrade",
-    "other_secret": "full_restart",
-    "api_open": "full_restart",
-}
 # Arguments that a plan chooses for one process, and not the inventory.
 OF_PROCESS = re.compile(
     r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
@@ -88,12 +76,6 @@ def _explained(refusal: Finding, findings: Sequence[Finding]) -> Finding:
     cause = " ".join(move.sentence for move in merged(moves))
     advice = "Running slices need the folder repository there; 'cp -a' keeps its owner."
     return replace(refusal, sentence=f"{cause} {advice}")
-
-
-def play_for(session: Session, play: str) -> str:
-    """The play to advise. Where a restart uses up the cluster's replacement, all nodes restart."""
-    is_costly = play == "rolling_restart" and not session.generation.members.RESTARTS_HELP
-    return "full_restart" if is_costly else play
 
 
 def is_disk_full(host: Host) -> bool:

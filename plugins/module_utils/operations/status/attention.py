@@ -2,12 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Lists what needs attention in a cluster, and the play that fixes it."""
+"""Lists what needs attention in a cluster. cluster/remedies.py has the play that fixes it."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from textwrap import TextWrapper
+from types import MappingProxyType
 from typing import Any, NamedTuple, Protocol
 
 from ...basics.causes import once_each
@@ -15,28 +17,46 @@ from ...cluster.extra_instances import Extra, describe
 from ...cluster.failures import Event
 from ...cluster.look import Look
 from ...cluster.placement import given_up, not_activated, unsettled
+from ...cluster.remedies import play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
 from ...saving.keepers import Report
 
-START, RESTART = "site", "rolling_restart"
-APPLY, RELEASE = "scale_slices -e aether_blueprint=FILE", "deploy -e aether_blueprint=FILE"
-SCALE = "scale_slices -e aether_artifact=%s -e aether_instances=%d"
+NO_REMEDY = "No play fixes this."
 STAYS = "The cluster does not fix this by itself."
 UNEXPLAINED = "If it stays so, the journals in a support bundle say why."
+NO_KEEPER = (
+    "No keeper answers on the host of %s. Install the keepers, and open their port for this"
+    " machine."
+)
+NOT_SAVED = (
+    "The keeper on the host of %s cannot save the state. Its journal (aether-keeper) says why. The"
+    " play renews its configuration; correct any other cause first."
+)
+NOT_RESTORED = "The cluster lost its state. The keepers of %s restore it when all are healthy."
+SHORT_INTERVAL = (
+    "The short sync interval of an urgent start is still set on %s. With it, a lost"
+    " majority may cost the state. Restart the members when you can."
+)
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
 # Coordinates, paths and options stay whole, so that they can be copied.
 ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=False)
 
 
 class ToFix(NamedTuple):
-    """``play``: the name of the play that fixes it, with its options.
+    """A finding. ``code``: its row in REMEDIES. ``values``: for the options of that play."""
 
-    Empty: the sentence says what to do.
-    """
-
+    code: str
     sentence: str
-    play: str = ""
+    values: Mapping[str, object] = MappingProxyType({})
+
+
+class Advised(NamedTuple):
+    """A finding with the play that fixes it, and its options. Empty if no play does."""
+
+    code: str
+    sentence: str
+    play: str
 
 
 class Advice(Protocol):
@@ -64,9 +84,16 @@ class Advice(Protocol):
         """Whether every process has ended. None where nodes start by themselves."""
 
 
-def about(*rows: tuple[Sequence[str], str, str]) -> list[ToFix]:
-    """One entry for each row with nodes: (nodes, sentence about them, play)."""
-    return [ToFix(text % ", ".join(nodes), play) for nodes, text, play in rows if nodes]
+def of_nodes(code: str, nodes: Sequence[str], text: str) -> list[ToFix]:
+    """One finding for all these nodes, or none without nodes."""
+    return [ToFix(code, text % ", ".join(nodes), {"nodes": ",".join(nodes)})] if nodes else []
+
+
+def with_remedies(found: Sequence[ToFix], generation: str, in_standby: bool) -> list[Advised]:
+    return [
+        Advised(code, sentence, play_for(code, generation, in_standby).format(**values))
+        for code, sentence, values in found
+    ]
 
 
 def needs_attention(
@@ -87,28 +114,16 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     members = [view.id for view in look.answering]
     told = {node: reports[node] for node in members if node in reports}
     behind = [i for i, r in told.items() if r.trouble or r.version and not r.current]
-    text = (
-        "The keeper on the host of %s cannot save the state. Its journal (aether-keeper) says why."
-    )
-    play = "keeper"
+    absent = [node for node in members if node not in reports]
+    urgent = [node for node, report in told.items() if report.short_interval]
+    code, text = "not_saved", NOT_SAVED
     if look.reliable and not any(view.evidence for view in look.reliable):
-        text = "The cluster lost its state. The keepers of %s restore it when all are healthy."
-        play = ""
-    return about(
-        (
-            [node for node in members if node not in reports],
-            "No keeper answers on the host of %s. Install the keepers, and open their port for this"
-            " machine.",
-            "keeper",
-        ),
-        (behind, text, play),
-        (
-            [node for node, report in told.items() if report.short_interval],
-            "The short sync interval of an urgent start is still set on %s. With it, a lost"
-            " majority may cost the state. Restart the members when you can.",
-            RESTART,
-        ),
-    )
+        code, text = "not_restored", NOT_RESTORED
+    return [
+        *of_nodes("no_keeper", absent, NO_KEEPER),
+        *of_nodes(code, behind, text),
+        *of_nodes("short_interval", urgent, SHORT_INTERVAL),
+    ]
 
 
 def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[ToFix]:
@@ -121,8 +136,8 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[ToFix]:
                 "The certificate of %s ends in %.1f days. This play renews it if the authority is"
                 " your own (aether_tls_own_ca). Else put new files there first."
             )
-            play = "authority" if "file" in known else RESTART
-            found.append(ToFix(text % (known.get("file") or known["node"], days), play))
+            code = "own_certificate" if "file" in known else "node_certificate"
+            found.append(ToFix(code, text % (known.get("file") or known["node"], days)))
     return found
 
 
@@ -147,34 +162,36 @@ def of_slices(
             how = "The keepers apply the saved one again." if repairs else "Restore the saved one."
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
-        found.append(ToFix(text, "restore_state" if saved else APPLY))
+        found.append(ToFix("removed_but_saved" if saved else "removed", text))
     seen = look.layout
     for artifact, wanted in seen.targets.items():
         old = [note for note in old_entries if " %s " % artifact in note]
         for sentence in unsettled(look, [artifact])[:1]:
-            play, why, room = "", "Look again in a minute.", len(seen.on_duty)
+            code, why, room = "moving", "Look again in a minute.", len(seen.on_duty)
             if artifact in failed and not failed[artifact].is_race:
-                event, play = failed[artifact], APPLY
-                why = "It does not start on %s (%s)." % (event.node, event.reason)
+                code, event = "does_not_start", failed[artifact]
+                why = f"It does not start on {event.node} ({event.reason})."
+                why += " Apply a version that starts."
             elif artifact in given_up(look) or not_activated(look):
-                play, why = (START, STAYS) if repairs else ("support_bundle", UNEXPLAINED)
+                code, why = "given_up", STAYS if repairs else UNEXPLAINED
             elif wanted > room:
-                play = SCALE % (artifact, room)
+                code = "no_room"
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."
-            found.append(ToFix(" ".join([sentence, *old, why]), play))
+            values = {"artifact": artifact, "count": room}
+            found.append(ToFix(code, " ".join([sentence, *old, why]), values))
     return found
 
 
-def of_routes(routing: Routing, repair: str, resubscribe: str) -> list[ToFix]:
-    """``repair``, ``resubscribe``: the plays that bring lost routes and subscriptions back."""
+def of_routes(routing: Routing) -> list[ToFix]:
     delivery = routing.delivery
-    of_tables = repair if routing.lost() else ""
-    return [
-        *(ToFix(sentence, of_tables) for sentence in routing.route_problems()),
-        *(ToFix(sentence, resubscribe) for sentence in delivery.repairable_problems()),
-        *(ToFix(sentence, RESTART) for sentence in delivery.publisher_problems()),
-        *(ToFix(sentence) for sentence in delivery.unknowns()),
-    ]
+    sentences_by_code = {
+        "lost_routes": replace(routing, unread={}).route_problems(),
+        "unread_routes": Routing(unread=routing.unread).route_problems(),
+        "unsubscribed": delivery.repairable_problems(),
+        "misdirected": delivery.publisher_problems(),
+        "unread_subscriptions": delivery.unknowns(),
+    }
+    return [ToFix(code, text) for code, texts in sentences_by_code.items() for text in texts]
 
 
 def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
@@ -186,7 +203,9 @@ def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
     return lines
 
 
-def attention_lines(found: Sequence[ToFix], command: str, nodes: Collection[str] = ()) -> list[str]:
+def attention_lines(
+    found: Sequence[Advised], command: str, nodes: Collection[str] = ()
+) -> list[str]:
     """What to fix as text, with the command for it.
 
     ``command``: the text before the name of a play. ``nodes``: the members.
@@ -195,5 +214,5 @@ def attention_lines(found: Sequence[ToFix], command: str, nodes: Collection[str]
     for play in dict.fromkeys(entry.play for entry in found):
         sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
         lines += [line for sentence in sentences for line in ITEM.wrap(sentence)]
-        lines += ["    %s pragmatica.aether.%s" % (command, play)] if play else []
+        lines.append(f"    {command} pragmatica.aether.{play}" if play else f"    {NO_REMEDY}")
     return lines

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from ...cluster.host import Host
 from ...cluster.look import Look
-from ..members.comparison import PLAYS, Comparison, merged
+from ..members.comparison import Comparison, merged
 from .attention import ToFix
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
@@ -19,10 +19,10 @@ CAUSES = ("not_ours", "missing_jar", "overridden")
 
 def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[ToFix]:
     """All that needs attention, in the order in which the plays help."""
-    told = [(f.code, ToFix(f.sentence, PLAYS.get(f.code, ""))) for f in merged(found.findings)]
-    first = [ToFix(finding.sentence) for finding in found.lost_jars]
-    first += [entry for code, entry in told if code in CAUSES]
-    last = [entry for code, entry in told if code not in CAUSES and look.holds("majority")]
+    told = [ToFix(finding.code, finding.sentence) for finding in merged(found.findings)]
+    first = [ToFix(finding.code, finding.sentence) for finding in found.lost_jars]
+    first += [entry for entry in told if entry.code in CAUSES]
+    last = [entry for entry in told if entry.code not in CAUSES and look.holds("majority")]
     return [*first, *others, *last]
 
 

@@ -31,23 +31,27 @@ from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
-from ..members.comparison import Comparison, compare, play_for
+from ..members.comparison import Comparison, compare
 from ..members.quorum_check import holds
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
 from .attention import (
-    RELEASE,
     ToFix,
     attention_lines,
     needs_attention,
+    of_nodes,
     of_routes,
     of_slices,
     route_lines,
+    with_remedies,
 )
 from .compared_hosts import not_compared, with_hosts
 from .document import SUBSETS, gather
 
+NOT_STOPPED = (
+    "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
+)
 KEEPERS_CONFIRM = 6.0  # seconds
 DEFAULT = ["members", "lifecycle", "slices"]
 ARGUMENT_SPEC = {
@@ -143,7 +147,11 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
 def _held(session: Session) -> list[ToFix]:
     """Failed migrations, where they keep slices from starting."""
     told = session.ask_witness(session.dialect.schemas) if session.dialect.HOLDS_SLICES else None
-    return [ToFix(finding.sentence, "migrations") for finding in holding(told or {})]
+    return [
+        ToFix("failed_migration", finding.sentence, {"database": section})
+        for section, schema in sorted((told or {}).items())
+        for finding in holding({section: schema})
+    ]
 
 
 def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
@@ -151,9 +159,10 @@ def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
     if not any(host.state.has_drains for host in hosts):
         return []
     try:
-        return [ToFix(text, "site") for text in session.generation.members.lowered_counts(session)]
+        sentences = session.generation.members.lowered_counts(session)
     except AetherError as error:
-        return [ToFix(error.message)]
+        return [ToFix("unreadable_drain", error.message)]
+    return [ToFix("lowered", sentence) for sentence in sentences]
 
 
 def _result(
@@ -176,7 +185,8 @@ def _result(
     }
     jars = [host.state.current_jar.get("generation", "") for host in hosts]
     jars += [report.generation for report in (keepers or {}).values()]
-    advice = session.generation_also_if_down(look, jars).advice
+    generation = session.generation_also_if_down(look, jars)
+    advice = generation.advice
     hosts_up = {*(keepers or ()), *(host.id for host in hosts if host.state.current_jar)}
     events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
@@ -184,7 +194,7 @@ def _result(
     slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice.REPAIRS)
     with suppress(AetherError):  # the table shows a member that does not answer
         slices += [
-            ToFix(sentence, RELEASE)
+            ToFix("downgraded", sentence)
             for sentence in session.generation.members.downgraded(session).values()
         ]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
@@ -193,14 +203,14 @@ def _result(
     guard = session.generation.members.route_guard(session)
     routing = confirmed_routing(session)
     extras = guard.extras()
-    to_fix += of_routes(routing, guard.REPAIR, guard.RESUBSCRIBE)
+    to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     to_fix += _lowered(session, hosts)
-    to_fix = [ToFix(entry.sentence, play_for(session, entry.play)) for entry in to_fix]
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
-    if is_stopped:
-        to_fix = []
+    if standby.is_stopped:  # every play leaves it so
+        to_fix = of_nodes("not_stopped", [view.id for view in look.answering], NOT_STOPPED)
+    advised = with_remedies(to_fix, generation.name, in_standby=not standby.gets_traffic)
     left_out = not_compared(hosts, bool(session.disks)) if params["compare"] else []
     release = _release(session, look, hosts)
     return common_result(
@@ -216,9 +226,9 @@ def _result(
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
             *route_lines(routing, extras),
             *left_out,
-            *attention_lines(to_fix, params["command"], look.ids),
+            *attention_lines(advised, params["command"], look.ids),
         ],
-        attention=[entry._asdict() for entry in to_fix],
+        attention=[{"sentence": entry.sentence, "play": entry.play} for entry in advised],
         release=release,
         node_ids={view.id: node_id(view) for view in look.answering},
         keepers=saved,

@@ -1,0 +1,132 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Every finding of ``status``, and the play after which it is gone.
+
+tests/unit/advice has a case for each play of each row: it causes the finding, runs the command
+that ``status`` has printed, and asks again.
+"""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from ..basics.release import RC4
+
+SITE, RESTART, FULL_RESTART = "site", "rolling_restart", "full_restart"
+APPLY = "scale_slices -e aether_blueprint=FILE"
+NO_PLAY = ""  # the sentence says what to do
+
+
+class Remedy(NamedTuple):
+    """A play with its options. The finding has the values for the braces."""
+
+    play: str
+    on_rc4: str | None = None  # if it differs
+    in_standby: str | None = None  # the same on the side of a pair that has no traffic
+
+
+BY_HAND = Remedy(NO_PLAY)
+# On 1.0.0-rc4 a restart of one member uses up the cluster's replacement.
+A_RESTART = Remedy(RESTART, on_rc4=FULL_RESTART)
+# There site stops no node that answers.
+SITE_ON_APRIL = Remedy(SITE, on_rc4=NO_PLAY)
+# Only a switchover adds members to a cluster in standby.
+ADD = Remedy("add_node", in_standby=NO_PLAY)
+
+REMEDIES = {
+    # Members that do not answer
+    "down": Remedy(SITE),
+    "hanging": Remedy(SITE),
+    "hung": BY_HAND,
+    "silent": BY_HAND,
+    "error": BY_HAND,
+    "out_of_reach": BY_HAND,
+    "unauthorized": BY_HAND,
+    "tls": BY_HAND,
+    "not_aether": BY_HAND,
+    "release": BY_HAND,
+    "foreign": BY_HAND,
+    "wrong_id": BY_HAND,
+    "runs_twice": BY_HAND,
+    # Members that are not healthy
+    "not_ready": SITE_ON_APRIL,
+    "no_state": SITE_ON_APRIL,
+    "no_quorum": SITE_ON_APRIL,
+    "no_leader": SITE_ON_APRIL,
+    "dead_leader": SITE_ON_APRIL,
+    "two_leaders": SITE_ON_APRIL,
+    "split_views": Remedy(RESTART, on_rc4=NO_PLAY),
+    "not_on_duty": Remedy(RESTART, on_rc4=NO_PLAY),
+    "worker": Remedy(SITE),
+    # Who the members are
+    "lists_differ": Remedy(RESTART),
+    "not_added": ADD,
+    "not_removed": Remedy("remove_node -e aether_remove={nodes}"),
+    "no_majority": Remedy(SITE),
+    "lost_hosts": Remedy("recover -e aether_remove={nodes} -e aether_remove_dead=true"),
+    "lost_for_good": Remedy("recover"),
+    "not_stopped": BY_HAND,
+    # Only on 1.0.0-rc4
+    "halted": Remedy(SITE),
+    "halting": Remedy(SITE),
+    "forming": Remedy(SITE),
+    "replacing": Remedy(SITE),
+    "cannot_replace": Remedy(FULL_RESTART),
+    "idle_member": Remedy(FULL_RESTART),
+    "failed_migration": Remedy("migrations -e aether_migration_retry={database}"),
+    # Slices
+    "removed": Remedy(APPLY),
+    "removed_but_saved": Remedy("restore_state"),
+    "does_not_start": Remedy(APPLY),
+    "given_up": SITE_ON_APRIL,
+    "no_room": Remedy("scale_slices -e aether_artifact={artifact} -e aether_instances={count}"),
+    "moving": BY_HAND,
+    "downgraded": Remedy(
+        "deploy -e aether_blueprint=FILE",
+        in_standby="deploy -e aether_blueprint=FILE -e aether_allow_standby=true",
+    ),
+    "lowered": Remedy(SITE),
+    "unreadable_drain": BY_HAND,
+    # Routes and topics
+    "lost_routes": Remedy(SITE, on_rc4=FULL_RESTART),
+    "unread_routes": BY_HAND,
+    "unsubscribed": SITE_ON_APRIL,
+    "misdirected": Remedy(RESTART),
+    "unread_subscriptions": BY_HAND,
+    # Keepers and certificates
+    "no_keeper": Remedy("keeper"),
+    "not_saved": Remedy("keeper"),
+    "not_restored": BY_HAND,
+    "short_interval": Remedy(RESTART),
+    "node_certificate": A_RESTART,
+    "own_certificate": Remedy("authority"),
+    # Hosts that differ from the inventory
+    "not_ours": Remedy("adopt", on_rc4=NO_PLAY),
+    "missing_jar": Remedy(SITE),
+    "former_address": A_RESTART,
+    "former_addresses": Remedy(FULL_RESTART),
+    "not_applied": A_RESTART,
+    "not_enabled": Remedy(RESTART),
+    "other_release": Remedy("upgrade"),
+    "other_secret": Remedy(FULL_RESTART),
+    "api_open": Remedy(FULL_RESTART),
+    "overridden": BY_HAND,
+    "other_environment": BY_HAND,
+    "left_behind": BY_HAND,
+    "disk": BY_HAND,
+    "other_jar": BY_HAND,
+    "no_artifact": BY_HAND,
+    "jar_disk": BY_HAND,
+}
+
+
+def play_for(code: str, generation: str = "", in_standby: bool = False) -> str:
+    """Return the play that ends a finding, with its options. Empty if there is none."""
+    remedy = REMEDIES.get(code, BY_HAND)
+    if in_standby and remedy.in_standby is not None:
+        return remedy.in_standby
+    if generation == RC4 and remedy.on_rc4 is not None:
+        return remedy.on_rc4
+    return remedy.play
