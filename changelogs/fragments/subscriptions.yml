@@ -9,3 +9,5 @@ minor_changes:
   - A lost subscription is part of health. ``status`` names it, ``verify`` fails, and ``site`` and the
     keepers repair it. The exporter has ``aether_slice_loses_messages``, with the alert
     ``AetherMessagesLost``.
+  - On the April builds, a member can miss an unload and go on calling that instance. ``status`` names
+    it, and plays and keepers repair it.

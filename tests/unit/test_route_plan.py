@@ -169,14 +169,15 @@ def test_an_idle_member_is_no_host_by_a_stale_entry_on_another_one():
     ("members", "known", "slices", "is_safe"),
     [
         ("abc", "abc", 2, True),
-        ("abc", "abc", 3, False),
-        ("abc", "ab", 2, False),
+        ("abc", "abc", 4, False),
+        ("abc", "ab", 2, True),
+        ("abc", "a", 2, False),
         ("abcde", "abcde", 4, True),
-        ("abcde", "abcde", 5, False),
+        ("abcde", "abcde", 6, False),
         ("abc", "a", 1, True),
     ],
 )
-def test_room_for_a_drain_is_only_begun_if_it_can_be_finished(members, known, slices, is_safe):
+def test_room_for_a_drain_is_only_begun_if_it_may_be_finished(members, known, slices, is_safe):
     names = [f"slice{number}" for number in range(slices)]
     model = Model(members, **dict.fromkeys(names, members))
     model.known = {name: set(known) for name in names}

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from .report import short, some
+from .stale_calls import StaleCall
 
 Sections = Mapping[str, frozenset[str]]  # artifact -> the sections that name its topics
 
@@ -23,15 +24,28 @@ class Delivery:
     misdirected: Mapping[str, frozenset[str]] = field(default_factory=dict)
     overridden: frozenset[str] = frozenset()  # members on which a slice would start that way
     unread: Mapping[str, str] = field(default_factory=dict)  # member -> why it cannot tell
+    stale_calls: frozenset[StaleCall] = frozenset()
 
     def losing_slices(self) -> set[str]:
-        return set(self.unsubscribed).union(*self.misdirected.values())
+        called = {call.artifact for call in self.stale_calls}
+        return called.union(self.unsubscribed, *self.misdirected.values())
+
+    def stuck_callers(self) -> dict[str, str]:
+        """Find the members that call a node on which nothing can start -> a sentence."""
+        stuck = [call for call in sorted(self.stale_calls) if not call.is_on_duty]
+        return {call.caller: call.sentence for call in stuck}
+
+    def restart_reasons(self) -> dict[str, str]:
+        """Find the members whose own restart ends a loss -> a sentence."""
+        publishers = dict(zip(sorted(self.misdirected), self.publisher_problems()))
+        return {**publishers, **self.stuck_callers()}
 
     def problems(self) -> list[str]:
         return [*self.repairable_problems(), *self.publisher_problems(), *self.unknowns()]
 
     def repairable_problems(self) -> list[str]:
         sentences = [sentence for _artifact, sentence in sorted(self.unsubscribed.items())]
+        sentences += [call.sentence for call in sorted(self.stale_calls)]
         if self.overridden:
             sentences.append(
                 f"A topic name is overridden on {', '.join(sorted(self.overridden))}, to protect a"

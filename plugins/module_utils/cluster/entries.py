@@ -19,6 +19,7 @@ from dataclasses import replace
 
 from .model import ACTIVE, Instance, View
 from .placement import FAILED, LEAVING, LOADED
+from .stale_calls import StaleCall, stale_calls
 
 OLD_AFTER = 20.0  # seconds for which an entry may lag behind its node
 PROVEN_AFTER = 0.9  # seconds; two looks, one second apart, show it
@@ -38,7 +39,8 @@ class Entries:
     run -> since how many seconds. ``unwanted``: artifacts that a change removes. It is enough that
     their nodes have unloaded them. ``lingering``: (artifact, node) of such instances that are
     stuck in the middle of that. They count as gone. ``shown_by``: (artifact, node) of old active
-    entries whose instances do not run -> the members that show them.
+    entries whose instances do not run -> the members that show them. ``stale_calls``: what
+    follows from active entries that the leader does not have.
     """
 
     def __init__(self) -> None:
@@ -50,6 +52,7 @@ class Entries:
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self.shown_by: dict[tuple[str, str], set[str]] = {}
+        self.stale_calls: frozenset[StaleCall] = frozenset()
         self._since: dict[Instance, float] = {}
         self._gone_at: dict[Instance, float] = {}
         self._unwanted_since: dict[str, float] = {}
@@ -65,6 +68,7 @@ class Entries:
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
         self.lingering = set()
         self.shown_by = {}
+        self.stale_calls = stale_calls(views)
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         # Only a member that shows an instance of its own is asked what it has loaded.
         idle = {v.id for v in views if _shows_none_of_its_own(v)}

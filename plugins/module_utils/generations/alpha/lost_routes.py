@@ -36,7 +36,7 @@ class RouteRepairs:
 
         A slice that lacks a wanted instance although a member is free is left to other repairs.
         """
-        lost = RouteGuard(session).repairable() if routing.unreachable_slices() else set()
+        lost = RouteGuard(session).repairable() if routing.problems() else set()
         if lost and self._is_responsible(look):
             self._add_instances(routing, lost)
         return bool(lost)

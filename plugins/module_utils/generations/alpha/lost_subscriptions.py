@@ -19,6 +19,7 @@ from ...cluster.failures import BEGUN, STARTED
 from ...cluster.model import DRAINING
 from ...cluster.report import short
 from ...cluster.routes import Routing
+from ...cluster.stale_calls import StaleCall
 from ...operations.session import Session
 from ...operations.via_leader import ask_members
 from .api import OVERRIDE_REMOVED, OVERRIDE_SET, Step, v1
@@ -104,8 +105,9 @@ class MemberLog:
 
 def read_delivery(session: Session, routing: Routing) -> Delivery:
     """Ask the members that were in sync at the last look, if any slice has a topic."""
+    stale_calls = _harmful_calls(session, routing)
     if not (routing.subscribers or routing.publishers):
-        return Delivery()
+        return Delivery(stale_calls=stale_calls)
     look = session.last
     views = {session.endpoint_of(view.id): view for view in look.reliable}
 
@@ -127,7 +129,17 @@ def read_delivery(session: Session, routing: Routing) -> Delivery:
         misdirected=_misdirected(logs, routing.publishers),
         overridden=frozenset(m for m in overridden if look.layout.states.get(m) != DRAINING),
         unread=unread,
+        stale_calls=stale_calls,
     )
+
+
+def _harmful_calls(session: Session, routing: Routing) -> frozenset[StaleCall]:
+    """Leave out members that are out of sync, and a slice that nobody can call."""
+    look = session.last
+    has_callers = len(look.layout.targets) > 1
+    called = routing.hosts if has_callers else routing.subscribers
+    calls = session.entries.stale_calls
+    return frozenset(c for c in calls if c.caller in look.reliable_ids and c.artifact in called)
 
 
 def _unsubscribed(logs: Sequence[MemberLog], subscribers: Sections) -> dict[str, str]:

@@ -83,18 +83,21 @@ class Moves:
             is_done = self._shows(artifact, count) and not unsettled(self.session.last, [artifact])
             return [] if is_done else [f"{short(artifact)} goes to {count} instances"]
 
-        self.set_count(artifact, count)
+        self.set_count(artifact, count, waits=True)
         if not self.session.check_mode:
             self.until(lacks, timeout or INSTANCE_TIMEOUT)
 
-    def set_count(self, artifact: str, count: int) -> None:
+    def set_count(self, artifact: str, count: int, waits: bool = False) -> None:
+        """``waits``: for instances that unload. Those of a subscriber are always waited for."""
         request = self.session.dialect.scale(artifact, count)
         hosts = self._counted_hosts(artifact)
         unloading = hosts if len(hosts) > count else set()
         with keeping_subscriptions(self.session, unloading, artifact) as has_subscriptions:
             self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
-            if has_subscriptions and not self.session.check_mode:
-                self._wait_until_unloaded(artifact, hosts, count)
+            if unloading and (has_subscriptions or waits) and not self.session.check_mode:
+                # If an entry comes back, the leader's recount unloads another instance.
+                stable_for = RECOUNTS_AFTER if has_subscriptions else 0.0
+                self._wait_until_unloaded(artifact, hosts, count, stable_for)
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts."""
@@ -182,16 +185,24 @@ class Moves:
         entries = self.leaders_view().placed.get(artifact, ())
         return {entry.node for entry in entries if entry.state not in GONE}
 
-    def _wait_until_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> None:
-        """Wait for the leader's recount, too: if the entry comes back, it unloads another one."""
+    def _wait_until_unloaded(
+        self, artifact: str, hosts_before: set[str], count: int, stable_for: float
+    ) -> None:
+        """Set the count again if the leader has missed a removal. It then removes that entry."""
+        missed = Lasting()
+        why = f"remove a stale entry of {short(artifact)}"
 
         def poll() -> Polled:
             counted = self._counted_hosts(artifact)
             views = self.session.observe().answering
             still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
+            has_missed = len(counted) > count >= len(counted & still_loaded)
+            if missed.has_lasted(has_missed, RECOUNTS_AFTER):
+                missed.has_lasted(False, RECOUNTS_AFTER)
+                self.write(self.session.dialect.scale(artifact, count), why, lambda: True)
             return len(counted | (still_loaded & hosts_before)) <= count, ""
 
-        wait_until(poll, UNLOADED_WITHIN, stable_for=RECOUNTS_AFTER, longest_pause=SOON)
+        wait_until(poll, UNLOADED_WITHIN, stable_for=stable_for, longest_pause=SOON)
 
     def _shows(self, artifact: str, count: int) -> bool:
         return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}

@@ -116,10 +116,11 @@ class OwnNode:
         self._restart_gracefully(session, look, why)
 
     def restart_if_it_misdirects(self, session: Session, look: Look, delivery: Delivery) -> bool:
-        """A publisher keeps the topic name of its start. One member after the other restarts."""
-        if self.host.me != min(delivery.misdirected, default=None):
+        """It may keep a wrong topic name, or call a node that has left. One member at a time."""
+        reasons = delivery.restart_reasons()
+        if self.host.me != min(reasons, default=None):
             return False
-        self._restart_gracefully(session, look, delivery.publisher_problems()[0])
+        self._restart_gracefully(session, look, reasons[self.host.me])
         return True
 
     def _restart_gracefully(self, session: Session, look: Look, why: str) -> None:

@@ -62,16 +62,17 @@ class RoutePlanner:
         return self._newly_lost(self.routing.forgetting(self._hosts_of_leaving()))
 
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
-        """Tell whether each of these slices, which run on every member, can give up an instance.
+        """Tell whether each of these slices, which run on every member, may give up an instance.
 
         No member can be drained before the last one has, and each unloading may cost all of them
-        another known host. Giving up halfway would leave the tables nearly empty.
+        another known host. Giving up halfway would leave the tables nearly empty. One host too few
+        is worth a try: the leader tends to unload where it did before, on a forgotten host.
         """
         routed = self.routing.routes.keys() & set(artifacts)
         if len(routed) < 2:
             return True  # a refusal comes before the first change
         known = (self.routing.hosts[a] - self.routing.forgotten_hosts(a) for a in routed)
-        return min(map(len, known)) > len(routed)
+        return min(map(len, known)) >= len(routed)
 
     # --- the next move; None if no move helps
 
@@ -187,6 +188,15 @@ class RoutePlanner:
         room = len(self.layout.on_duty)
         hosts = self.routing.hosts
         return [a for a in hosts if len(hosts[a]) < min(self.layout.targets[a], room)]
+
+    def called_in_vain(self) -> set[str]:
+        """Find the slices that some member calls on a node where they could start again."""
+        calls = self.routing.delivery.stale_calls
+        return {call.artifact for call in calls if call.node in self.free_for(call.artifact)}
+
+    def damaged(self) -> set[str]:
+        """Find the slices that a start repairs."""
+        return self.routing.unreachable_slices() | self.called_in_vain()
 
     def free_for(self, artifact: str) -> frozenset[str]:
         return self.layout.on_duty.difference(self.layout.hosts[artifact])

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Repairs lost routes and subscriptions by starting instances: only a start announces them."""
+"""Repairs lost routes and subscriptions by starting instances: only a start announces them.
+
+A start also helps a member that calls an instance which is gone, if it is on that node.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +27,7 @@ STARTS_WITHIN = 30.0  # for a new instance
 KNOWN_WITHIN = 5.0  # for its routes after that
 UNLOADS_WITHIN = 2.0  # a repair waits for a removal, which would undo it
 BLOCKED_AFTER = 3.0  # an entry that is not stale has changed by then
+MISSED_AFTER = 1.0  # a member that only lags has removed an entry by then
 NEVER = float("-inf")
 
 
@@ -36,11 +40,14 @@ class RouteRepair:
         self._hosts_before: dict[str, frozenset[str]] = {}  # of slices that got an instance
         self._removing = Lasting()
         self._blocked = Lasting()
+        self._calling = Lasting()
 
     def start(self, starting: Collection[str] = ()) -> list[str]:
         """Start an instance of each slice with lost routes at the last look, and return those."""
         planner = self._tables.planner()
-        lost = planner.routing.unreachable_slices().difference(starting)
+        has_missed = self._calling.has_lasted(planner.called_in_vain(), MISSED_AFTER)
+        damaged = planner.damaged() if has_missed else planner.routing.unreachable_slices()
+        lost = damaged.difference(starting)
         loaded = {a for view in self._session.last.answering for a in view.loaded or ()}
         is_removing = lost and loaded.difference(planner.layout.targets)
         if not self._removing.has_lasted(is_removing, UNLOADS_WITHIN) and is_removing:
@@ -61,7 +68,7 @@ class RouteRepair:
     def repairable(self) -> set[str]:
         """Find the slices with lost routes at the last look that a new instance would help."""
         planner = self._tables.planner()
-        return set(filter(planner.can_repair, planner.routing.unreachable_slices()))
+        return set(filter(planner.can_repair, planner.damaged()))
 
     def complete(self, ignored: Collection[str] = ()) -> None:
         """Repair lost routes, and wait until they are known, or no instance can help."""
@@ -69,7 +76,7 @@ class RouteRepair:
         def lacks() -> list[str]:
             self.start(ignored)
             planner = self._tables.planner()
-            lost = planner.routing.unreachable_slices().difference(ignored)
+            lost = planner.damaged().difference(ignored)
             awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
             return [f"waiting for {_damage(planner.routing, awaited)}"] if awaited else []
 
@@ -77,7 +84,7 @@ class RouteRepair:
             return
         routing = confirmed_routing(self._session)
         remove_left_overrides(self._session, routing.delivery.overridden)
-        if routing.unreachable_slices().difference(ignored):
+        if routing.unreachable_slices().difference(ignored) or routing.delivery.stale_calls:
             self._moves.until(lacks, STARTS_WITHIN)
 
     def add(self, artifacts: Collection[str]) -> None:
@@ -183,5 +190,8 @@ class RouteRepair:
 
 
 def _damage(routing: Routing, artifacts: Collection[str]) -> str:
-    has_lost_routes = routing.lost_slices().intersection(artifacts)
-    return f"the {'routes' if has_lost_routes else 'subscription'} of {names(artifacts)}"
+    if routing.lost_slices().intersection(artifacts):
+        return f"the routes of {names(artifacts)}"
+    if routing.unreachable_slices().intersection(artifacts):
+        return f"the subscription of {names(artifacts)}"
+    return f"the calls to {names(artifacts)}"

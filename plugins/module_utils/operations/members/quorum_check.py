@@ -18,6 +18,7 @@ from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ...cluster.stale_entries import members_to_restart
+from ..routes import confirmed_routing
 from ..session import Session, common_result
 from ..via_leader import accepts_writes
 
@@ -62,6 +63,7 @@ def run(params: Options, session: Session) -> Data:
         settled = not unsettled_line(session.last)
         idle = members_to_restart(session.entries.shown_by, session.last)
         if restarts_help:
+            idle |= stuck_callers(session)
             restart = oldest_if_writes_hang(session)
             restart = restart or sorted(idle.union(not_activated(session.last)))
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
@@ -121,6 +123,13 @@ def fail_if_removed(before: Look, now: Look) -> None:
             " without keepers, run deploy."
         )
         raise AetherError("not_settled", text % ", ".join(gone), left=gone)
+
+
+def stuck_callers(session: Session) -> set[str]:
+    """Find the members that call an instance on a node which has left."""
+    if all(call.is_on_duty for call in session.entries.stale_calls):
+        return set()
+    return set(confirmed_routing(session).delivery.stuck_callers())
 
 
 def oldest_if_writes_hang(session: Session) -> list[str]:

@@ -209,8 +209,9 @@ class Consensus:
         """Apply it, and pass it on to those who were not told yet."""
         self._seen.append(decision["key"])
         self.decided_at = self.node.now()
-        self.store.apply(decision["changes"], decision["version"])
-        self.node.duties.decided(decision["changes"])
+        changes = self.node.duties.as_understood(decision["changes"])
+        self.store.apply(changes, decision["version"])
+        self.node.duties.decided(changes)
         self.node.network.notice_closed()  # members speak to all others about every decision
         others = {peer: link for peer, link in self.node.links.items() if peer not in decision["told"]}
         decision = dict(decision, told=[*decision["told"], *others])

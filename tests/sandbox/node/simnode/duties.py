@@ -158,6 +158,16 @@ class Duties:
 
     # --- what was decided --------------------------------------------------------------------------------------
 
+    def as_understood(self, changes: Dict[str, Any]) -> Dict[str, Any]:
+        """A member may take the removal of an entry for that of its routes (docs/product.md 5)."""
+        node, understood = self.node, dict(changes)
+        for key, value in changes.items():
+            is_removal = key.startswith("instance/") and value is None
+            if is_removal and node.switches.misses_removals and not key.endswith("/" + node.id):
+                node.switches.misses_removals -= 1
+                understood[key] = {"state": "ACTIVE", "at": node.store.phase, "ghost": True}
+        return understood
+
     def decided(self, changes: Dict[str, Any]) -> None:
         for key, value in changes.items():
             kind, _, name = key.partition("/")

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import contextlib
 import socket
+from collections import Counter
 from collections.abc import Callable
 from typing import Any, NamedTuple
 from urllib.parse import parse_qsl
@@ -47,6 +48,7 @@ class Topics:
     def __init__(self, node, store_arrival: Callable[[Arrival], None]):
         self.node = node
         self._store_arrival = store_arrival
+        self._calls: Counter[Subscription] = Counter()
         self._loaded: dict[str, list[str]] = {}  # own instance -> the topics that it publishes to
 
     def subscriptions(self) -> list[Subscription]:
@@ -89,8 +91,18 @@ class Topics:
         host = self.node.id if self.node.id in hosts else next(iter(hosts), "")
         topics = self.node.store.get(f"publisher/{artifact}/{host}", [])
         for subscription in self.subscriptions():
-            if subscription.topic in topics and self._hosts(subscription.artifact):
+            if subscription.topic in topics and self._reaches(subscription):
                 self._store_arrival(Arrival(subscription, message))
+
+    def _reaches(self, subscription: Subscription) -> bool:
+        """Call the next instance that this member takes for active; whether that one runs."""
+        instances = self.node.duties.slices.instances(subscription.artifact)
+        called = sorted(host for host, entry in instances.items() if entry["state"] == "ACTIVE")
+        if not called:
+            return False
+        self._calls[subscription] += 1
+        host = called[self._calls[subscription] % len(called)]
+        return _is_loaded(instances[host])
 
     def _hosts(self, artifact: str, wanted: str = "ACTIVE") -> list[str]:
         instances = self.node.duties.slices.instances(artifact).items()
