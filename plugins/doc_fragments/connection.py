@@ -73,7 +73,7 @@ options:
   cluster_secret:
     description:
       - The secret from which the nodes of a cluster with TLS derive their certificate authority. It replaces O(ca_path), O(client_cert) and O(client_key).
-      - A client certificate that lives for an hour is made from it, in memory. Needs the Python library cryptography where the task runs.
+      - A client certificate that lives for an hour is made from it, in memory.
       - Without O(api_key), a node of 1.0.0-rc4 that demands a key gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
@@ -93,8 +93,8 @@ notes:
   - The module runs on the controller and finds the cluster in the inventory, whatever host, connection and C(become) the task has. It needs no
     C(delegate_to). The variable C(aether_group) names the group of the cluster; the default is C(aether_nodes).
   - If the controller gets no connection to the members, the requests go through their hosts by ssh. The variable C(aether_via) names one host for that.
-  - The module is sent to another host when the task has C(delegate_to) or C(async). The host then needs httpx.
+  - The module is sent to another host when the task has C(delegate_to) or C(async). With O(use_proxy), that host needs httpx.
   - With C(-vvv), the task shows its requests, without headers, bodies and queries. On another host it returns them as C(request_log).
 requirements:
-  - httpx >= 0.27 and < 1 where the task runs
+  - httpx >= 0.27 and < 1 on the controller
 """

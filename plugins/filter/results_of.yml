@@ -37,4 +37,5 @@ RETURN:
       - C(closing_table) and C(closing_notes), the lines with which the run ends.
       - C(unsettled), why slices are not active at that end, each cause once.
       - C(may_have_keeper), false if the plan has seen that the host has no keeper.
+      - C(inspected), the C(python) and C(default_group) of the host. Empty if no play has inspected it.
     type: dict

@@ -16,7 +16,6 @@ from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
 
-from .api.client import missing_httpx
 from .api.connection import CONNECTION_SPEC, environment_names
 from .api.redaction import scrubbed, to_show
 from .api.request_log import VERBOSITY, showing_requests
@@ -32,7 +31,7 @@ SHORTEST_SECRET = 6  # as the value of a header
 
 
 def needs_cluster(operation: Any) -> bool:
-    """Whether the operation asks members, and so needs httpx.
+    """Whether the operation asks members.
 
     Another one gets no session, but the class with which it may open one.
     """
@@ -118,8 +117,6 @@ class Module(AnsibleModule):  # type: ignore[misc,unused-ignore]
 def run_module(operation: Any) -> None:
     """Run ``operation`` with the module's parameters and end the process."""
     module = Module(operation)
-    if needs_cluster(operation) and missing_httpx():
-        module.fail_json(msg=with_code(missing_httpx(), "no_httpx"))
     end_with_reader()
     request_log: list[str] = []  # a module cannot print, but -vvv shows its result
     try:

@@ -23,10 +23,20 @@ options:
     default: openjdk-25-jre-headless
     version_added: 0.5.0
   keeper_python:
-    description: The Python of the keeper.
+    description: Has no effect.
     type: path
     default: /usr/bin/python3
     version_added: 0.5.0
+  keeper_port:
+    description: Port of the keeper. It is among RV(ports) if the host gets a keeper.
+    type: int
+    default: 9186
+    version_added: 0.8.0
+  api:
+    description: The API of the nodes. With V(runbook), hosts get no keeper.
+    type: str
+    default: auto
+    version_added: 0.8.0
   cluster_port:
     description: Port of the cluster. Gossip takes this port + 100. Invalid ports are ignored here,
       and reported by M(pragmatica.aether.aether_preflight).
@@ -138,7 +148,7 @@ lacks_java_package:
   type: bool
   version_added: 0.5.0
 keeper_without_httpx:
-  description: The Python of the keeper, if it lacks the library httpx. Else empty.
+  description: Always empty. A keeper needs no library.
   returned: always
   type: str
   version_added: 0.5.0
@@ -172,7 +182,7 @@ peers:
 ports:
   description: >-
     For each port C(name), C(protocol), C(port), and C(state), which is V(free), V(service) if the
-    node uses it, or V(other). For a port in use also
+    node or its keeper uses it, or V(other). For a port in use also
     C(process), C(pid) and C(unit).
   returned: always
   type: list
@@ -208,7 +218,7 @@ from ..module_utils.host import listening, machine, runtimes, service
 from ..module_utils.host.belonging import node_id_of, peers_of
 from ..module_utils.host.node_jar import installed
 from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
-from ..module_utils.host.ports import named_ports
+from ..module_utils.host.ports import KEEPER, Port, named_ports
 from ..module_utils.host.unit import properties
 
 PACKAGE_MANAGERS = ("apt-get", "dnf", "yum", "zypper")
@@ -218,6 +228,7 @@ ARGUMENT_SPEC = {
     **options(java_package="openjdk-25-jre-headless"),
     **options("path", keeper_python=runtimes.PYTHON),
     **options(cluster_port=8090, management_port=8080, app_http_port=8070),
+    **options(keeper_port=9186, api="auto"),
     **options(cluster_protocol=("quic", "tcp"), listen=0.0, askers=1),
 }
 
@@ -227,6 +238,22 @@ def ports_of(given: dict[str, Any], unit: dict[str, str]) -> list[dict[str, Any]
     return [{**p._asdict(), **service.use_of(p.protocol, p.port, unit)} for p in named_ports(given)]
 
 
+def keeper_ports(module: Any) -> list[dict[str, Any]]:
+    """The port of the keeper with the process that uses it, if the host gets a keeper."""
+    given = module.params
+    port = Port(KEEPER, "tcp", given["keeper_port"])
+    if not given["keeper"] or given["api"] == "runbook" or not 1 <= port.port <= 65535:
+        return []
+    unit = properties(module, given["keeper_service_name"])
+    return [{**port._asdict(), **service.use_of(port.protocol, port.port, unit)}]
+
+
+def listen_on_free(ports: list[dict[str, Any]], given: dict[str, Any]) -> list[dict[str, Any]]:
+    """Start one listener. Returns the errors of ports that it cannot open."""
+    free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
+    return listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
+
+
 def has_listener(ports: list[dict[str, Any]]) -> bool:
     return any(port["process"] == listening.LISTENER for port in ports)
 
@@ -234,15 +261,13 @@ def has_listener(ports: list[dict[str, Any]]) -> bool:
 def runtimes_of(module: Any) -> dict[str, Any]:
     given, run = module.params, module.run_command
     java, version = runtimes.find_java(run, given["java"], given["java_version"])
-    is_old, python = version < given["java_version"], given["keeper_python"]
-    python = runtimes.find_python(run) if python == runtimes.PYTHON else python
-    lacks_httpx = given["keeper"] and not runtimes.has_library(run, python, "httpx")
+    is_old = version < given["java_version"]
     return {
         "java": java,
         "java_version": version,
         "lacks_java_package": is_old and runtimes.lacks_package(run, given["java_package"]),
         "old_systemd": runtimes.old_systemd(run),
-        "keeper_without_httpx": python if lacks_httpx else "",
+        "keeper_without_httpx": "",
     }
 
 
@@ -258,8 +283,9 @@ def main() -> None:
         wait_for(lambda: not has_listener(ports_of(given, unit)), patience)
         time.sleep(0.2)  # its ports have no process while it ends
         ports = ports_of(given, unit)
-    free = [port for port in ports if port["state"] == "free" and port["name"] != "app-http"]
-    errors = listening.listen(free, given["listen"], given["askers"]) if given["listen"] else []
+    # A listener stays longer if a firewall hides it. That of the keeper must not delay the node.
+    of_keeper = keeper_ports(module)
+    errors = listen_on_free(ports, given) + listen_on_free(of_keeper, given)
     command = " ".join(service.command_of(unit))
     manager = next(filter(shutil.which, PACKAGE_MANAGERS), "")
     found = runtimes_of(module)
@@ -280,7 +306,7 @@ def main() -> None:
         active=unit["ActiveState"] in ("active", "activating", "reloading"),
         node_id=node_id_of(command),
         peers=peers_of(command),
-        ports=ports,
+        ports=ports + of_keeper,
         spare_port=0,
         nonce="",
         listen_errors=errors,

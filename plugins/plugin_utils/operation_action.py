@@ -135,9 +135,7 @@ class OperationAction(ActionBase):
         if self.is_sent or self.belongs_on(via, arguments, inventory):
             return there()
         if not all(self._is_here(path) for path in self.files_to_read(arguments)):
-            outcome = there()
-            # Without httpx there, the file was meant to be here.
-            return here() if str(outcome.get("msg")).endswith("[no_httpx]") else outcome
+            return there()
         outcome = here()
         # Without the product's CLI here, nothing has happened yet.
         return there() if kind_of_failure(outcome) == "no_cli" else outcome

@@ -27,7 +27,6 @@ def lab(tmp_path_factory):
     folder = tmp_path_factory.mktemp("rehearsal")
     with Lab("f-rehearsal", ["n1"], folder, time_factor=0.2, formation="ok") as made:
         made.variables = {"aether_bundle_dir": str(folder)}
-        made.pool.exec("n1", "rm", "-r", "/usr/lib/python3/dist-packages/httpx")
         yield made
 
 

@@ -46,7 +46,7 @@ def test_it_forms_grows_and_restarts_with_the_secret_alone(lab):
         assert lab.pool.exec(host, "stat", "-c", "%a %U", "/etc/aether/secrets.env").stdout.strip() == "600 root"
         assert lab.pool.exec(host, "grep", "-rl", SECRET, "/etc", "/opt", "/var", check=False).stdout.split() == ["/etc/aether/secrets.env"]
     status = lab.play("status", FOUR)
-    assert "TLS certificates are valid for 7.0 days." in status.text, status.tail()
+    assert "TLS certificates of n1, n2, n3, n4 are valid for 7.0 days." in status.text, status.tail()
     lab.pool.exec("n1", "systemd-analyze", "security", "--no-pager", "--threshold=20", "aether.service")  # the unit is hardened, and the node stands it
 
 
@@ -263,7 +263,7 @@ def test_a_certificate_that_ends(runbook):
         status = lab.play("status", THREE, **variables)
         assert status.text.count(said) == 1 and "n1, n2, n3: " in status.text, status.tail()
     status = lab.play("status", THREE)
-    assert "TLS certificates are valid for 36" in status.text and "Needs attention" not in status.text, status.tail()
+    assert "TLS certificates of n1, n2, n3 are valid for 36" in status.text and "Needs attention" not in status.text, status.tail()
     # For all the rest it is the node's own, and ends in twenty days.
     aged = give_again(lab, "n1", -340, 20)
     lab.wait(lambda: lab.at_one("n1", THREE), "n1 to be back")
@@ -272,7 +272,7 @@ def test_a_certificate_that_ends(runbook):
     lab.play("rolling_restart", THREE)
     assert lab.pool.exec("n1", "cat", "/etc/aether/node.pem").stdout not in (aged, "")
     status = lab.play("status", THREE)
-    assert "TLS certificates are valid for 36" in status.text and "Needs attention" not in status.text, status.tail()
+    assert "TLS certificates of n1, n2, n3 are valid for 36" in status.text and "Needs attention" not in status.text, status.tail()
     give_again(lab, "n2", -340, -1)
     lab.wait(lambda: ":8080 " in lab.pool.exec("n2", "ss", "-lntH").stdout, "n2 to be up")
     refused = lab.play("rolling_restart", THREE, ok=False)

@@ -161,7 +161,7 @@ def slice_jar() -> bytes:
 class Lab:
     """A pool of hosts with an inventory. ``time_factor`` other than 1 makes the simulated nodes quicker; ``api``: v1 or runbook; ``secret``: with TLS from it; ``own_ca``: with TLS from a private authority."""
 
-    def __init__(self, name: str, hosts: Sequence[str], folder: Path, time_factor: float = 1.0, api: str = V1, secret: str = "", own_ca: bool = False, **switches):
+    def __init__(self, name: str, hosts: Sequence[str], folder: Path, time_factor: float = 1.0, api: str = V1, secret: str = "", own_ca: bool = False, online: bool = True, **switches):
         # Each of the processes that run tests side by side has pools of its own, and so has each clone.
         clone = hashlib.sha256(str(ROOT).encode()).hexdigest()[:4]
         self.pool = sandbox.Pool("-".join(filter(None, (name, clone, os.environ.get("PYTEST_XDIST_WORKER")))))
@@ -170,7 +170,7 @@ class Lab:
         self.switches, self.port = dict({"time_factor": time_factor}, **switches), 8080
         if secret or own_ca:
             self.switches.setdefault("tls_forms", True)
-        self.pool.up(self.hosts)
+        self.pool.up(self.hosts, online)
         self.formed: List[List[str]] = []
         self.members: List[str] = []
         self.routes: List[str] = []  # paths that every member must serve after each play of the manual

@@ -136,11 +136,11 @@ class ReadmePlay:
     def _state(self, hosts):
         """When each node was started, and what people want of the cluster, as it shows that.
 
-        Nothing while a member is down: the others, and the keepers, then change it by themselves.
+        Only the former while a member is down: the others, and the keepers, then change the latter.
         """
         running = [host for host in hosts if self.lab.runs(host)]
         if len(running) < len(self.lab.members):
-            return {}
+            return {host: self.lab.started(host) for host in running}
         return {host: (self.lab.started(host), self._wanted(host)) for host in running}
 
     def _wanted(self, host):

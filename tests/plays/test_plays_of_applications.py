@@ -88,7 +88,8 @@ def test_slices(play):
 
 
 def test_migrations(play):
-    play.looks(MEMBERS)
+    text = play.looks(MEMBERS)
+    assert "2 applications, 0 databases." in text and "(no application has migrations)" in text
 
 
 def test_capacity(play):

@@ -9,10 +9,13 @@ from __future__ import annotations
 import re
 import subprocess
 import sys
+from itertools import product
 from pathlib import Path
 
 import yaml
 from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import starts_at_once
+from jinja2 import Environment
 from yaml_parts import mappings
 from ansible_collections.pragmatica.aether.plugins.modules import aether_host_info, aether_preflight_info
 
@@ -112,11 +115,16 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
 
 def test_serial_plays_stop_on_a_failed_and_on_an_unreachable_host():
     """One host at a time, and max_fail_percentage 0. aether_node also refuses to go on without a host that was lost."""
-    for path in sorted((ROOT / "playbooks").glob("*.yml")):
-        for play in yaml.safe_load(path.read_text(encoding="utf-8")):
-            if "serial" in play:
-                serial = 1 if "starts_at_once" in str(play["serial"]) else play["serial"]  # no node runs then
-                assert (serial, play["max_fail_percentage"]) == (1, 0), (path.name, play["name"])
+    plays = [play for path in sorted((ROOT / "playbooks").rglob("*.yml")) for play in mappings(yaml.safe_load(path.read_text(encoding="utf-8"))) if "serial" in play]
+    assert plays
+    jinja = Environment()
+    jinja.filters["pragmatica.aether.starts_at_once"] = starts_at_once
+    # Only the nodes of a new cluster may start at once.
+    for play, generation, action in product(plays, ("alpha", "rc4"), ("restart", "stop")):
+        steps = [{"host": "n1", "play": 1, "action": "form"}, {"host": "n2", "play": 1, "action": action}]
+        hostvars = {"n1": {"aether__plan": {"plan": {"at": 1, "api": "v1", "generation": generation, "steps": steps}}}}
+        serial = jinja.from_string(str(play["serial"])).render(hostvars=hostvars)
+        assert (serial, play["max_fail_percentage"]) == ("1", 0), play["name"]
 
 
 def test_every_playbook_fails_without_the_cluster():

@@ -17,6 +17,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
@@ -89,7 +90,10 @@ def judge_each(judge, cases=BEHAVIOURS):
             judge(case)
 
 
-def test_one_hostile_member_of_three():
+@pytest.mark.parametrize("httpx_error", [None, ImportError()], ids=["httpx", "standard_library"])
+def test_one_hostile_member_of_three(monkeypatch, httpx_error):
+    monkeypatch.setattr(client, "HTTPX_ERROR", httpx_error)
+
     def judge(name):
         with Members(node3=BEHAVIOURS[name]) as endpoints:
             result, seconds, said = check(endpoints)

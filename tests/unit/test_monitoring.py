@@ -650,18 +650,13 @@ def test_what_it_cannot_start_with(program, changed, said):
     assert said in program.serve(configuration(**changed))
 
 
-def test_libraries_that_are_missing_or_too_old_are_named(program, monkeypatch):
-    known = {"prometheus_client": "0.16.0", "httpx": "0.23.3"}
-
+@pytest.mark.parametrize("found", ["0.9.0", "none"])
+def test_a_library_that_is_missing_or_too_old_is_named(program, monkeypatch, found):
     def version(name):
-        if name not in known:
+        if found == "none":
             raise PackageNotFoundError(name)
-        return known[name]
+        return found
 
     monkeypatch.setattr(program, "version", version)
-    said = program.serve(configuration(options={"endpoints": ["n1=https://a:1"]}))
-    assert (
-        "httpx 0.27 or newer (found: 0.23.3), cryptography 42.0 or newer (found: none)" in said
-        and "aether_monitoring_venv" in said
-        and "prometheus_client 0" not in said
-    )
+    said = program.serve(configuration(options={"endpoints": ["n1=https://127.0.0.1:1"]}))
+    assert f"library prometheus_client 0.14 or newer (found: {found}). Set aether_monit" in said

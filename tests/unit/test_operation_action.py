@@ -286,13 +286,14 @@ def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
     assert inside("aether_config_check", node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)[0] in (0, 1)
 
 
-def test_a_module_without_httpx_says_what_is_missing_where_and_what_to_do(tmp_path):
-    (tmp_path / "httpx.py").write_text("raise ModuleNotFoundError(\"No module named 'httpx'\")\n", encoding="utf-8")
-    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=["n1=http://127.0.0.1:1"])
+@pytest.mark.parametrize("httpx", ["raise ModuleNotFoundError('httpx')", "__version__ = '0.22.0'", pytest.param("__version__ = '1.0.dev3'", marks=pytest.mark.slow)])
+def test_a_module_needs_httpx_only_for_a_proxy(tmp_path, three, httpx):
+    (tmp_path / "httpx.py").write_text(httpx, encoding="utf-8")
+    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list())
+    assert (code, answer["quorum"]["needed"]) == (0, 2)
+    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list(), use_proxy=True)
     assert code == 1 and answer["failed"]
     assert "httpx is missing on " in answer["msg"] and "%s -m pip install 'httpx<1'" % sys.executable in answer["msg"]
-    code, answer = module("aether_config_check", stub=tmp_path, node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)
-    assert "httpx" not in json.dumps(answer)
 
 
 # --- progress -------------------------------------------------------------------------------------------------------

@@ -86,6 +86,15 @@ def dnf(tmp_path, monkeypatch):
     return install
 
 
+def test_each_wait_ends_except_that_for_the_upgrade_itself(dnf, monkeypatch):
+    monkeypatch.setattr(packages, "LONGEST_WAIT", 0.3)
+    dnf('case "$*" in *makecache) sleep 60;; *check-update) exit 100;; *upgrade) sleep 0.4; esac')
+    code, result = call("_aether_packages", manager="dnf")
+    assert code == 1
+    assert "'dnf makecache' has not finished within 0.3 s" in result["msg"]
+    assert call("_aether_packages", manager="dnf", state="upgraded", refresh=False)[1]["changed"]
+
+
 def test_dnf_upgrades_to_the_release_that_is_asked_for(dnf):
     calls = dnf('case "$*" in *latest*check-update) exit 100; esac')
     upgrade = {"manager": "dnf", "state": "upgraded", "refresh": False}

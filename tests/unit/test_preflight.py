@@ -208,6 +208,33 @@ def test_one_port_blocked_one_way_names_only_that_port():
     assert "n1 cannot reach n2 (10.0.0.2) on gossip 8190/udp." in message and "cluster" not in message
 
 
+def with_keepers(entries, state="free", process=""):
+    for host in entries:
+        host["facts"]["ports"].append(dict(name="keeper", protocol="tcp", port=9186, state=state, process=process, pid=0, unit=""))
+    return entries
+
+
+@pytest.mark.parametrize("state", ["free", "service"])
+def test_a_blocked_port_of_keepers_is_one_warning_with_its_command(state):
+    found = check_hosts(Network(lambda a, b, protocol, port: (b, port) == ("n2", 9186)).carry(with_keepers(hosts(3), state)))
+    [line] = lines(found)
+    assert line.startswith("WARNING n1, n3: The keeper port 9186/tcp of n2 (10.0.0.2) cannot be reached")
+    assert line.endswith("run on n2: firewall-cmd --add-port=9186/tcp && firewall-cmd --permanent --add-port=9186/tcp [blocked]")
+
+
+def test_the_command_opens_all_blocked_ports():
+    entries = Network(lambda a, b, protocol, port: (a, b) == ("n1", "n2") and port != 8190).carry(with_keepers(hosts(3)))
+    found = one(reach_findings(entries), "blocked")
+    assert found.level == ERROR and found.sentence.endswith("--permanent --add-port=8090/udp --add-port=8080/tcp --add-port=9186/tcp")
+
+
+def test_no_trouble_with_the_port_of_a_keeper_refuses():
+    silent = Network(lambda *packet: False, silent=[("n2", "keeper")]).carry(with_keepers(hosts(3), "service"))
+    assert [(f.code, f.level) for f in check_hosts(silent)] == [("no_answer", WARNING)]
+    taken = open_network(with_keepers(hosts(3), "other", "nginx"))
+    assert {(f.code, f.level) for f in check_hosts(taken)} == {("port_taken", WARNING)}
+
+
 def test_a_filter_that_drops_one_direction_is_found_with_it():
     """Nothing passes from n1 to n2, and so no answer of n1, either. But n1 has heard n2."""
     entries = Network(lambda a, b, protocol, port: {a, b} == {"n1", "n2"}).carry(hosts(3))
@@ -378,7 +405,7 @@ def targets(ports, host="n2", address="127.0.0.1", method="listener"):
 
 
 def look(ports, **options):
-    return call("aether_preflight_info", cluster_port=ports[0]["port"], management_port=ports[1]["port"], app_http_port=0, service="none", **options)
+    return call("aether_preflight_info", cluster_port=ports[0]["port"], management_port=ports[1]["port"], app_http_port=0, service="none", **{"keeper": False, **options})
 
 
 def probe(targets, me="n1", **options):
@@ -396,6 +423,16 @@ def free_again(ports):
     for port, kind in zip(ports, (socket.SOCK_DGRAM, socket.SOCK_STREAM)):
         with socket.socket(socket.AF_INET, kind) as again:
             again.bind(("0.0.0.0", port["port"]))  # without SO_REUSEADDR: nothing of ours is left
+
+
+def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(ports):
+    port = free_ports()[1]
+    found = look(ports, keeper=True, keeper_port=port, listen=8, askers=1)["ports"]
+    assert (found[-1]["name"], found[-1]["port"], found[-1]["state"]) == ("keeper", port, "free")
+    assert probe(with_gossip(ports)) == ["ok"] * 3
+    *of_node, of_keeper = look(ports, keeper=True, keeper_port=port)["ports"]  # waits for the listener of the node
+    assert {p["state"] for p in of_node} == {"free"} and of_keeper["process"] == listening.LISTENER
+    assert probe(targets([of_keeper])) == ["ok"]
 
 
 def test_a_listener_that_has_heard_everybody_ends_by_itself_and_the_next_look_waits_for_it(ports):
@@ -419,6 +456,16 @@ def test_own_name_on_another_loopback_address(ports):
     """Debian's own /etc/hosts has the host's name on 127.0.1.1."""
     look(ports, listen=2)
     assert probe(targets(ports, "n1", "127.0.1.1")) == ["ok", "ok"]
+
+
+def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(ports):
+    port = free_ports()[1]
+    found = look(ports, keeper=True, keeper_port=port, listen=8, askers=1)["ports"]
+    assert (found[-1]["name"], found[-1]["port"], found[-1]["state"]) == ("keeper", port, "free")
+    assert probe(with_gossip(ports)) == ["ok"] * 3
+    *of_node, of_keeper = look(ports, keeper=True, keeper_port=port)["ports"]  # waits for the listener of the node
+    assert {p["state"] for p in of_node} == {"free"} and of_keeper["process"] == listening.LISTENER
+    assert probe(targets([of_keeper])) == ["ok"]
 
 
 def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports):
@@ -487,7 +534,7 @@ def test_what_a_host_offers(tmp_path):
         tcp, udp = listener.getsockname()[1], datagrams.getsockname()[1]
         facts = call(
             "aether_preflight_info", cluster_port=udp, management_port=tcp, app_http_port=0, java="no-such-java", install_dir=str(tmp_path / "not" / "there"), data_dir=str(tmp_path),
-            service="no-such-service",
+            service="no-such-service", api="runbook",
         )
     by_name = {p["name"]: p for p in facts["ports"]}
     assert set(by_name) == {"cluster", "gossip", "management"}  # what is no port is left to the findings

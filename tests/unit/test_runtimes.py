@@ -108,7 +108,6 @@ def test_whether_a_system_lacks_the_package(tmp_path, monkeypatch, system, days,
     [
         ({"java_version": 17, "lacks_java_package": True}, "java", ERROR, "into /opt"),
         ({"old_systemd": "It has 239."}, "old_systemd", WARNING, "aether_scratch_node"),
-        ({"keeper_without_httpx": "/bin/python3.11"}, "keeper_python", WARNING, "3.11 -m venv"),
     ],
 )
 def test_preflight_names_a_way_that_exists(facts, code, level, way):

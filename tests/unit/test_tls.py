@@ -15,7 +15,7 @@ import time
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting, p256
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import of_certificates
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
@@ -65,8 +65,14 @@ def node_context(secret, host, **more):
     return Certificate(secret, "n1", host, **more).context
 
 
+@pytest.fixture(params=["httpx", "standard_library"])
+def library(request, monkeypatch):
+    if request.param != "httpx":
+        monkeypatch.setattr(Client.__module__ + ".HTTPX_ERROR", ImportError())
+
+
 @pytest.fixture
-def node():
+def node(library):
     server = served(node_context(SECRET, "127.0.0.1"))
     yield server.server_address[1]
     server.shutdown()
@@ -104,8 +110,8 @@ def test_the_key_of_the_authority_is_that_of_the_product():
 
     extracted = hmac.new(b"aether-ca-seed", SECRET.encode(), hashlib.sha256).digest()
     expanded = hmac.new(extracted, b"aether-ca-key-v1\x01", hashlib.sha256).digest()
-    scalar = int.from_bytes(expanded, "big") % (minting.ORDER - 1) + 1
-    assert minting.authority_key(SECRET).private_numbers().private_value == scalar
+    scalar = int.from_bytes(expanded, "big") % (p256.ORDER - 1) + 1
+    assert minting.authority_key(SECRET) == scalar
     assert x509.load_pem_x509_certificate(minting.certificates(SECRET)[0]).subject.rfc4514_string() == "CN=Aether Cluster CA"
 
 
@@ -140,7 +146,7 @@ def test_another_secret_is_another_authority(node):
     assert found.kind == "tls" and "it refuses the client certificate" in found.text
 
 
-def test_a_name_that_is_not_in_the_certificate():
+def test_a_name_that_is_not_in_the_certificate(library):
     server = served(node_context(SECRET, "elsewhere.example"))
     for host in ("127.0.0.1", "localhost"):
         found = trouble("https://%s:%d" % (host, server.server_address[1]), cluster_secret=SECRET)
@@ -148,7 +154,7 @@ def test_a_name_that_is_not_in_the_certificate():
     server.shutdown()
 
 
-def test_a_certificate_that_has_expired():
+def test_a_certificate_that_has_expired(library):
     server = served(node_context(SECRET, "127.0.0.1", days=-1))
     found = trouble("https://127.0.0.1:%d" % server.server_address[1], cluster_secret=SECRET)
     assert found.kind == "tls" and "has expired or is not valid yet" in found.text
@@ -175,12 +181,6 @@ def test_the_wrong_scheme_either_way(node, plain):
 def test_the_words_of_the_product_itself(recording, part):
     said = json.loads((RECORDINGS / (recording + ".json")).read_text())["response"]["error"]
     assert part in tls_trouble(Endpoint("https://10.0.0.1:8080"), said, 1.0, False)
-
-
-def test_a_library_that_is_missing_is_named(monkeypatch):
-    monkeypatch.setattr(minting, "x509", None)
-    with pytest.raises(AetherError, match="needs the Python library cryptography"):
-        ask("https://127.0.0.1:1", cluster_secret=SECRET)
 
 
 def test_nothing_of_it_is_left_anywhere(node, tmp_path, monkeypatch):
@@ -243,7 +243,7 @@ def test_a_renewal_that_does_not_come_is_marked():
         result = run(info, cluster, cluster_secret=SECRET, gather=["certificate"])
         told = [(c["node"], c["renewal"], round(c["seconds_left"] / 86400, 1)) for c in result["document"]["certificate"]]
         assert told == [("n1", "HEALTHY", 7.0), ("n2", "HEALTHY", 2.5), ("n3", "FAILED", 7.0)]
-        assert "TLS certificates are valid for 2.5 days." in result["table"]
+        assert "TLS certificates of n1, n2, n3 are valid for 2.5 days." in result["table"]
         late = [f["sentence"].split()[3] for f in result["attention"] if f["sentence"].startswith("The certificate of")]
         assert late == ["n2", "n3"]
 
@@ -282,7 +282,7 @@ def test_a_certificate_in_a_file_that_is_near_its_end_is_marked():
 
 def test_the_certificate_of_a_node_is_shown(cluster):
     result = run(info, cluster, cluster_secret=SECRET, gather=["certificate"])
-    assert "TLS certificates are valid for 7.0 days." in result["table"]
+    assert "TLS certificates of n1, n2, n3 are valid for 7.0 days." in result["table"]
     found = result["document"]["certificate"]
     assert result["document"]["own_certificates"] == []
     assert [c["node"] for c in found] == ["n1", "n2", "n3"] and all(600000 < c["seconds_left"] <= 604800 and c["renewal"] == "HEALTHY" for c in found)

@@ -4,6 +4,8 @@
 
 """Sends requests to the members: keys, retries and sizes. Only this module imports httpx.
 
+A host that lacks httpx sends them with ``standard_http.py``, and so does every keeper.
+
 A request is a read, a probe (a POST that changes nothing) or a write. Reads are
 repeated after network errors and from overloaded nodes. A write that ends with an error may have
 been applied (docs/product.md 4), so it is repeated only after a read has shown that it had no
@@ -20,26 +22,30 @@ import contextvars
 import functools
 import json
 import logging
+import re
 import socket
 import ssl
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any, Callable
 from weakref import WeakSet
 
-from ..basics.errors import AetherError, Data
+from ..basics.errors import AetherError
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
+from .exchange import Connections, Incoming, NoResponse, Outgoing
 from .request_log import Request, log_request
 from .routing import Way, current_way
+from .standard_http import StandardConnections
 from .tls import tls_context, tls_trouble
 from .untrusted import Cleaner
 
+OLDEST_HTTPX, TOO_NEW_HTTPX = [0, 23], [1, 0]  # httpx 1 has no HTTPTransport
 # httpx does without its command line, whose libraries take longer to load than httpx itself.
 sys.modules.setdefault("httpx._main", None)  # type: ignore[arg-type]
 HTTPX_ERROR: ImportError | None = None
@@ -48,6 +54,9 @@ try:
     import httpcore
     import httpx
 
+    _version = re.findall(r"\d+", getattr(httpx, "__version__", ""))[:2]
+    if not OLDEST_HTTPX <= list(map(int, _version)) < TOO_NEW_HTTPX:
+        raise ImportError("httpx has a version that the client cannot use")
     try:
         from httpcore._backends.sync import SyncStream
     except ImportError:  # an older httpcore, as on Debian 12
@@ -74,8 +83,8 @@ Write = tuple[str, str, object]  # method, path and body of a request that chang
 def missing_httpx() -> str:
     """What to install, for the user. Empty if it is there."""
     text = (
-        "The Python library httpx is missing on %s (%s), or too new. Install it with:"
-        " %s -m pip install 'httpx<1'"
+        "The Python library httpx is missing on %s (%s), too old or too new. Install it with:"
+        " %s -m pip install 'httpx<1' --upgrade"
     )
     python = sys.executable
     return text % (socket.gethostname(), python, python) if HTTPX_ERROR else ""
@@ -130,6 +139,8 @@ class Client:
         transport: Any = None,
         **tls: Any,
     ):
+        if use_proxy and HTTPX_ERROR:
+            raise AetherError("no_httpx", f"Option 'use_proxy' needs httpx. {missing_httpx()}")
         self.endpoints = tuple(endpoints)
         self.names = {endpoint.name for endpoint in endpoints}  # of all known members
         self.allow_writes = allow_writes
@@ -154,7 +165,7 @@ class Client:
                 )
                 raise AetherError("bad_input", text)
             self._headers["X-API-Key"] = api_key
-        self._connections: Data = {}
+        self._connections: dict[str, Connections] = {}
         self._down: set[str] = set()  # URLs whose last request got no connection
         self._sockets: dict[str, WeakSet[socket.socket]] = defaultdict(WeakSet)
 
@@ -280,33 +291,23 @@ class Client:
     ) -> Answer:
         url, begun = endpoint.url, time.monotonic()
         self._down.discard(url)
-        content: Data = {"json": body}
-        if isinstance(body, (bytes, str)):
-            content = {"content": body}
+        content, all_headers = _encoded(body, {**self._headers, **(headers or {})})
         with self.within() as deadline:
-            deadline.ends += len(content.get("content", "")) / SLOWEST
+            deadline.ends += len(content or b"") / SLOWEST
             connect, read = (min(timeout, deadline.left()) for timeout in self._timeouts)
+            request = Outgoing(method, url + path, all_headers, content, connect, read)
             try:
                 with (
                     deadline.cuts(self._sockets[url]),
-                    self._connection(url).stream(
-                        method,
-                        url + path,
-                        headers={**self._headers, **(headers or {})},
-                        timeout=httpx.Timeout(read, connect=connect),
-                        extensions={"trace": functools.partial(_remember, self._sockets[url])},
-                        **content,
-                    ) as response,
+                    self._connections_to(url).send(request) as response,
                 ):
                     data = _body(response, deadline, most)
-                    certificate = _certificate(response)
-            except (httpx.TransportError, TimeoutError) as error:
-                is_late = isinstance(error, TimeoutError) or deadline.left() <= 0
+            except (NoResponse, TimeoutError) as error:
                 seconds = time.monotonic() - begun
-                unanswered = self._trouble(endpoint, path, error, is_late, seconds)
+                unanswered = self._trouble(endpoint, path, error, deadline.left() <= 0, seconds)
                 self._log(endpoint, method, path, unanswered.trouble.kind, begun)
                 raise unanswered from None
-        self._log(endpoint, method, path, str(response.status_code), begun)
+        self._log(endpoint, method, path, str(response.status), begun)
         if data is None:
             text = "%s answers %s with more than %d bytes. The answer is refused."
             raise EndpointTrouble("not_aether", text % (url, path, most))
@@ -316,7 +317,7 @@ class Client:
         except ValueError:
             text = self._cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
         text = text[:LONGEST_SENTENCE]
-        return Answer(response.status_code, document, text, data, certificate)
+        return Answer(response.status, document, text, data, _validity(response.certificate))
 
     def _log(self, endpoint: Endpoint, method: str, path: str, outcome: str, begun: float) -> None:
         """Log a request without its query, which may have an application's token."""
@@ -324,41 +325,83 @@ class Client:
         request = Request(endpoint.name or endpoint.url, method, shown_path, outcome)
         log_request(request, time.monotonic() - begun)
 
-    def _connection(self, url: str) -> Any:
+    def _connections_to(self, url: str) -> Connections:
         """httpx searches all connections of a client for each request, so each URL has its own."""
         if url not in self._connections:
-            transport = self._transport
-            if self.way and transport is None:
-                transport = httpx.HTTPTransport(verify=self._verify, trust_env=False)
-                backend: Any = _Backend(self.way)
-                transport._pool._network_backend = backend  # httpx has no option for it
-            new = httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
+            sockets = self._sockets[url]
+            new: Connections
+            if HTTPX_ERROR:
+                new = StandardConnections(self._verify, sockets)
+            else:
+                new = _HttpxConnections(self._httpx_client(), sockets)
             self._connections.setdefault(url, new)  # another thread may have been faster
         return self._connections[url]
+
+    def _httpx_client(self) -> httpx.Client:
+        transport = self._transport
+        if self.way and transport is None:
+            transport = httpx.HTTPTransport(verify=self._verify, trust_env=False)
+            backend: Any = _Backend(self.way)
+            transport._pool._network_backend = backend  # httpx has no option for it
+        return httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
 
     def _trouble(
         self, endpoint: Endpoint, path: str, error: Exception, is_late: bool, seconds: float
     ) -> EndpointTrouble:
         url, (connect, read) = endpoint.url, self._timeouts
-        is_connected = not isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout))
-        if is_connected and (is_late or isinstance(error, httpx.TimeoutException)):
+        if not isinstance(error, NoResponse):  # the deadline has passed
+            error = NoResponse(error, is_connected=True, is_timeout=True, is_cut=False)
+        if error.is_connected and (is_late or error.is_timeout):
             text = (
                 "%s accepts connections, but does not answer %s within %g s. Look at its journal."
             )
             return EndpointTrouble("hanging", text % (url, path, max(read, round(seconds))))
         # Parts of the answer may be in it.
-        said = self._cleaner.text(str(error) or type(error).__name__)[:200]
-        is_cut = isinstance(error, httpx.RemoteProtocolError)
-        meaning = tls_trouble(endpoint, said, connect, is_cut, self.way)
+        said = self._cleaner.text(str(error))[:200]
+        meaning = tls_trouble(endpoint, said, connect, error.is_cut, self.way)
         if meaning:
             return EndpointTrouble("tls", "No secure connection to %s: %s." % (url, meaning))
-        if is_connected:
+        if error.is_connected:
             text = "%s closed the connection during %s (%s)." % (url, path, said)
             return EndpointTrouble("down", text, may_pass=True)
         self._down.add(url)
         text = "no connection to %s (%s); is the node running?" % (url, said)
         # Where the port is closed, another try does not help.
         return EndpointTrouble("down", text, may_pass="refused" not in said.lower())
+
+
+@dataclass(frozen=True)
+class _HttpxConnections:
+    """Implements ``Connections``. Adds each socket to ``sockets``, for deadlines to cut it."""
+
+    client: httpx.Client
+    sockets: WeakSet[socket.socket]
+
+    @contextlib.contextmanager
+    def send(self, request: Outgoing) -> Iterator[Incoming]:
+        try:
+            with self.client.stream(
+                request.method,
+                request.url,
+                headers=request.headers,
+                content=request.content,
+                timeout=httpx.Timeout(request.read_timeout, connect=request.connect_timeout),
+                extensions={"trace": functools.partial(_remember, self.sockets)},
+            ) as response:
+                stream = response.extensions.get("network_stream")
+                tls = stream.get_extra_info("ssl_object") if stream else None
+                chunks: Any = response.stream
+                yield Incoming(response.status_code, chunks, tls.getpeercert() if tls else None)
+        except httpx.TransportError as error:
+            raise NoResponse(
+                error,
+                is_connected=not isinstance(error, (httpx.ConnectError, httpx.ConnectTimeout)),
+                is_timeout=isinstance(error, httpx.TimeoutException),
+                is_cut=isinstance(error, httpx.RemoteProtocolError),
+            ) from None
+
+    def close(self) -> None:
+        self.client.close()
 
 
 @dataclass(frozen=True)
@@ -380,26 +423,35 @@ def _remember(sockets: WeakSet[socket.socket], event: str, info: Mapping[str, An
         sockets.add(info["return_value"].get_extra_info("socket"))
 
 
-def _body(response: Any, deadline: Deadline, most: int) -> bytes | None:
+def _encoded(body: Any, headers: dict[str, str]) -> tuple[bytes | None, dict[str, str]]:
+    """Return the bytes of a body, and the headers for it. All but bytes and text goes as JSON."""
+    if body is None or isinstance(body, bytes):
+        return body, headers
+    if isinstance(body, str):
+        return body.encode(), headers
+    if "content-type" not in map(str.lower, headers):
+        headers = {**headers, "Content-Type": "application/json"}
+    text = json.dumps(body, ensure_ascii=False, separators=(",", ":"), allow_nan=False)
+    return text.encode(), headers
+
+
+def _body(response: Incoming, deadline: Deadline, most: int) -> bytes | None:
     """As it came, because a few compressed bytes could become gigabytes. Of an error the beginning.
 
     None if it has more than ``most`` bytes.
     """
     data = bytearray()
-    for chunk in response.stream:
+    for chunk in response.chunks:
         data += chunk
         deadline.ends += len(chunk) / SLOWEST
-        if response.status_code >= 400 and len(data) > MAX_REFUSAL:
+        if response.status >= 400 and len(data) > MAX_REFUSAL:
             break
         if len(data) > most:
             return None
     return bytes(data)
 
 
-def _certificate(response: Any) -> tuple[float, float] | None:
-    stream = response.extensions.get("network_stream")
-    tls = stream.get_extra_info("ssl_object") if stream else None
-    shown = tls.getpeercert() if tls else None
+def _validity(shown: Mapping[str, Any] | None) -> tuple[float, float] | None:
     if not shown:
         return None
     begin, end = (ssl.cert_time_to_seconds(shown[moment]) for moment in ("notBefore", "notAfter"))

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""HTTP to scratch nodes, from their host, which may lack httpx."""
+"""HTTP to scratch nodes, from their host, in a module that imports little."""
 
 from __future__ import annotations
 

@@ -7,17 +7,15 @@
 from __future__ import annotations
 
 import codecs
+import sys
 
 from .errors import AetherError
 
-try:
-    import tomllib  # since Python 3.11
-except ImportError:
-    try:
-        import tomli as tomllib
-    except ImportError:
-        tomllib = None
-toml = tomllib  # None without either
+if sys.version_info >= (3, 11):
+    import tomllib
+else:
+    from . import toml_reader as tomllib
+toml = tomllib
 
 MARK = "\ufeff"  # of the byte order
 

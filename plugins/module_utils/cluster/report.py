@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from .look import Look
@@ -71,9 +71,33 @@ def node_id(view: View) -> str | None:
 
 
 def certificate_line(certificates: Iterable[Mapping[str, Any]]) -> str:
-    """The days until the first certificate expires. Empty without TLS."""
-    left = [known["seconds_left"] for known in certificates]
-    return "TLS certificates are valid for %.1f days." % (max(0, min(left)) / DAY) if left else ""
+    """Say whose certificates are valid for how long. Empty without TLS.
+
+    Each is of a ``node``, or in a ``file`` of the plays. A member whose certificate has expired
+    does not answer, and so is not among them.
+    """
+    of_members, of_plays = {}, {}
+    for known in certificates:
+        if "file" in known:
+            of_plays[known["file"]] = known["seconds_left"]
+        else:
+            of_members[known["node"]] = known["seconds_left"]
+    sentences = [
+        *_validity("TLS certificates of {}", of_members),
+        *_validity("The plays' own TLS certificates ({})", of_plays),
+    ]
+    return " ".join(sentences)
+
+
+def _validity(subject: str, seconds_left: Mapping[str, float]) -> Iterator[str]:
+    """``subject`` has a place for the names. The first one to expire counts."""
+    valid = {name: seconds for name, seconds in seconds_left.items() if seconds > 0}
+    expired = [name for name in seconds_left if name not in valid]
+    if valid:
+        days = min(valid.values()) / DAY
+        yield f"{subject.format(', '.join(valid))} are valid for {days:.1f} days."
+    if expired:
+        yield f"{subject.format(', '.join(expired))} have expired."
 
 
 def short(artifact: str) -> str:

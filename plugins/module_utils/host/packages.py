@@ -25,6 +25,8 @@ Run = Callable[..., Any]  # run_command of Ansible's modules
 ENVIRONMENT = {"LC_ALL": "C", "DEBIAN_FRONTEND": "noninteractive"}
 LOCK_TIMEOUT = 60.0  # seconds for which the system's daily job may hold apt's locks
 LOCK_PAUSE = 2.0
+LONGEST_WAIT = 3600  # seconds for lists, a download, or the lock of dnf
+TIMED_OUT = 124  # exit code of timeout(1)
 SHOWN_LINES = 4
 DNF_HAS_UPDATES = 100
 
@@ -38,10 +40,22 @@ class Outcome(NamedTuple):
 
     def require(self, command: str, codes: Collection[int] = (0,)) -> None:
         """Raise AetherError with the command's last lines, unless it ended with such a code."""
+        if self.code == TIMED_OUT:
+            raise AetherError(
+                "packages",
+                f"'{command}' has not finished within {LONGEST_WAIT} s. Check the host's access to"
+                " its repositories, and whether another package manager runs there.",
+            )
         if self.code not in codes:
             lines = (self.stderr.strip() or self.stdout.strip()).splitlines()
             reason = " ".join(lines[-SHOWN_LINES:]).rstrip(".") or f"exit code {self.code}"
             raise AetherError("packages", f"'{command}' failed: {reason}. Fix that on the host.")
+
+
+def _outcome(run: Run, command: Sequence[str], installs: bool) -> Outcome:
+    """Run a command with a time limit, unless it ``installs``: that could damage the host."""
+    limit = [] if installs else ["timeout", str(LONGEST_WAIT)]
+    return Outcome(*run([*limit, *command], environ_update=ENVIRONMENT))
 
 
 @dataclass(frozen=True)
@@ -71,9 +85,9 @@ class Apt:
 
     def upgrade(self) -> None:
         keep_edited_files = ["Dpkg::Options::=--force-confdef", "Dpkg::Options::=--force-confold"]
-        self._apt_get("dist-upgrade", settings=keep_edited_files)
+        self._apt_get("dist-upgrade", settings=keep_edited_files, installs=True)
 
-    def _apt_get(self, *words: str, settings: Sequence[str] = ()) -> str:
+    def _apt_get(self, *words: str, settings: Sequence[str] = (), installs: bool = False) -> str:
         command = ["apt-get", "--quiet", "--yes", *words]
         if self.scratch:
             no_caches = ["Dir::Cache::pkgcache=", "Dir::Cache::srcpkgcache="]
@@ -82,7 +96,7 @@ class Apt:
             command += ["-o", setting]
         deadline = time.monotonic() + LOCK_TIMEOUT
         while True:
-            outcome = Outcome(*self.run(command, environ_update=ENVIRONMENT))
+            outcome = _outcome(self.run, command, installs)
             if "Could not get lock" not in outcome.stderr or time.monotonic() > deadline:
                 outcome.require(" ".join(["apt-get", *words]))
                 return outcome.stdout
@@ -109,7 +123,7 @@ class Dnf:
         self._dnf("upgrade", "--downloadonly").require("dnf upgrade --downloadonly")
 
     def upgrade(self) -> None:
-        self._dnf("upgrade").require("dnf upgrade")
+        self._dnf("upgrade", installs=True).require("dnf upgrade")
 
     def requires_reboot(self) -> bool:
         """Ask needs-restarting. Its exit code for "yes" is also that of any error."""
@@ -125,10 +139,10 @@ class Dnf:
         outcome.require("dnf needs-restarting")
         return False
 
-    def _dnf(self, *words: str) -> Outcome:
+    def _dnf(self, *words: str, installs: bool = False) -> Outcome:
         command = ["dnf", "--assumeyes"]
         if self.scratch:
             command.append(f"--setopt=cachedir={self.scratch}")
         if self.releasever:
             command.append(f"--releasever={self.releasever}")
-        return Outcome(*self.run([*command, *words], environ_update=ENVIRONMENT))
+        return _outcome(self.run, [*command, *words], installs)

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 GOSSIP_OFFSET = 100  # the gossip port is always the cluster port + 100 (docs/product.md 1)
+KEEPER = "keeper"  # the name of its port
 
 
 class Port(NamedTuple):

@@ -31,9 +31,8 @@ from ..cluster.sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_p
 from .clocks import clock_findings
 from .config_rules import list_findings
 from .listening import LISTENER
-from .ports import named_ports
+from .ports import KEEPER, named_ports
 from .reachability import Entry, reach_findings
-from .runtimes import PYTHON
 
 LEVELS = (ERROR, WARNING, NOTE)
 NO_HOST_KEY = "Host key verification failed"
@@ -183,7 +182,6 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
         )
         yield Finding("old_systemd", facts["old_systemd"] + text, level=WARNING)
     yield from _java(facts, wants)
-    yield from _python(facts)
     yield from _ports(facts)
     yield from _machine(facts, wants, members)
     yield from _disks(entry)
@@ -235,24 +233,16 @@ def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
     )
 
 
-def _python(facts: Entry) -> Iterator[Finding]:
-    """Debian and Ubuntu have a package for their own Python. The cluster runs without a keeper."""
-    python = facts.get("keeper_without_httpx")
-    if python and (python, facts["package_manager"]) != (PYTHON, "apt-get"):
-        yield Finding(
-            "keeper_python",
-            "The keeper needs the library httpx in %s, and this system may have no package for"
-            " that. Run '%s -m venv /opt/keeper && /opt/keeper/bin/pip install \"httpx<1\"' there,"
-            " and set aether_keeper_python to /opt/keeper/bin/python." % (python, python),
-            level=WARNING,
-        )
-
-
 def _ports(facts: Entry) -> Iterator[Finding]:
     lowest = facts["unprivileged_port_start"]
     for port in facts["ports"]:
         where = "The %(name)s port %(port)d/%(protocol)s" % port
-        if port["process"] == LISTENER:
+        if port["name"] == KEEPER:  # the cluster works without one
+            if port["state"] == "other" and port["process"] != LISTENER:
+                process = port["process"] or "a process"
+                text = f"{where} is in use by {process}. Set another aether_keeper_port."
+                yield Finding("port_taken", text, level=WARNING)
+        elif port["process"] == LISTENER:
             text = "%s is in use by another preflight. Run the play again in a minute."
             yield Finding("port_taken", text % where)
         elif port["state"] == "other":

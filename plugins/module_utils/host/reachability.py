@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Can every host reach the others on the ports of the nodes?
+"""Can every host reach the others on the ports of the nodes and keepers?
 
 Every host asks every port of all hosts, also its own: if a port does not answer there, the network
 is not the cause.
@@ -12,9 +12,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
-from ..basics.findings import NOTE, Finding
+from ..basics.findings import ERROR, NOTE, WARNING, Finding
+from .ports import KEEPER
 
 Entry = Mapping[str, Any]
 # (state, name of the port) -> how aether_reach_info tests it. The others are not tested: a running
@@ -23,8 +25,10 @@ METHODS = {
     ("free", "cluster"): "listener",
     ("free", "gossip"): "listener",
     ("free", "management"): "listener",
+    ("free", KEEPER): "listener",
     ("service", "cluster"): "quic",
     ("service", "management"): "connect",
+    ("service", KEEPER): "connect",
 }
 UNTESTED = (
     "The %s port %d/udp of the running node answers no test, so the network path to it was not"
@@ -36,6 +40,10 @@ NO_ANSWER = (
 )
 NOT_SENT = "%s cannot send a test packet to %s (%s): %s. Correct the name or aether_address."
 BLOCKED = "%s cannot reach %s (%s) on %s. Open these ports in the firewalls between them."
+KEEPER_BLOCKED = (
+    "The keeper port %d/tcp of %s (%s) cannot be reached from here, so keepers could not restore"
+    " the state. Open it in the firewalls between the hosts."
+)
 
 
 def reach_targets(looks: Mapping[str, Entry]) -> list[dict[str, Any]]:
@@ -82,13 +90,31 @@ def _silent(probe: Entry) -> Finding:
     if probe["method"] == "quic":
         return Finding("not_judged", UNTESTED % (name, port), node=host, level=NOTE)
     text = NO_ANSWER % (name, port, probe["protocol"], probe["address"])
-    return Finding("no_answer", text, node=host)
+    return Finding("no_answer", text, node=host, level=_level([probe]))
 
 
 def _of_pair(source: str, target: str, probes: Sequence[Entry]) -> Finding:
     first, pair = probes[0], (source, target, probes[0]["address"])
+    level = _level(probes)
     if first["result"] in ("unresolved", "error"):
-        is_unresolved, text = first["result"] == "unresolved", NOT_SENT % (*pair, first["detail"])
-        return Finding("unresolved" if is_unresolved else "probe", text, node=source, peer=target)
+        text = NOT_SENT % (*pair, first["detail"])
+        is_unresolved = first["result"] == "unresolved"
+        finding = Finding("unresolved" if is_unresolved else "probe", text, level=level)
+        return replace(finding, node=source, peer=target)
     ports = ", ".join("%(name)s %(port)d/%(protocol)s" % probe for probe in probes)
-    return Finding("blocked", BLOCKED % (*pair, ports), node=source, peer=target)
+    text = BLOCKED % (*pair, ports)
+    if level == WARNING:  # the same for each source, so that one line names them all
+        text = KEEPER_BLOCKED % (first["port"], target, first["address"])
+    text += f" With firewalld, run on {target}: {_firewall_command(probes)}"
+    return Finding("blocked", text, node=source, peer=target, level=level)
+
+
+def _level(failed: Sequence[Entry]) -> str:
+    """A cluster forms and changes without the port of its keepers."""
+    return WARNING if all(probe["name"] == KEEPER for probe in failed) else ERROR
+
+
+def _firewall_command(probes: Sequence[Entry]) -> str:
+    """Open the ports now and after a reboot. A reload would drop the rules of other programs."""
+    ports = " ".join(f"--add-port={probe['port']}/{probe['protocol']}" for probe in probes)
+    return f"firewall-cmd {ports} && firewall-cmd --permanent {ports}"

@@ -86,11 +86,6 @@ def old_systemd(run: Run) -> str:
     return "The host has systemd %s, and the oldest supported is %d." % (found[1], OLDEST_SYSTEMD)
 
 
-def has_library(run: Run, python: str, library: str) -> bool:
-    finds = "import importlib.util, sys; sys.exit(not importlib.util.find_spec(%r))" % library
-    return os.path.exists(python) and bool(run([python, "-I", "-c", finds])[0] == 0)
-
-
 def lacks_package(run: Run, package: str) -> bool:
     """Whether it is certain that the host cannot install this package of Java. Changes nothing."""
     if not shutil.which("apt-cache"):

@@ -20,7 +20,7 @@ from .installation import Installation
 from .kept_states import add_states
 from .listening import open_port
 from .ownership import inside
-from .ports import Port, named_ports
+from .ports import KEEPER, Port, named_ports
 from .standby import PROOF, read_note
 from .unit import UNIT, foreign, is_own, properties
 
@@ -50,7 +50,7 @@ def _busy_ports(given: Data, runs: bool) -> Iterator[int]:
     """Find the ports of the node and of its keeper that something else uses."""
     ports = [] if runs else named_ports({**given, "cluster_protocol": "udp"})
     if given["keeper"] and not is_own(UNIT % given["keeper_service_name"]):
-        ports.append(Port("keeper", "tcp", given["keeper_port"]))
+        ports.append(Port(KEEPER, "tcp", given["keeper_port"]))
     for port in ports:
         try:
             open_port(port._asdict()).close()

@@ -48,9 +48,9 @@ IN_UNIT = {
 }
 
 
-def properties(module: Any) -> dict[str, str]:
+def properties(module: Any, service: str = "") -> dict[str, str]:
     """The service's properties in systemd, as text by name. systemctl leaves out empty ones."""
-    service = module.params["service"]
+    service = service or module.params["service"]
     code, out, err = module.run_command(["systemctl", "show", service, "--property", PROPERTIES])
     if code != 0:
         text = "systemctl show %s failed: %s. Check that the host runs systemd."

@@ -58,9 +58,10 @@ DynamicUser=true
 {folders}
 Environment=PYTHONDONTWRITEBYTECODE=1
 EnvironmentFile=-/etc/{aether_keeper_service_name}/secrets.env
-ExecStartPre=-+{aether_keeper_python} -Bs /opt/{aether_keeper_service_name}/place_jars.py \
+ExecStartPre=-+{aether_keeper_python} -BS /opt/{aether_keeper_service_name}/place_jars.py \
 /etc/{aether_keeper_service_name}/keeper.json
-ExecStart={aether_keeper_python} /opt/{aether_keeper_service_name}/aether_keeper.py \
+# With -S it sees no library of the host, so no package can break it.
+ExecStart={aether_keeper_python} -S /opt/{aether_keeper_service_name}/aether_keeper.py \
 /etc/{aether_keeper_service_name}/keeper.json
 # The keeper may not restart the node. It leaves a file with the seconds until the next start.
 ExecStopPost=+/bin/sh -c "cd \\"$$1\\" && test -s restart-node || exit 0; \

@@ -53,7 +53,17 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
         "restart_since": run.own.state.restart_since,
         "has_states": any(run.of(step.host).state.has_states for step in plan.steps),
         "may_have_keeper": _may_have_keeper(run),
+        "inspected": _inspected(run),
     }
+
+
+def _inspected(run: RunState) -> Data:
+    """Return what a keeper needs of its host. An upgrade of packages may have changed Python."""
+    first = run.own.inspection
+    if not first:
+        return {}
+    python = run.own.later_inspection.get("python") or first.get("python", "")
+    return {"python": python, "default_group": first.get("default_group", "")}
 
 
 def _may_have_keeper(run: RunState) -> bool:

@@ -11,6 +11,7 @@ aether_java: java
 aether_java_version: 25
 aether_java_install: true
 aether_java_package: openjdk-25-jre-headless
+aether_package_timeout: 600
 aether_user: aether
 aether_user_group: "{{ (aether__host | default({})).default_group | default('aether') }}"
 aether_install_dir: /opt/aether

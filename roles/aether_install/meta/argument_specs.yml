@@ -48,6 +48,11 @@ argument_specs:
         type: str
         default: openjdk-25-jre-headless
         description: The package with Java. Where it has another name on Red Hat and SUSE, that one is installed.
+      aether_package_timeout:
+        type: int
+        default: 600
+        version_added: 0.8.0
+        description: Seconds for which a play waits for the installation of a package, such as Java or Prometheus.
       aether_user:
         type: str
         default: aether

@@ -22,7 +22,8 @@
         that: aether__java_now.java_version >= aether_java_version | int or ansible_check_mode
         fail_msg: >-
           {{ inventory_hostname }} has Java {{ aether__java_now.java_version or '(none)' }}. This Aether version needs Java
-          {{ aether_java_version }}. Set aether_java_package to a package that the host can install. Or install Java
+          {{ aether_java_version }}. {{ aether__package_trouble ~ ' ' if aether__package_result | default({}) is failed else '' }}Set
+          aether_java_package to a package that the host can install. Or install Java
           yourself, and set aether_java to its path. [java]
         quiet: true
 

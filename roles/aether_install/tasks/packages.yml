@@ -24,6 +24,11 @@
   register: aether__lists
   when: ansible_facts.pkg_mgr == 'apt'
 
+- name: Announce the wait for the packages
+  ansible.builtin.debug:
+    msg: "{{ inventory_hostname }} installs {{ aether__packages | join(', ') }} if needed. The play waits at most {{ aether_package_timeout }} s."
+
+# After the timeout the package manager runs on: to kill it could damage the host.
 - name: Install {{ aether__packages | join(', ') }}
   ansible.builtin.package:
     name: "{{ aether__packages if aether__apt else aether__renamed }}"
@@ -32,9 +37,19 @@
     update_cache: "{{ true if aether__apt else omit }}"
     cache_valid_time: "{{ (3600 if aether__lists.matched else 0) if aether__apt else omit }}"
     install_recommends: "{{ false if aether__apt else omit }}"
+  timeout: "{{ aether_package_timeout }}"
+  register: aether__package_result
+  ignore_errors: true  # the next task says what to do
   vars:
     aether__apt: "{{ ansible_facts.pkg_mgr == 'apt' }}"
     aether__vendor: "{{ 'amazon-corretto' if ansible_facts.distribution == 'Amazon' else 'openjdk' }}"
     aether__java: ['openjdk-([0-9]+)-jre', 'java-\1-{{ aether__vendor }}']
     aether__known: "{{ aether__packages | join(' ') | regex_replace(*aether__java) | replace('-venv', '') }}"
     aether__renamed: "{{ aether__known | replace('prometheus-client', 'prometheus_client') | split }}"
+
+- name: Fail if the packages are not installed
+  ansible.builtin.fail:
+    msg: >-
+      {{ inventory_hostname }} has not installed {{ aether__packages | join(', ') }}: {{ aether__package_trouble }}
+      Check its access to the repositories, or install that yourself. On a slow host, raise aether_package_timeout. [packages]
+  when: aether__package_result is failed

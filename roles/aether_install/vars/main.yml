@@ -37,3 +37,6 @@ aether__needs_group: "{{ not (aether__host.group_exists or aether__made_with_use
 aether__made_with_user: >-
   {{ not aether__host.user_exists and aether__host.makes_group
   and aether_user_group == aether_user }}
+aether__package_is_late: "{{ aether__package_result.timedout is defined }}"
+aether__package_timed_out: Its package manager has not finished within {{ aether_package_timeout }} s, and may still run.
+aether__package_trouble: "{{ aether__package_timed_out if aether__package_is_late else aether__package_result.msg }}"

@@ -13,4 +13,4 @@ aether_keeper_listen: 0.0.0.0
 aether_keeper_service_name: aether-keeper
 aether_keeper_api_key: "{{ aether_api_key | default(lookup('ansible.builtin.env', 'AETHER_API_KEY')) }}"
 aether_keeper_python: /usr/bin/python3
-aether_keeper_packages: "{{ ['python3-httpx'] + (['python3-cryptography'] if aether_tls | default(false) | bool else []) }}"
+aether_keeper_packages: []

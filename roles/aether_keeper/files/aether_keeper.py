@@ -21,7 +21,7 @@ import time
 from types import SimpleNamespace
 from typing import Any
 
-from aether.api.client import HTTPX_ERROR, EndpointTrouble
+from aether.api.client import EndpointTrouble
 from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 from aether.cluster.look import Look
@@ -141,9 +141,6 @@ def main(path: str) -> str | None:
         config = SimpleNamespace(**json.load(file))
     config.copy = os.environ.get("AETHER_STATE_COPY") or config.copy
     config.options.update(secrets_from_environment(), connect_timeout=CONNECT_TIMEOUT)
-    if HTTPX_ERROR is not None:
-        text = "%s lacks the Python library httpx. Install it, or set aether_keeper_python."
-        return text % sys.executable
     try:
         os.listdir(config.folder)
         keeper = Keeper(config)

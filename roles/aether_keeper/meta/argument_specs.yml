@@ -59,9 +59,10 @@ argument_specs:
         type: path
         default: /usr/bin/python3
         description: >-
-          The Python that runs the keeper. It needs the library httpx 0.23 or newer, and with TLS cryptography 42 or newer. If the default is missing or
-          older than 3.9, the Python of Ansible on that host is used.
+          The Python that runs the keeper: 3.9 or newer, without any library. If the default is missing or older, the Python of Ansible on that host is
+          used.
       aether_keeper_packages:
         type: list
         elements: str
-        description: The distribution's packages with these libraries. They are installed if the keeper does not start. Empty if you install them yourself.
+        default: []
+        description: Has no effect, because a keeper needs no package.

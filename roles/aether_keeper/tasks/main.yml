@@ -9,7 +9,7 @@
   vars: {aether__if_reachable: true}
   register: aether__keeper_look
   when:
-    - aether__host is not defined
+    - aether__earlier.inspected | length == 0
     - aether__keeper_wanted
 
 - name: Start or stop the keeper
@@ -22,11 +22,11 @@
     absent: "{{ [aether__stale_mark] if aether__keeper_wanted and aether__earlier.is_planned else [] }}"
     purge: "{{ aether__keeper_leaves }}"
     management_port: "{{ aether_keeper_port }}"
-    timeout: 10
+    timeout: 20
     settle: 0
   register: aether__kept
   when: aether__keeper_wanted or aether__keeper_leaves or aether__earlier.may_have_keeper
 
-- name: Install libraries, or restore the state
+- name: Report a keeper that does not start, or restore the state
   ansible.builtin.include_tasks: after_start.yml
   when: aether__keeper_fails or aether__forms or aether__copied or aether__kept.unreachable | default(false)

@@ -25,9 +25,9 @@ aether__keeper_found:
   aether_cluster_name: "{{ aether__keeper_cluster }}"
   aether_user_group: "{{ aether_user_group | default(aether__keeper_host.default_group | default(''), true) }}"
   aether_keeper_python: "{{ aether__found_python if aether__usual_python else aether_keeper_python }}"
-aether__found_python: "{{ aether__java_now.python | default(aether__keeper_host.python | default('')) }}"
+aether__found_python: "{{ aether__keeper_host.python | default('') }}"
 aether__usual_python: "{{ aether_keeper_python == '/usr/bin/python3' }}"
-aether__keeper_host: "{{ aether__host | default(aether__keeper_look | default({})) }}"
+aether__keeper_host: "{{ aether__earlier.inspected or aether__keeper_look | default({}) }}"
 aether__keeper_given: "{{ dict(aether__keeper_options | zip(aether__keeper_values)) }}"
 aether__keeper_values: "{{ query('ansible.builtin.vars', *aether__keeper_options, default='') }}"
 aether__keeper_options:

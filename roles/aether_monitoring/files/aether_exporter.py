@@ -22,34 +22,32 @@ from typing import Any
 from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 
-NEEDED = {"prometheus_client": (0, 14), "httpx": (0, 27)}
-NEEDED_FOR_TLS = {"cryptography": (42, 0)}
+OLDEST_CLIENT = (0, 14)  # of prometheus_client, the only library that the exporter needs
 
 
-def missing(tls: bool) -> str:
-    """The libraries that are missing or too old."""
-    found = []
-    for name, least in {**NEEDED, **(NEEDED_FOR_TLS if tls else {})}.items():
-        try:
-            known = version(name)
-        except PackageNotFoundError:
-            known = ""
-        if tuple(map(int, re.findall(r"\d+", known)[:2])) < least:
-            found.append("%s %d.%d or newer (found: %s)" % (name, *least, known or "none"))
-    return ", ".join(found)
+def missing() -> str:
+    """Name the library if it is missing or too old."""
+    try:
+        installed = version("prometheus_client")
+    except PackageNotFoundError:
+        installed = "none"
+    if tuple(map(int, re.findall(r"\d+", installed)[:2])) >= OLDEST_CLIENT:
+        return ""
+    major, minor = OLDEST_CLIENT
+    return f"prometheus_client {major}.{minor} or newer (found: {installed})"
 
 
 def serve(config: dict[str, Any]) -> str:
     """Answer Prometheus in the background, or return why that is impossible."""
     endpoints, listen, port = config["options"]["endpoints"], config["listen"], config["port"]
     config["options"].update(secrets_from_environment())
-    lacking = missing(any("https:" in endpoint for endpoint in endpoints))
+    lacking = missing()
     if lacking:
         return (
-            "%s lacks the Python libraries %s. Set aether_monitoring_venv to a folder where pip"
-            " installs them." % (sys.executable, lacking)
+            "%s lacks the Python library %s. Set aether_monitoring_venv to a folder where pip"
+            " installs it." % (sys.executable, lacking)
         )
-    # Only now, because these need the libraries.
+    # Only now, because these need the library.
     from exporter.watcher import Watcher
     from prometheus_client import CollectorRegistry, ProcessCollector, start_http_server
 

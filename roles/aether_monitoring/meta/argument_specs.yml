@@ -92,8 +92,8 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          A folder for a Python environment that pip fills. It is needed if the distribution's libraries are too old (Debian 12, Ubuntu 24.04). If empty,
-          the distribution's libraries are used.
+          A folder for a Python environment that pip fills. It is needed if the distribution lacks prometheus_client 0.14 or newer. If empty,
+          the distribution's package is used.
       aether_monitoring_pip_arguments:
         type: str
         default: ""

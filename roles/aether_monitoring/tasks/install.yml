@@ -34,11 +34,12 @@
 
 - name: Install the exporter's libraries in a virtual environment
   ansible.builtin.pip:
-    name: [prometheus_client>=0.14, "httpx>=0.27,<1", cryptography>=42.0]
+    name: prometheus_client>=0.14
     virtualenv: "{{ aether_monitoring_venv }}"
     virtualenv_command: "{{ aether_monitoring_python }} -m venv"
     umask: "0022"  # the exporter's user reads it
     extra_args: "{{ aether_monitoring_pip_arguments | default(omit, true) }}"
+  timeout: "{{ aether_package_timeout | default(600) }}"
   register: aether__exporter_venv
   when: aether_monitoring_venv | length > 0
 
