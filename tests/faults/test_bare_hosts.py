@@ -82,7 +82,7 @@ def test_keepers_save_and_restore_with_tls_and_a_key(bare):
     bare.pool.fault("cut1", ["n1"], ["n2"], tcp=9186)
     site = bare.play("site", THREE)
     assert "WARNING n1: The keeper port 9186/tcp of n2" in site.text, site.tail()
-    assert "does not start" not in site.text, site.tail()
+    assert "is not saved" not in site.text, site.tail()
     bare.pool.heal()
     ask("POST", "/api/logging/levels", b'{"logger": "org.example", "level": "DEBUG"}')
     bare.wait(lambda: all(map(has_saved, THREE)), "every host to save the state")

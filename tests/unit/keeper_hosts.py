@@ -43,7 +43,9 @@ def keeper_program(folder):
     before = {name: sys.modules.pop(name) for name in _of_program()}
     lay_out(folder, "aether_keeper", "aether_keeper.py")
     sys.path.insert(0, str(folder))
-    yield importlib.import_module("aether_keeper")
+    program = importlib.import_module("aether_keeper")
+    sys.modules["aether.api.client"].HTTPX_ERROR = ImportError()  # as with python -S on a host
+    yield program
     sys.path.remove(str(folder))
     for name in ["aether_keeper", *_of_program()]:
         del sys.modules[name]

@@ -432,7 +432,7 @@ def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(
     assert probe(with_gossip(ports)) == ["ok"] * 3
     *of_node, of_keeper = look(ports, keeper=True, keeper_port=port)["ports"]  # waits for the listener of the node
     assert {p["state"] for p in of_node} == {"free"} and of_keeper["process"] == listening.LISTENER
-    assert probe(targets([of_keeper])) == ["ok"]
+    assert probe(targets([dict(name="keeper", protocol="tcp", port=port)])) == ["ok"]
 
 
 def test_a_listener_that_has_heard_everybody_ends_by_itself_and_the_next_look_waits_for_it(ports):
@@ -465,7 +465,7 @@ def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(
     assert probe(with_gossip(ports)) == ["ok"] * 3
     *of_node, of_keeper = look(ports, keeper=True, keeper_port=port)["ports"]  # waits for the listener of the node
     assert {p["state"] for p in of_node} == {"free"} and of_keeper["process"] == listening.LISTENER
-    assert probe(targets([of_keeper])) == ["ok"]
+    assert probe(targets([dict(name="keeper", protocol="tcp", port=port)])) == ["ok"]
 
 
 def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports):
