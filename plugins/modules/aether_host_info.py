@@ -143,6 +143,11 @@ active:
   description: Whether the service runs.
   returned: always
   type: bool
+hangs:
+  description: Whether the service runs, and its node stays silent for 2 seconds on this host.
+  returned: always
+  type: bool
+  version_added: 0.8.0
 enabled:
   description: Whether the service starts at boot.
   returned: always

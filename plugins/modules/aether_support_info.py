@@ -124,6 +124,7 @@ from ..module_utils.basics.files import read_json
 from ..module_utils.basics.options import options
 from ..module_utils.generations.nodes import NODES, api_of
 from ..module_utils.host import service
+from ..module_utils.host.liveness import hangs
 from ..module_utils.host.machine import existing, free_mb, read_text
 from ..module_utils.host.node_jar import of_jar
 from ..module_utils.host.obstacles import FOLDERS
@@ -184,7 +185,7 @@ def main() -> None:
     given = module.params
     state, start = properties(module), service.last_start(module, 0, 0)
     is_running = state["MainPID"] != "0" and start["running"]
-    is_silent = is_running and service.reacts(given["management_port"]) is False
+    is_silent = is_running and hangs(given["management_port"])
     shown = module.run_command(["systemctl", "cat", "--no-pager", given["service"]])[1]
     unit, secrets = split_unit(shown)
     secrets |= service.secrets_of_node(state)

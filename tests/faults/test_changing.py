@@ -133,7 +133,7 @@ def test_nodes_that_run_and_do_not_answer_are_not_restarted(lab):
     for host in THREE:
         lab.pool.exec(host, "systemctl", "kill", "--signal=STOP", "aether")
     result = lab.play("site", THREE, ok=False)
-    assert "n1, n2, n3: the service runs, but does not answer this controller." in result.text and {h: lab.started(h) for h in THREE} == before, result.tail()
+    assert "n1, n2, n3: the node hangs, also on its own host." in result.text and {h: lab.started(h) for h in THREE} == before, result.tail()
 
 
 @pytest.mark.fault("no play runs", "a host is powered off and boots at once")

@@ -54,14 +54,15 @@ def test_the_cluster_forms_anew_after_a_lost_majority(kept):
 
 
 @pytest.mark.fault("no play runs", "two of three hosts lose power, and the keeper of the third does not run", then=None)
-def test_an_urgent_start_is_named_until_a_planned_restart(kept):
+def test_an_urgent_start_is_named_until_the_state_is_saved(kept):
     """The first member that returns asks the survivor for the state sooner than usual."""
     kept.pool.exec("n1", "systemctl", "stop", "aether-keeper")
     lose_power(kept, "n2", "n3")
     kept.wait(lambda: all(kept.has_state(host) for host in THREE), "everyone to have the state", 300)
+    kept.pool.exec("n3", "systemctl", "stop", "aether-keeper")
     status = kept.play("status", THREE, aether_keeper=True)
-    assert "short sync interval of an urgent start is still set on n2. " in status.text and "pragmatica.aether.rolling_restart" in status.text, status.tail()
-    kept.play("rolling_restart", THREE, aether_keeper=True)
+    assert "short sync interval of an urgent start is still set on n2. " in status.text and "pragmatica.aether.keeper" in status.text, status.tail()
+    kept.play("keeper", THREE, aether_keeper=True)
     status = kept.play("status", THREE, aether_keeper=True)
     assert "sync interval" not in status.text and "Saved state: version" in status.text, status.tail()
 

@@ -50,6 +50,14 @@ class Question(NamedTuple):
 
 QUESTIONS = (
     Question(
+        "Do nodes come back by themselves?",
+        "is frozen|run out of a heap|needs a second start",
+        "Five members with keepers. A JVM that SIGSTOP has frozen must serve again within 3\n"
+        "minutes. A small heap is filled by frequent polling; `deploy` must have warned, and the\n"
+        "seconds count from the last exit. Writes force the second start, and `status` must then\n"
+        "be clean. Afterwards, every route must answer, and no request or message may be lost.",
+    ),
+    Question(
         "Does every message arrive?",
         f"^(?!.*aether_graceful=false).*{WITH_TOPICS}",
         "With `aether_graceful`, and 3 instances of each slice. Half of the requests publish a\n"

@@ -19,6 +19,7 @@ import applications
 import graceful
 import judge
 import large
+import self_healing
 import several_slices
 import subscriptions
 import switchover
@@ -342,6 +343,7 @@ SCENARIOS = {
         *graceful.SCENARIOS,
         *unloading.SCENARIOS,
         *subscriptions.SCENARIOS,
+        *self_healing.SCENARIOS,
         random_plays,
         *switchover.SCENARIOS,
         *large.SCENARIOS,

@@ -239,6 +239,7 @@ class Run:
     gaps: list[Period] = field(default_factory=list)
     gap_after_autoscaler: float = 0  # seconds from each of its unloads
     recovers_from: float | None = None  # a moment; the seconds then last until the last loss
+    took: float | None = None  # the seconds, where they are not those of the disturbances
     plays: list[str] = field(default_factory=list)  # when each began and ended
 
     @contextlib.contextmanager
@@ -273,6 +274,8 @@ class Run:
         return len({int(sent) for sent, _why in self.requests.failures})
 
     def seconds(self, lost: Sequence[Lost]) -> float:
+        if self.took is not None:
+            return self.took
         if self.recovers_from is None:
             return sum(ended - began for began, ended in self.disturbances)
         return lost[-1].request.began - self.recovers_from if lost else 0.0

@@ -139,10 +139,10 @@ class Hosts:
     def obey(self, node):
         """What the service does when the keeper has ended."""
         asked = self.folder / node / "restart-node"
-        away = asked.read_text(encoding="utf-8")
+        away, *hangs = asked.read_text(encoding="utf-8").split()
         asked.unlink()
         self.stop(node)
-        self.cluster.stop(node)
+        (self.cluster.kill if hangs else self.cluster.stop)(node)
         time.sleep(self.cluster.t(float(away)))
         self.cluster.start(node)
         self.restarted(node)

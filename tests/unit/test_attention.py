@@ -122,7 +122,8 @@ def test_keepers_that_do_not_save_and_nodes_with_a_short_sync_interval():
         "an empty cluster has nothing to save"
     )
     urgent = dict(saved, n3=report_from(dict(SAVED, short_interval=True)))
-    assert plays(healthy, keepers=urgent) == {"rolling_restart": {"n3"}}
+    assert plays(healthy, keepers=urgent) == {}, "the keepers restore what it may cost"
+    assert plays(healthy, keepers={"n3": urgent["n3"]}) == {"keeper": {"n1", "n2", "n3"}}
     # A host that is down has no keeper either, and without a majority no member may restart.
     assert plays(of(THREE, n2=gone("n2")), keepers={i: saved[i] for i in ("n1", "n3")}) == {
         "site": {"n2"}

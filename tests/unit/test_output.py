@@ -147,13 +147,13 @@ def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
     ages = iter([900.0, 1.0])
 
     def ask_keepers(*_where):
-        said = dict(SAVED, confirmed_seconds_ago=next(ages), short_interval=True)
+        said = dict(SAVED, confirmed_seconds_ago=next(ages))
         return dict.fromkeys(FIVE, report_from(said))
 
     monkeypatch.setattr(info, "ask_keepers", ask_keepers)
     run(quorum_check, locked, api_key="sesame", require="complete", timeout=20)
-    (left,) = run(info, locked, api_key="sesame", keeper_port=1, settle_timeout=5)["attention"]
-    assert "short sync interval" in left["sentence"]
+    assert run(info, locked, api_key="sesame", keeper_port=1, settle_timeout=5)["attention"] == []
+    assert next(ages, None) is None
 
 
 def test_a_terminal_gets_whole_words_and_a_line_for_each_reason():

@@ -16,6 +16,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import liveness
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import service
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import start as operation
@@ -354,7 +355,7 @@ def test_who_holds_a_port():
 @pytest.mark.parametrize("answer, reacts", [(b"HTTP/1.1 200 OK", True), (b"", True), (None, False)])
 def test_a_node_reacts_if_it_answers_or_closes_the_connection(monkeypatch, answer, reacts):
     """With TLS it closes a connection with plain HTTP. A node that hangs does neither."""
-    monkeypatch.setattr(service, "PATIENCE", 0.3)
+    monkeypatch.setattr(liveness, "PATIENCE", 0.3)
     with socket.create_server(("127.0.0.1", 0)) as server:
         port = server.getsockname()[1]
 
@@ -368,9 +369,9 @@ def test_a_node_reacts_if_it_answers_or_closes_the_connection(monkeypatch, answe
 
         thread = threading.Thread(target=accept, daemon=True)
         thread.start()
-        assert service.reacts(port) is reacts
+        assert liveness.reacts(port) is reacts
         thread.join()
-    assert not service.reacts(port)
+    assert not liveness.reacts(port)
 
 
 def test_the_jar_that_a_process_has_open_counts_and_not_the_link_it_was_started_by(tmp_path):

@@ -51,6 +51,7 @@ class HostState:
     drop_ins: Sequence[Data] = ()
     digests: Mapping[str, str] = field(default_factory=dict)
     # The process
+    hangs: bool = False
     command: Sequence[str] = ()
     running_jar: str = ""
     secret_digest: str = ""

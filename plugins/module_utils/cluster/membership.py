@@ -59,6 +59,12 @@ def _in_sync(look: Look, among: Collection[str]) -> list[View]:
     return [view for view in look.views_with_state if not among or view.id in among]
 
 
+def is_silent_but_connected(look: Look, node: str) -> bool:
+    """Whether the node does not answer, and a majority without it still has its connection."""
+    is_connected = any(node in view.peers for view in look.answering)
+    return look.quorate and is_connected and node not in look.uptimes
+
+
 def held_by(look: Look, node: str) -> list[str]:
     """Other members in whose view the node still is."""
     others = [view for view in look.answering if view.id != node]

@@ -95,6 +95,7 @@ class Want:
     ``unmaintained``: these do all the same, because their hosts still need their maintenance.
     ``unreachable``: their hosts cannot be reached. ``limited``: those that --limit leaves out.
     ``gone``: these never come back.
+    ``hung``: these stop before the first step, and so count as down.
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
     every 19 s, because their gossip goes to the former address (docs/product.md 2).
@@ -123,6 +124,7 @@ class Want:
     unreachable: Sequence[str] = ()
     limited: Sequence[str] = ()
     gone: Sequence[str] = ()
+    hung: Sequence[str] = ()
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
     last_ids: Sequence[str] = ()

@@ -76,6 +76,11 @@ REFUSALS = {
         " aether_management_port in the inventory, or open that port in the firewall. Stop the"
         " service only if the other members answer: it may have the only copy of the state."
     ),
+    "hung": (
+        "%s: the node hangs, also on its own host. The play site restarts it if the other members"
+        " have a majority, or most hosts have saved the state. Otherwise it may have the only copy"
+        " of the state: to give that up, stop its service, and run site."
+    ),
     "no_release": (
         "%s does not have the version of aether_release. Set aether_jar to its JAR instead."
     ),

@@ -99,7 +99,7 @@ REMEDIES = {
     "no_keeper": Remedy("keeper"),
     "not_saved": Remedy("keeper"),
     "not_restored": BY_HAND,
-    "short_interval": Remedy(RESTART),
+    "short_interval": Remedy("keeper"),
     "node_certificate": A_RESTART,
     "own_certificate": Remedy("authority"),
     # Hosts that differ from the inventory

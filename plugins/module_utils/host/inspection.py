@@ -21,6 +21,7 @@ from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
 from .jar_folder import JarFolder
+from .liveness import hangs
 from .machine import read_text
 from .node_jar import installed
 from .obstacles import NEEDS, OF_NODE, obstacles_of
@@ -34,6 +35,7 @@ from .unit import FENCE, UNIT, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
+UNNAMED_PORT = 8080  # of a node whose unit names no management port
 OPTIONS = {
     **OF_NODE,
     **NEEDS,
@@ -87,6 +89,8 @@ def inspect_host(module: Any) -> HostState:
     command, config_dir = "\n".join(COMMAND.findall(text)), named_in(text).get("config_dir")
     has_user_groups = USER_GROUPS.search(read_text("/etc/login.defs"))
     java, java_version = find_java(module.run_command, given["java"], given["java_version"])
+    ports = configured_ports(service)
+    is_active = unit["ActiveState"] in ("active", "reloading")
     return HostState(
         java=java,
         java_version=java_version,
@@ -99,12 +103,13 @@ def inspect_host(module: Any) -> HostState:
         obstacles=obstacles_of({**given, "java": java}),
         shared_folders=shared_folders(given),
         left_behind=list(left_behind(given)),
-        configured_ports=configured_ports(service),
+        configured_ports=ports,
         releases=names,
         jar_releases=installed(given["install_dir"]),
         slice_jars=JarFolder(data_dir + "/repository", user, given["state_dir"]).survey(),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
-        active=unit["ActiveState"] in ("active", "reloading"),
+        active=is_active,
+        hangs=is_active and hangs(ports.get("aether_management_port", UNNAMED_PORT)),
         enabled=unit["UnitFileState"] == "enabled",
         reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),

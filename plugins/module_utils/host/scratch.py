@@ -33,10 +33,11 @@ from ..api.redaction import scrubbed
 from ..basics.errors import AetherError, Data
 from ..basics.options import options, required
 from ..basics.waiting import wait_for
+from .liveness import reacts
 from .machine import read_text
 from .running import text_of
 from .runtimes import old_systemd
-from .service import HEAD, reacts, secrets
+from .service import HEAD, secrets
 from .shared_file import with_lines
 from .systemd import read_environment, read_options
 from .unit import property_of

@@ -9,7 +9,6 @@ from __future__ import annotations
 import os
 import re
 import signal
-import socket
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -24,6 +23,7 @@ from ..api.redaction import (
 )
 from ..basics.errors import Data
 from ..basics.waiting import wait_for
+from .liveness import reacts
 from .machine import read_text
 from .ports import GOSSIP_OFFSET
 from .process import Process, config_in, jar_in, processes
@@ -40,8 +40,6 @@ KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended
 KEY_TABLE = re.compile(r"^\s*\[\s*app-http\.api-keys\.\s*[\"']?([^\"'\]\n]+)", re.M)
 SECRET_VALUE = re.compile(r"^\s*(?:cluster_secret|[\w.-]*password)\s*=\s*[\"']?([^\"'\n]+)", re.M)
 KILL_AFTER = 30.0  # seconds; a node stops within 4 (docs/product.md 1)
-PATIENCE = 2.0  # seconds without an answer until a node counts as hanging
-QUESTION = b"GET /health/live HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"
 SHORTEST_SECRET = 4  # shorter texts occur in ordinary words
 
 
@@ -77,24 +75,6 @@ def use_of(protocol: str, port: int, unit: Unit) -> Data:
         "pid": holder.pid,
         "unit": units[-1] if units else "",
     }
-
-
-def reacts(port: int) -> bool | None:
-    """Whether the port answers, or closes the connection without an answer.
-
-    One with TLS does that (docs/product.md 7). None if it listens on another address.
-    """
-    try:
-        with socket.create_connection(("127.0.0.1", port), timeout=PATIENCE) as connection:
-            connection.sendall(QUESTION)
-            connection.recv(1)
-    except ConnectionRefusedError:
-        return None
-    except socket.timeout:
-        return False
-    except OSError:
-        pass
-    return True
 
 
 def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:

@@ -14,6 +14,8 @@ from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
 from ..basics.standby import Standby
 from ..cluster.balancers import Balancer, Records
+from ..cluster.look import Look
+from ..cluster.quorum import majority
 from . import stored
 from .versions import Keepers, Report, mark, version_from
 
@@ -104,6 +106,20 @@ def report_from(data: Any) -> Report | None:
         generation=data.get("generation") or "",
         standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
     )
+
+
+def is_saved(reports: Mapping[str, Report], look: Look) -> bool:
+    """Whether a majority of the hosts can restore the newest state that each has saved."""
+    versions = [(report.version, report.damaged) for report in reports.values()]
+    readable = [
+        version for version, damaged in versions if version and version.digest not in damaged
+    ]
+    return len(readable) >= majority(len(look.ids))
+
+
+def may_stop_hung_nodes(reports: Mapping[str, Report], look: Look) -> bool:
+    """Whether the state outlasts the nodes that do not answer: on other members, or on disks."""
+    return look.quorate or is_saved(reports, look)
 
 
 def sentence(reports: Mapping[str, Report]) -> str:

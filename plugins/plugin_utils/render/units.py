@@ -63,9 +63,12 @@ ExecStartPre=-+{aether_keeper_python} -BS /opt/{aether_keeper_service_name}/plac
 # With -S it sees no library of the host, so no package can break it.
 ExecStart={aether_keeper_python} -S /opt/{aether_keeper_service_name}/aether_keeper.py \
 /etc/{aether_keeper_service_name}/keeper.json
-# The keeper may not restart the node. It leaves a file with the seconds until the next start.
+# The keeper may not restart the node. It leaves a file with the seconds until the next start,
+# and with a second word if the node hangs.
 ExecStopPost=+/bin/sh -c "cd \\"$$1\\" && test -s restart-node || exit 0; \
-read -r away < restart-node; rm restart-node; systemctl stop \\"$$2\\"; sleep \\"$$away\\"; \
+read -r away hangs < restart-node; rm restart-node; \
+test -z \\"$$hangs\\" || systemctl kill --signal=KILL \\"$$2\\"; \
+systemctl stop \\"$$2\\"; sleep \\"$$away\\"; \
 systemctl start --no-block \\"$$2\\"" restart-node {aether_keeper_dir} {aether_service_name}
 TimeoutStopSec=90
 # It also ends when its files have changed, and must start again with the new ones.

@@ -25,6 +25,8 @@ def needs_window(step: Step, change: str) -> bool:
     """Whether the step may do harm. A member that is down helps when it starts at any time."""
     if change == "full_restart" or step.action == "form":
         return False
+    if change == "start" and step.action == "stop" and step.node not in step.running:
+        return False  # it hangs
     return step.action != "join" or (step.new and change != "replace")
 
 

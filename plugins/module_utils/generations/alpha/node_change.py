@@ -21,6 +21,7 @@ from ...basics.findings import Finding
 from ...basics.options import with_defaults
 from ...basics.waiting import FIRST_PAUSE, Polled
 from ...cluster.member_step import MemberStep
+from ...cluster.membership import is_silent_but_connected
 from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
 from ...cluster.quorum import needed
 from ...operations.applications.jars import upload_again
@@ -102,6 +103,7 @@ class NodeChange:
         starts = state != "stopped" and not session.check_mode
         leads = self.may_go_ahead() and not session.check_mode
         numbers = step.numbers if step.count else wanted_numbers(session.last)
+        hangs_connected = is_silent_but_connected(session.last, node)
         if step.reboot and state == "stopped":
             return self.stop_for_reboot(leads)
         if step.reboot:
@@ -120,6 +122,8 @@ class NodeChange:
             text = "%s Starts: %d." % (arrival.waited.last, self.starts)
         elif leads:
             self.wait_for_another_leader()
+        elif hangs_connected and not session.check_mode:  # else they would refuse its next start
+            wait_until_gone(session, node, GATE_TIMEOUT)
         if numbers and not session.check_mode:
             self.keep_numbers(numbers)
             RouteGuard(session).repair()  # keepers leave that to a play that holds the lock
@@ -401,7 +405,10 @@ class NodeChange:
                 if arrival.is_dropped:  # a member has missed its stop (docs/product.md 2)
                     self.as_it_is("stopped")
                     wait_until_gone(self.session, node, GATE_TIMEOUT)
-                done, before = self.as_it_is(soon=cause == "out_of_sync"), cause
+                # Mostly the writes after its own stop were the cause, and have passed. The short
+                # interval lasts as long as the process, so it is for writes that do not pass.
+                done = self.as_it_is(soon=before == cause == "out_of_sync")
+            before = cause
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step

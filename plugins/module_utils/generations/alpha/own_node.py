@@ -9,18 +9,22 @@ from __future__ import annotations
 import time
 from dataclasses import replace
 from pathlib import Path
+from urllib.parse import urlsplit
 
+from ...basics.waiting import Lasting
 from ...cluster.delivery import Delivery
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
 from ...cluster.model import Trouble, View
 from ...cluster.stale_entries import below_minimum, harmful, shown_by_all
 from ...host.booting import is_locked
+from ...host.liveness import hangs
 from ...host.notes import RESTART_NODE
 from ...operations.session import Session
 from ...operations.state.upkeep import RENEWAL, KeeperHost, log
 from ...operations.via_leader import accepts_writes
 from ...saving import stored
+from ...saving.keepers import may_stop_hung_nodes
 from ...saving.keeping import ran_on
 from ...saving.shelf import clock
 from .api import v1
@@ -33,6 +37,7 @@ NOTICED = 20.0  # seconds until the members have noticed that a node is gone
 ALONE, STUCK, FORMED = 20.0, 150.0, 30.0
 # Seconds after its start. The slowest node on a busy machine needed less than half of that.
 NEVER_READY = 90.0
+HUNG_AFTER = 45.0  # seconds without any answer; a shorter pause may be a garbage collection
 STAYS_SO = 8.0  # seconds after its start; a ready node that is out of sync then stays so
 TURN = 60.0  # seconds in which another keeper notices that its node is out of sync, and restarts it
 
@@ -48,12 +53,49 @@ class OwnNode:
         self.due: tuple[float, bool] | None = None
         self.behind_since: float | None = None
         self._wrote = float("-inf")  # when the cluster last accepted a write
+        self._silence = Lasting()
+        self._silent_run = ""  # the start of the node that the silence is of
 
-    def restart(self, why: str, away: float = 0) -> None:
-        """``away``: seconds until it starts again."""
+    def restart(self, why: str, away: float = 0, kill: bool = False) -> None:
+        """``away``: seconds until it starts again. ``kill``: it ends by SIGKILL."""
         log("%s The keeper restarts %s." % (why, self.host.me))
-        stored.write(Path(self.host.config.folder, RESTART_NODE), b"%d\n" % away)
+        order = f"{away:.0f} kill\n" if kill else f"{away:.0f}\n"
+        stored.write(Path(self.host.config.folder, RESTART_NODE), order.encode())
         self.host.restarts = True
+
+    def restart_if_hung(self, session: Session, look: Look) -> bool:
+        """Kill a node that has long been silent. Returns whether that is done, or about to be.
+
+        SIGTERM would wake a frozen process with its old state, or take aether_stop_timeout.
+        """
+        me, config = self.host.me, self.host.config
+        if not self._is_silent(session, look) or not config.restore or is_locked(config.lock):
+            return False
+        if not may_stop_hung_nodes(self.host.all_keepers(look).told, look):
+            self.host.say(f"{me} hangs, and may have the only copy of the state. It is left alone.")
+            return False
+        # Without a majority, the nodes that start wait for each other (booting.py).
+        turns = turns_before(look, me) if look.quorate else 0
+        is_early = self._silence.seconds < HUNG_AFTER + turns * TURN
+        if is_early or (look.quorate and not self.host.may_change(look)):
+            self.host.say(f"{me} does not answer. The keeper restarts it if it stays so.")
+            return True
+        is_dropped = look.quorate and not any(me in view.peers for view in look.answering)
+        why = f"{me} has not answered for {self._silence.seconds:.0f} s."
+        self.restart(why, away=0 if is_dropped else NOTICED, kill=True)
+        return True
+
+    def _is_silent(self, session: Session, look: Look) -> bool:
+        """Also follows for how long this start of the node has been so."""
+        me = self.host.me
+        if look.members[me].answers:
+            self._silence = Lasting()
+            return False
+        run = self.host.run_of_node()
+        if run != self._silent_run:
+            self._silence, self._silent_run = Lasting(), run
+        port = urlsplit(session.endpoint_of(me).url).port
+        return self._silence.has_lasted(run and port and hangs(port), 0.0)
 
     def restart_if_writes_hang(self, session: Session, look: Look) -> bool:
         """After the start of a member, all may wait for a vote that is never sent again.

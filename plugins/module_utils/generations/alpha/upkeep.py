@@ -30,6 +30,8 @@ class Upkeep:
         self.left_override = LeftOverride(host)
 
     def before_saving(self, session: Session, look: Look) -> bool:
+        if self.node.restart_if_hung(session, look):
+            return False
         if self.node.restart_if_writes_hang(session, look):
             return False
         if not look.holds("majority"):

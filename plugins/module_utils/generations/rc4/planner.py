@@ -206,7 +206,8 @@ class Planner:
         self.refuse_other_size()
         seatless = [n for n in self.staying if n not in seats.seated or self.is_to_fence(n)]
         present = [name for name in seatless if name not in cluster.left_out]
-        refuse([f for n in present if not self.is_to_fence(n) for f in seats.still_running(n)])
+        ended = [name for name in present if not (self.is_to_fence(name) or name in want.hung)]
+        refuse([finding for name in ended for finding in seats.still_running(name)])
         seat_of = {seats.name(voter): voter for voter in seats.voters}
         present.sort(key=lambda name: seat_of.get(name, ""), reverse=True)
         chosen = (want.only or self.staying) if want.change == "restart" else ()

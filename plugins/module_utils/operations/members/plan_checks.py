@@ -26,6 +26,7 @@ from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
 from .comparison import is_disk_full
 from .hosts import former_entries
+from .hung_nodes import hung
 
 
 def silent(hosts: Sequence[Host], look: Look, plan: Plan) -> list[Finding]:
@@ -35,7 +36,9 @@ def silent(hosts: Sequence[Host], look: Look, plan: Plan) -> list[Finding]:
     is_locked = {r.code for r in look.reasons} & {"unauthorized", "tls"}
     if plan.change == "full_restart" or is_locked and not answering:  # the plan says what is wrong
         return []
-    return found(silent=[h.id for h in hosts if h.id in unknown and h.state.active])
+    hanging = hung(hosts, look)
+    running = [host.id for host in hosts if host.id in unknown and host.state.active]
+    return found(hung=hanging, silent=[node for node in running if node not in hanging])
 
 
 def migrating(session: Session) -> list[Finding]:

@@ -32,6 +32,7 @@ from .adopting import adoption_notes, as_it_runs, lost_jars
 from .compared_plan import drift
 from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
+from .hung_nodes import safe_to_stop, stopped_first
 from .old_member import after_its_stop, with_next_leader
 from .other_releases import later_releases, other_releases
 from .plan_checks import interrupted, migrating, obstacles, running_twice, silent, too_busy
@@ -55,7 +56,7 @@ ARGUMENT_SPEC: Data = {
 # Refusals that often pass: a dead member leaves the views after 18 s, and a new leader is elected
 # within the same time (docs/product.md 2).
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
-PASSING |= {"in_between", "replacing"}
+PASSING |= {"in_between", "replacing", "hung"}
 PATIENCE = 30.0
 NO_ROLLING_REBOOT = (
     "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
@@ -159,23 +160,27 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
     dead = want.gone if want.change == "full_restart" else ()
 
     def poll() -> Polled:
+        nonlocal want
         if polls and not polls[-1].look.answering:  # nodes that were starting show it only now
             session.generation = session.recognise()
         look = without_dead(session, session.look(), dead)
+        want = replace(want, hung=[node for node in want.hung if not look.members[node].answers])
         if want.to_fence:
             look = with_next_leader(session, look, want.replace)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
-        look, generation = _to_start(session, look, hosts, want.change)
+        look, generation = _to_start(session, look, hosts, want)
         crosses = generation is not session.generation
         if want.maintenance and not generation.node.RETURNS:
             raise refused([Finding("no_rolling_reboot", NO_ROLLING_REBOOT)])
         resumed = replace(want, restarted_within=within, unmaintained=unmaintained(began, hosts))
         order = generation.members.order(look, replace(resumed, crosses=crosses))
+        order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.
         ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
         stays_down = not generation.members.RESTARTS_HELP
-        running = [host for host in hosts if not (stays_down and host.id in ended)]
+        stopped = {*want.hung, *(ended if stays_down else ())}
+        running = [host for host in hosts if host.id not in stopped]
         refusals = [*order.refusals, *silent(running, look, order)]
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
@@ -186,18 +191,22 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
             passing.append("All nodes run, and may still form their cluster.")
         return not passing, " ".join(passing)
 
-    session.wait(poll, PATIENCE)
+    has_passed = session.wait(poll, PATIENCE).met
+    if want.change == "start" and not has_passed:  # so a hang is no mere pause
+        want = replace(want, hung=safe_to_stop(session, hosts, [each.look for each in polls]))
+        if want.hung:
+            session.wait(poll, PATIENCE)
     return polls[-1]
 
 
 def _to_start(
-    session: Session, look: Look, hosts: Sequence[Host], verb: str
+    session: Session, look: Look, hosts: Sequence[Host], want: Want
 ) -> tuple[Look, Generation]:
     """The generation of the nodes that start. If none runs, look and session are of it, too."""
-    is_down = all(map(_is_down, look.views))
-    if not is_down and verb not in UPGRADES:
+    is_down = all(_is_down(view) or view.id in want.hung for view in look.views)
+    if not is_down and want.change not in UPGRADES:
         return look, session.generation
-    generation = session.generation_named(generation_to_start(hosts, verb, is_down))
+    generation = session.generation_named(generation_to_start(hosts, want.change, is_down))
     if is_down:
         session.generation, look = generation, replace(look, api=generation.api.NAME)
     return look, generation

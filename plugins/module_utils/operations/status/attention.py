@@ -20,7 +20,7 @@ from ...cluster.placement import given_up, not_activated, unsettled
 from ...cluster.remedies import play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
-from ...saving.keepers import Report
+from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No play fixes this."
 STAYS = "The cluster does not fix this by itself."
@@ -35,8 +35,8 @@ NOT_SAVED = (
 )
 NOT_RESTORED = "The cluster lost its state. The keepers of %s restore it when all are healthy."
 SHORT_INTERVAL = (
-    "The short sync interval of an urgent start is still set on %s. With it, a lost"
-    " majority may cost the state. Restart the members when you can."
+    "The short sync interval of an urgent start is still set on %s. With it, a lost majority may"
+    " cost the state, which most hosts have not saved."
 )
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
 # Coordinates, paths and options stay whole, so that they can be copied.
@@ -115,7 +115,9 @@ def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     told = {node: reports[node] for node in members if node in reports}
     behind = [i for i, r in told.items() if r.trouble or r.version and not r.current]
     absent = [node for node in members if node not in reports]
-    urgent = [node for node, report in told.items() if report.short_interval]
+    # After a lost majority, the keepers restore a saved state whatever the interval is.
+    is_at_risk = any(view.evidence for view in look.reliable) and not is_saved(reports, look)
+    urgent = [node for node, report in told.items() if report.short_interval and is_at_risk]
     code, text = "not_saved", NOT_SAVED
     if look.reliable and not any(view.evidence for view in look.reliable):
         code, text = "not_restored", NOT_RESTORED

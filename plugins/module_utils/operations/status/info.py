@@ -32,6 +32,7 @@ from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..members.comparison import Comparison, compare
+from ..members.hung_nodes import with_causes
 from ..members.quorum_check import holds
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
@@ -198,7 +199,7 @@ def _result(
             for sentence in session.generation.members.downgraded(session).values()
         ]
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
-    members = advice.of_members(look, sorted(workers), hosts_up)
+    members = advice.of_members(with_causes(look, hosts, keepers or {}), sorted(workers), hosts_up)
     to_fix = needs_attention(look, members, slices, certificates, keepers)
     guard = session.generation.members.route_guard(session)
     routing = confirmed_routing(session)
