@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import random
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -24,8 +25,10 @@ from unloading import BALANCER_RISES, MEMBERS
 
 SERVES_WITHIN = 180  # seconds
 AFTERWARDS = 5  # seconds for which the client goes on
+UNDER_WAY = 1  # seconds; a fault also meets the requests that have just been sent
 SMALL_HEAP = "96m"
-RUNS_OUT_WITHIN = 240  # seconds
+SAMPLES = 7200  # that a node keeps of its own metrics
+UPLOAD, UPLOADS = 30 * 2**20, 4  # bytes, and tries for each member
 RETURNS_WITHIN = 300  # seconds after the last member has run out
 OUT_OF_HEAP = "Terminating due to java.lang.OutOfMemoryError"
 MARK = {"logger": "real.heap", "level": "WARN"}  # a part of the state that no blueprint has
@@ -107,13 +110,13 @@ def freeze(cluster: Cluster, node: str, role: str) -> None:
 @contextlib.contextmanager
 def outage(run: Run) -> Iterator[None]:
     """Requests may fail and messages may be lost in the block. They are counted."""
-    began = time.time()
-    with run.disturbed():
-        try:
-            yield
-            time.sleep(BALANCER_RISES)
-        finally:
-            run.gaps.append(Period(began, time.time()))
+    began, elapsed = time.time() - UNDER_WAY, run.requests.elapsed - UNDER_WAY
+    try:
+        yield
+        time.sleep(BALANCER_RISES)
+    finally:
+        run.gaps.append(Period(began, time.time()))
+        run.disturbances.append((elapsed, run.requests.elapsed))
 
 
 def slowly(condition: Callable[[], bool]) -> bool:
@@ -185,27 +188,37 @@ def all_have_saved_mark(cluster: Cluster) -> bool:
 
 
 def fill_heaps(cluster: Cluster) -> None:
-    """Poll every member until it exits. Each poll adds to its history (docs/product.md 6)."""
-    lab, deadline = cluster.lab, time.monotonic() + RUNS_OUT_WITHIN
-    since = f"--since=@{time.time():.0f}"
+    """Fill every member's history of metrics by polls, and the rest of its heap by an upload.
 
-    def has_run_out(host: str) -> bool:
-        journal = lab.pool.exec(host, "journalctl", "--unit=aether", "--output=cat", since)
-        return OUT_OF_HEAP in journal.stdout
+    Both stay on the heap (docs/product.md 6). Traffic alone would need most of an hour.
+    """
+    lab, hosts = cluster.lab, list(cluster.members.values())
+    since, jar = f"--since=@{time.time():.0f}", random.randbytes(UPLOAD)
 
-    def fill(host: str) -> bool:
-        while time.monotonic() < deadline:
-            try:
+    def poll(host: str) -> None:
+        with contextlib.suppress(OSError, HTTPException):
+            for _poll in range(SAMPLES):
                 lab.request("GET", host, "/api/health")
-            except (OSError, HTTPException):
-                if slowly(lambda: has_run_out(host)):
-                    print(f"    {time.strftime('%T')} {host} has run out of heap", flush=True)
-                    return True
+
+    def runs_out(host: str) -> bool:
+        for version in range(UPLOADS):
+            with contextlib.suppress(OSError, HTTPException):
+                lab.request(
+                    "PUT",
+                    host,
+                    f"/repository/real/{host}/{version}.0.0/{host}-{version}.0.0.jar",
+                    jar,
+                )
+            time.sleep(1)
+            journal = lab.pool.exec(host, "journalctl", "--unit=aether", "--output=cat", since)
+            if OUT_OF_HEAP in journal.stdout:
+                print(f"    {time.strftime('%T')} {host} has run out of heap", flush=True)
+                return True
         return False
 
-    hosts = list(cluster.members.values())
     with ThreadPoolExecutor(len(hosts)) as workers:
-        left = [host for host, is_full in zip(hosts, workers.map(fill, hosts)) if not is_full]
+        list(workers.map(poll, hosts))
+        left = [host for host, is_full in zip(hosts, workers.map(runs_out, hosts)) if not is_full]
     if left:
         raise ScenarioFailed(f"{', '.join(left)} did not exit for lack of heap")
 

@@ -178,7 +178,7 @@ class Site:
 
     def _probe(self, endpoint, method, path, body=None, headers=None, most=0):
         try:
-            response = self.world.request(endpoint.name, method, path, body or b"")
+            response = self.world.request(endpoint.name, method, path, body or b"", headers)
         except ConnectionRefusedError:
             raise EndpointTrouble("down", "no connection to %s" % endpoint.url) from None
         except TimeoutError:

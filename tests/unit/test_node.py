@@ -298,6 +298,20 @@ def test_a_member_that_comes_up_out_of_sync_is_restarted(three):
     assert any("n2: out of sync." in line and "(start 2)" in line for line in said)
 
 
+@pytest.mark.parametrize(("out_of_sync", "soon"), [(1, [False, False]), (2, [False, False, True])])
+def test_only_a_third_start_gets_the_short_interval(three, out_of_sync, soon):
+    """The node keeps it as long as it runs."""
+    asked = []
+
+    class Noting(Host):
+        def __call__(self, module, options):
+            asked.append(options.get("soon", False))
+            return super().__call__(module, options)
+
+    assert change(three, Noting(three, "n2", out_of_sync=out_of_sync))["node"]["in_sync"]
+    assert asked == soon
+
+
 class Unlucky(Host):
     """After each of its first ``unlucky`` starts, the node has no connection to n5."""
 

@@ -72,7 +72,7 @@ REMEDIES = {
     "halted": Remedy(SITE),
     "halting": Remedy(SITE),
     "forming": Remedy(SITE),
-    "replacing": Remedy(SITE),
+    "replacing": BY_HAND,
     "cannot_replace": Remedy(FULL_RESTART),
     "idle_member": Remedy(FULL_RESTART),
     "failed_migration": Remedy("migrations -e aether_migration_retry={database}"),
@@ -102,6 +102,7 @@ REMEDIES = {
     "short_interval": Remedy("keeper"),
     "node_certificate": A_RESTART,
     "own_certificate": Remedy("authority"),
+    "authority_certificate": BY_HAND,
     # Hosts that differ from the inventory
     "not_ours": Remedy("adopt", on_rc4=NO_PLAY),
     "missing_jar": Remedy(SITE),

@@ -41,9 +41,7 @@ def plan_changes(look: Look, want: Want) -> Plan:
         if want.change == "full_restart":
             return plan_full_restart(cluster)
         _refuse_wrong_nodes(cluster)
-        # The members may follow a leader that hangs, until it is stopped.
-        has_majority = look.holds("majority") or (want.hung and look.quorate)
-        if cluster.lists and has_majority:
+        if cluster.lists and look.holds("majority"):
             steps = _change(cluster)
         elif cluster.lists:
             steps = regain_majority(cluster)

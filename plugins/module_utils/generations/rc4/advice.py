@@ -13,6 +13,7 @@ from ...basics.times import utc
 from ...cluster.look import Look
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
+from .ids import name_in
 from .node import Node
 from .seats import Seats
 
@@ -73,7 +74,7 @@ class Advice:
             *absent,
             *_unhealthy(look, new),
             *of_nodes("not_added", new, NO_SEAT),
-            *of_nodes("not_removed", sorted(voters - look.listed), NOT_REMOVED),
+            *of_nodes("not_removed", sorted(map(name_in, voters - look.listed)), NOT_REMOVED),
         ]
 
     def of_changes(self, look: Look) -> list[ToFix]:

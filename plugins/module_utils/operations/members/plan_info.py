@@ -165,8 +165,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
             session.generation = session.recognise()
         look = without_dead(session, session.look(), dead)
         want = replace(want, hung=[node for node in want.hung if not look.members[node].answers])
-        if want.to_fence:
-            look = with_next_leader(session, look, want.replace)
+        for stopping in [want.replace] if want.to_fence else want.hung:
+            look = with_next_leader(session, look, stopping)
         began = restart_began(since, hosts, look)
         within = seconds_since(began) if want.change == "restart" else 0
         look, generation = _to_start(session, look, hosts, want)

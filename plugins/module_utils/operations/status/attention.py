@@ -38,6 +38,11 @@ SHORT_INTERVAL = (
     "The short sync interval of an urgent start is still set on %s. With it, a lost majority may"
     " cost the state, which most hosts have not saved."
 )
+RENEW = (
+    "This play renews it if the authority is your own (aether_tls_own_ca). Else put new files there"
+    " first."
+)
+NEW_AUTHORITY = "It is that of the authority. Renew it, and give it to all nodes and clients."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
 # Coordinates, paths and options stay whole, so that they can be copied.
 ITEM = TextWrapper(WIDTH, "- ", "  ", break_long_words=False, break_on_hyphens=False)
@@ -134,12 +139,12 @@ def of_certificates(certificates: Sequence[Mapping[str, Any]]) -> list[ToFix]:
     for known in certificates:
         days, renewal = known["seconds_left"] / DAY, known.get("renewal")
         if renewal in ("DUE", "FAILED") or days < RENEWAL_OVERDUE and renewal != "BY_HAND":
-            text = (
-                "The certificate of %s ends in %.1f days. This play renews it if the authority is"
-                " your own (aether_tls_own_ca). Else put new files there first."
-            )
             code = "own_certificate" if "file" in known else "node_certificate"
-            found.append(ToFix(code, text % (known.get("file") or known["node"], days)))
+            how = RENEW
+            if known.get("is_authority"):
+                code, how = "authority_certificate", NEW_AUTHORITY
+            name = known.get("file") or known["node"]
+            found.append(ToFix(code, f"The certificate of {name} ends in {days:.1f} days. {how}"))
     return found
 
 

@@ -176,7 +176,11 @@ def _result(
     waited: Waited,
 ) -> Data:
     known = [*(document.get("certificate") or []), *document.get("own_certificates", [])]
-    certificates = [c for c in known if c.get("seconds_left") is not None]
+    certificates = [
+        {**entry, "is_authority": entry.get("file", False) == params.get("ca_path")}
+        for entry in known
+        if entry.get("seconds_left") is not None
+    ]
     with_keepers = params["keeper_port"] and session.dialect.SHOWS_STATE
     keepers = _keepers(params, session) if with_keepers else None
     saved = {

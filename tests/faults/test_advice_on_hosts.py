@@ -1,0 +1,100 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The findings of ``status`` that need hosts. tests/unit/test_advice.py has all others."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from advice_cases import Cases
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import ALPHA
+
+THREE = ["n1", "n2", "n3"]
+
+
+class OnHosts:
+    GENERATION = ALPHA
+
+
+case = Cases(OnHosts)  # each yields the beginning of its sentence
+
+
+@case("hanging")
+def frozen(lab):
+    """It comes before the keepers, which would restart the node themselves."""
+    lab.pool.exec("n1", "systemctl", "kill", "--signal=STOP", "aether")
+    yield "n1: the node hangs"
+
+
+@case("no_keeper")
+def never_installed(lab):
+    lab.variables["aether_keeper"] = True
+    yield "No keeper answers on the host of n1, n2, n3"
+
+
+@case("not_saved")
+def wrong_configuration(lab):
+    lab.pool.exec(
+        "n2", "sed", "-i", 's/"api": "auto"/"api": "runbook"/', "/etc/aether-keeper/keeper.json"
+    )
+    lab.wait(lambda: '"trouble": true' in report(lab, "n2"), "the keeper to fail")
+    yield "The keeper on the host of n2 cannot save"
+
+
+@case("short_interval")
+def urgent_start_without_keepers(lab):
+    lab.pool.exec("n1", "sh", "-c", "echo SYNC_RETRY_INTERVAL_MS=20 > /run/aether/start.env")
+    for host in ("n2", "n3"):
+        lab.pool.exec(host, "systemctl", "stop", "aether-keeper")
+    yield "The short sync interval"
+
+
+@case("not_ours")
+def installed_by_hand(lab):
+    import by_hand
+    from test_keeper import REMOVE
+
+    for host in THREE:
+        lab.pool.exec(host, "sh", "-c", REMOVE)
+    lab.empty()
+    for host in THREE:
+        by_hand.install(lab, host, THREE, {})
+    by_hand.start(lab, THREE)
+    lab.variables.update(aether_keeper=False, aether_jar="")
+    yield "n1, n2, n3: the collection has not written"
+    # The first run prints the variables that describe the nodes.
+    lab.options = by_hand.paste(lab, lab.play("adopt", THREE, ok=False).output)
+
+
+def report(lab, host):
+    return lab.pool.exec(host, "curl", "-s", "http://127.0.0.1:9186/", check=False).stdout
+
+
+@pytest.fixture(scope="module")
+def hosts(tmp_path_factory):
+    """The cases run in their order, on one cluster."""
+    from lab import Lab
+
+    with Lab("t-advice", THREE, tmp_path_factory.mktemp("advice"), 0.2, formation="ok") as lab:
+        lab.options = []
+        lab.form(THREE)
+        yield lab
+
+
+@pytest.mark.parametrize("walked", case, ids=lambda each: each.name)
+def test_the_printed_command_clears_the_finding(hosts, walked):
+    steps = walked.steps(hosts)
+    sentence = next(steps)
+    status = hosts.play("status", THREE)
+    assert sentence in status.text, status.tail()
+    play = re.search(
+        r"ansible-playbook .*?pragmatica\.aether\.(\w+)", status.text.partition(sentence)[2]
+    )[1]
+    assert play == walked.play, status.tail()
+    next(steps, None)
+    hosts.play(play, THREE, *hosts.options)
+    status = hosts.play("status", THREE, *hosts.options)
+    assert "3 of 3 healthy" in status.text and "Needs attention" not in status.text, status.tail()
