@@ -131,7 +131,7 @@ class April(Plays):
         super().__init__(folder, patches)
         self.cluster = RoutedCluster(size, time_factor=0.03, routed="org.example", **switches)
         self.names, self.unreachable = self.cluster.ids, set()
-        self.disks = LocalDisks(folder, [f"n{number}" for number in range(1, 6)])
+        self.disks = LocalDisks(folder, [f"n{number}" for number in range(1, 8)])
         self.cluster.key = next(iter(self.cluster.api_keys), "")
         self.given = {"api_key": self.cluster.key}
         self.peers, self.variables = dict.fromkeys(self.names, self.names), {}
@@ -192,7 +192,7 @@ class April(Plays):
         """As change_members.yml and full_restart.yml."""
         if change != "full_restart":
             self.task(drain, state="settled")
-        options.update(hosts=self.hosts(), allow_overload=True, allow_small=True)
+        options.update(hosts=self.hosts(), allow_overload=True)
         plan = self.task(plan_info, change=change, **options)["plan"]
         if plan["copies_jars"]:
             self.task(slice_jars)

@@ -32,6 +32,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     lost_majority,
+    moves,
     node_change,
     unloading,
 )
@@ -95,9 +96,14 @@ def stopped(april):
 
 @case("down")
 def majority_killed(april):
-    for name in ("n2", "n3"):
+    yield from killed(april, "n2", "n3")
+
+
+def killed(april, *names):
+    for name in names:
         april.cluster.kill(name)
-    april.cluster.wait(lambda: april.cluster.connected("n1") == 0, "n1 to notice")
+    others = len(april.names) - len(names) - 1
+    april.cluster.wait(lambda: april.cluster.connected("n1") == others, "n1 to notice")
     yield
 
 
@@ -139,27 +145,28 @@ def all_frozen_and_not_saved(april):
 
 @case("silent")
 def wrong_port(april):
-    yield from with_endpoint(april, "n3", f"http://127.0.0.1:{free_ports()[1]}")
+    yield from with_endpoints(april, n3=f"http://127.0.0.1:{free_ports()[1]}")
 
 
 @case("tls")
 def https_to_a_plain_port(april):
-    yield from with_endpoint(april, "n3", april.cluster.endpoints["n3"].replace("http", "https"))
+    yield from with_endpoints(april, n3=april.cluster.endpoints["n3"].replace("http", "https"))
 
 
 @case("not_aether")
 def port_of_the_application(april):
     port = april.cluster.nodes["n3"].settings.app_port
-    yield from with_endpoint(april, "n3", f"http://127.0.0.1:{port}")
+    yield from with_endpoints(april, n3=f"http://127.0.0.1:{port}")
 
 
 @case("wrong_id")
 def address_of_another_member(april):
-    yield from with_endpoint(april, "n3", april.cluster.endpoints["n2"])
+    right = april.cluster.endpoints
+    yield from with_endpoints(april, n2=right["n3"], n3=right["n2"])
 
 
-def with_endpoint(april, name, url):
-    endpoints = {**april.cluster.endpoints, name: url}
+def with_endpoints(april, **wrong):
+    endpoints = {**april.cluster.endpoints, **wrong}
     april.given["endpoints"] = [f"{member}={place}" for member, place in endpoints.items()]
     yield
     del april.given["endpoints"]
@@ -172,11 +179,9 @@ def answers_503(april):
     april.cluster.set("n3", http_503=0)
 
 
-@case("unauthorized", api_keys={"the-right-key": "ADMIN"})
+@case("unauthorized")
 def wrong_key(april):
-    april.given["api_key"] = "a-wrong-key"
-    yield
-    april.given["api_key"] = "the-right-key"
+    yield from answering(april, trouble=Trouble("unauthorized", "The API key is wrong."))
 
 
 @case("out_of_reach")
@@ -277,15 +282,15 @@ def drained(april):
 
 @case("no_majority")
 def no_member_leads(april):
-    process = april.cluster.nodes["n1"]
+    process = april.cluster.nodes["n3"]
     read_view = v1.read_view
 
     def unled(*asked):
         view = read_view(*asked)
-        return replace(view, leader=None) if april.cluster.nodes["n1"] is process else view
+        return replace(view, leader=None) if april.cluster.nodes["n3"] is process else view
 
     april.patches.setitem(vars(v1), "read_view", unled)
-    april.distort("n1", uptime=9000)
+    april.distort("n3", uptime=9000)
     yield
 
 
@@ -321,10 +326,19 @@ def two_hosts_left_the_inventory(april):
     april.names = april.cluster.ids
 
 
-@case("lost_hosts")
-def majority_gone(april):
+@case("lost_hosts", size=5)
+def two_hosts_gone_and_a_node_down(april):
+    april.unreachable = {"n4", "n5"}
+    april.drift["n3"] = {"jar_releases": {"current": {"generation": "alpha", "name": "alpha"}}}
+    yield from killed(april, "n3", "n4", "n5")
+
+
+@case("lost_for_good")
+def two_of_three_hosts_gone(april):
     april.unreachable = {"n2", "n3"}
-    yield from majority_killed(april)
+    yield from killed(april, "n2", "n3")
+    april.unreachable = set()
+    del april.peers["n2"], april.peers["n3"]  # new hosts
 
 
 @case("lost_for_good")
@@ -352,6 +366,7 @@ def node_of_a_stopped_side(april):
 @case("removed", slice_fail="pay:1.0")
 @case("removed", slice_fail="pay:1.0", standby=True)
 @case("does_not_start", slice_retry="pay:1.0")
+@case("does_not_start", slice_retry="pay:1.0", standby=True)
 def bad_version(april):
     for version in ("1.0.0", "1.1.0"):
         april.put_jar(artifact("pay", version))
@@ -384,8 +399,10 @@ def more_instances_than_members(april):
     yield
 
 
-@case("moving", slice_delay=30.0)
+@case("moving")
 def slow_start(april):
+    for name in april.names:
+        april.cluster.set(name, slice_delay=150.0)
     april.cluster.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
     yield
     april.cluster.wait_for_count("cart", 3)
@@ -440,6 +457,22 @@ def override_left(april):
     deploy_subscriber(april, cart=2, mail=3)
     leave_override(april.cluster, "n2")
     yield
+
+
+@case("unsubscribed", **TOPICS)
+def removal_missed(april):
+    deploy_subscriber(april, cart=3, mail=3)
+    unload_unnoticed(april.cluster)
+    yield
+
+
+def unload_unnoticed(cluster):
+    """Then n2 still calls the subscriber on n3."""
+    cluster.set("n1", unloads="mail=n3")
+    cluster.set("n2", misses_removals=1)
+    with connect(cluster) as writing:
+        writing.observe()
+        moves.Moves(writing).set_count(artifact("mail"), 2)
 
 
 @case("misdirected", **TOPICS)
@@ -581,13 +614,6 @@ def jar_deleted_everywhere(april):
         april.jar_on(name).unlink()
     yield
     april.put_jar(CART)
-
-
-@case("jar_disk")
-def disk_not_reached(april):
-    april.disks.down = {"n2"}
-    yield
-    april.disks.down = set()
 
 
 @case("former_address")

@@ -90,8 +90,10 @@ def test_a_lost_majority_is_started_or_recovered():
     lost = of(FIVE, n3=gone("n3"), n4=gone("n4"), n5=gone("n5"))
     assert plays(lost) == {
         "site": {"n3", "n4", "n5"},
-        "recover -e aether_remove=n3,n4,n5 -e aether_remove_dead=true": set(),
+        "recover": {"n3", "n4", "n5"},
     }
+    third_is_up = advised(advice.of_members(lost, (), hosts_up=["n3"]))
+    assert third_is_up[-1].play == "recover -e aether_remove=n4,n5 -e aether_remove_dead=true"
     assert plan_changes(lost, Want("start")).steps
     # Only the leader is missing: the members elect another one.
     assert plays(of(THREE, n1=gone("n1"))) == {"site": {"n1"}}

@@ -4,8 +4,8 @@
 
 """Every finding of ``status``, and the play after which it is gone.
 
-tests/unit/advice has a case for each play of each row: it causes the finding, runs the command
-that ``status`` has printed, and asks again.
+tests/unit/test_advice.py has a case for each play of each row: it causes the finding, runs the
+command that ``status`` has printed, and asks again.
 """
 
 from __future__ import annotations
@@ -32,6 +32,10 @@ BY_HAND = Remedy(NO_PLAY)
 A_RESTART = Remedy(RESTART, on_rc4=FULL_RESTART)
 # There site stops no node that answers.
 SITE_ON_APRIL = Remedy(SITE, on_rc4=NO_PLAY)
+DEPLOY = Remedy(
+    "deploy -e aether_blueprint=FILE",
+    in_standby="deploy -e aether_blueprint=FILE -e aether_allow_standby=true",
+)
 # Only a switchover adds members to a cluster in standby.
 ADD = Remedy("add_node", in_standby=NO_PLAY)
 
@@ -79,14 +83,11 @@ REMEDIES = {
     # Slices
     "removed": Remedy(APPLY),
     "removed_but_saved": Remedy("restore_state"),
-    "does_not_start": Remedy(APPLY),
+    "does_not_start": DEPLOY,
     "given_up": SITE_ON_APRIL,
     "no_room": Remedy("scale_slices -e aether_artifact={artifact} -e aether_instances={count}"),
     "moving": BY_HAND,
-    "downgraded": Remedy(
-        "deploy -e aether_blueprint=FILE",
-        in_standby="deploy -e aether_blueprint=FILE -e aether_allow_standby=true",
-    ),
+    "downgraded": DEPLOY,
     "lowered": Remedy(SITE),
     "unreadable_drain": BY_HAND,
     # Routes and topics
@@ -119,7 +120,6 @@ REMEDIES = {
     "disk": BY_HAND,
     "other_jar": BY_HAND,
     "no_artifact": BY_HAND,
-    "jar_disk": BY_HAND,
 }
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from ...cluster.look import Look
-from ...cluster.refusals import MOST
+from ...cluster.refusals import MOST, SMALLEST
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
 
@@ -22,6 +22,7 @@ NOT_REMOVED = (
     " and remove the member."
 )
 RECOVER = "If the majority is lost for good, recover what is left."
+NEW_HOSTS = "First put new hosts for %s into the inventory: the others are no cluster alone."
 WORKER = (
     "%s is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
     " says. Take core_max out of aether_config, and CORE_MAX out of aether_extra_env."
@@ -37,7 +38,7 @@ class Advice:
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
     ) -> list[ToFix]:
-        return of_members(look, workers)
+        return of_members(look, workers, hosts_up)
 
     def of_changes(self, look: Look) -> list[ToFix]:
         return []
@@ -49,7 +50,7 @@ class Advice:
         return None
 
 
-def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
+def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = ()) -> list[ToFix]:
     """At most one entry for each member: the first finding, because it causes the others."""
     lists = [view.core_nodes for view in look.answering if view.core_nodes]
     new = [i for i in look.ids if any(i not in peers for peers in lists)]
@@ -75,6 +76,15 @@ def of_members(look: Look, workers: Sequence[str]) -> list[ToFix]:
     ]
     can_recover = len(down) < len(look.members) and all(play_for(entry.code) for entry in found)
     if can_recover and not look.quorate:  # else a new leader is elected within half a minute
-        code = "lost_hosts" if down else "lost_for_good"
-        found.append(ToFix(code, RECOVER, {"nodes": ",".join(down)}))
+        found.append(_recovery(look, [node for node in down if node not in hosts_up]))
     return found
+
+
+def _recovery(look: Look, gone: Sequence[str]) -> ToFix:
+    """The play refuses to leave too few members, or an even number."""
+    left = len(look.ids) - len(gone)
+    if not gone:
+        return ToFix("lost_for_good", RECOVER)
+    if left < SMALLEST or left % 2 == 0:
+        return ToFix("lost_for_good", f"{RECOVER} {NEW_HOSTS % ', '.join(gone)}")
+    return ToFix("lost_hosts", RECOVER, {"nodes": ",".join(gone)})

@@ -95,7 +95,10 @@ def strangers(hosts: Sequence[Host]) -> list[str]:
         for host in hosts
         if host.state.active and len(host.state.peers) > 1
     }
-    return [node for node in known if not known[node]] if any(known.values()) else []
+    # If all others have moved, its list is still the same as theirs.
+    lists = {host.id: frozenset(host.state.peers) for host in hosts}
+    ours = {lists[node] for node in known if known[node]}
+    return [node for node in known if lists[node] not in ours] if ours else []
 
 
 def interrupted(

@@ -178,7 +178,7 @@ def of_slices(
             if artifact in failed and not failed[artifact].is_race:
                 code, event = "does_not_start", failed[artifact]
                 why = f"It does not start on {event.node} ({event.reason})."
-                why += " Apply a version that starts."
+                why += " Deploy a version that starts."
             elif artifact in given_up(look) or not_activated(look):
                 code, why = "given_up", STAYS if repairs else UNEXPLAINED
             elif wanted > room:
