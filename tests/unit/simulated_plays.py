@@ -61,6 +61,7 @@ CHANGES = {
     "full_restart": "full_restart",
     "recover": "full_restart",
 }
+VARIABLES = {"aether_repositories": ["local", "builtin"]}
 CART = artifact("cart")
 ROUTES = [("GET", "/cart", "public")]
 
@@ -134,7 +135,7 @@ class April(Plays):
         self.disks = LocalDisks(folder, [f"n{number}" for number in range(1, 8)])
         self.cluster.key = next(iter(self.cluster.api_keys), "")
         self.given = {"api_key": self.cluster.key}
-        self.peers, self.variables = dict.fromkeys(self.names, self.names), {}
+        self.peers = dict.fromkeys(self.names, self.names)
         self.started = []
         self.cluster.start_all()
         self.put_jar(CART)
@@ -182,8 +183,8 @@ class April(Plays):
         peers = [host(self.cluster, peer)["peer"] for peer in self.peers.get(name, ())]
         seen, runs = entry["seen"], name in self.cluster.running()
         if peers:
-            seen.update(as_written(name, peers, {}), standby=vars(self.note))
-            entry["wanted"] = wanted_node(self.variables, name, seen)
+            seen.update(as_written(name, peers, VARIABLES), standby=vars(self.note))
+            entry["wanted"] = wanted_node(VARIABLES, name, seen)
         seen.update(active=runs, hangs=runs and hangs(entry["management_port"]))
         seen.update(has_drains=True, **self.drift.get(name, {}))
         return {**entry, "wanted_release": RELEASE, "keeper_port": 1}

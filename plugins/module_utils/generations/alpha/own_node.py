@@ -68,8 +68,10 @@ class OwnNode:
 
         SIGTERM would wake a frozen process with its old state, or take aether_stop_timeout.
         """
+        if not self._is_silent(session, look):
+            return False
         me, config = self.host.me, self.host.config
-        if not self._is_silent(session, look) or not config.restore or is_locked(config.lock):
+        if not config.restore or is_locked(config.lock):
             return False
         if not may_stop_hung_nodes(self.host.all_keepers(look).told, look):
             self.host.say(f"{me} hangs, and may have the only copy of the state. It is left alone.")
