@@ -1,0 +1,41 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Changes of slices send the recorded writes, in the recorded order.
+
+The order was proven on real nodes. If a difference is intended, record it with
+``AETHER_RECORD_WRITES=1``, and give the reason in the commit.
+"""
+
+from __future__ import annotations
+
+import os
+from pathlib import Path
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
+from slice_histories import SERIES, History
+
+RECORDED = Path(__file__).with_name("writes")
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch, tmp_path):
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.3)
+
+
+@pytest.mark.parametrize("name", SERIES)
+def test_the_writes_are_the_recorded_ones(name, tmp_path):
+    cluster, tasks = SERIES[name]
+    with cluster(tmp_path) as run_task:
+        history = History(run_task, tmp_path)
+        tasks(history)
+    lines = [line for title, sent in history.writes.items() for line in (f"# {title}", *sent)]
+    file = RECORDED / f"{name}.txt"
+    if os.environ.get("AETHER_RECORD_WRITES"):
+        file.write_text("\n".join(lines) + "\n", encoding="utf-8")
+    assert lines == file.read_text(encoding="utf-8").splitlines()
