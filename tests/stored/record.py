@@ -78,7 +78,7 @@ def keep(cluster: SimCluster, path: Path) -> None:
     given = parameters(state, endpoints=cluster.endpoint_list(), path=str(path))
     about = {"number": 7, "at": "2026-12-20T18:27:31Z", "digest": "d", "cluster": "aether"}
     with Session(given) as session, writing(str(path)) as folder:
-        store(folder, Gathered(session, session.look()), **about)
+        store(folder, Gathered.read(session, session.look()), **about)
 
 
 if __name__ == "__main__":

@@ -19,7 +19,7 @@ PAGES = sorted((ROOT / "docs" / "site").glob("messages*.md"))
 CODE = re.compile(r"[a-z]+(_[a-z]+)*")
 # What raises or reports something -> the position of its code.
 CALLS = {
-    "AetherError": 0, "EndpointTrouble": 0, "Finding": 0, "Obstacle": 0, "refuse": 0, "about": 1, "with_code": 1,
+    "AetherError": 0, "WriteFailed": 0, "EndpointTrouble": 0, "Finding": 0, "Obstacle": 0, "refuse": 0, "about": 1, "with_code": 1,
 }
 
 

@@ -54,7 +54,7 @@ def advised(found):
 
 
 def of_slices(observation, old_entries=()):
-    return attention.of_slices(observation, old_entries, {}, {}, False)
+    return attention.of_slices(observation, old_entries, {}, {}, False, advice.Advice())
 
 
 def plays(observation, **more):

@@ -21,7 +21,8 @@ import pytest
 import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import change as changing
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import races, runbook_program
 from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
@@ -30,7 +31,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import follow, runbook_program
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import executor, follow, rollback
 from fakes import run
 from simnode.api import Api, Failure
 from simnode.testing import SimCluster
@@ -79,14 +80,14 @@ def started():
 @pytest.fixture(autouse=True)
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(changing, "SOON", 0.02)
+    monkeypatch.setattr(executor, "SOON", 0.02)
     monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 0.5)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
     monkeypatch.setattr(follow, "OVERRULED_AFTER", 0.1)
-    monkeypatch.setattr(follow, "MISSING_AFTER", 0.3)
-    monkeypatch.setattr(changing, "LAGGING", 0.3)
+    monkeypatch.setattr(races, "MISSING_AFTER", 0.3)
+    monkeypatch.setattr(executor, "LAGGING", 0.3)
     monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 0.5)
-    monkeypatch.setattr(changing, "RESTORED_WITHIN", 10.0)
+    monkeypatch.setattr(rollback, "RESTORED_WITHIN", 10.0)
     monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
 
 
@@ -327,31 +328,31 @@ def test_a_slow_cluster_has_rejected_nothing(three, monkeypatch):
     ends = time.monotonic() + 1.5
     monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 5.0)
     monkeypatch.setattr(follow, "shows", lambda *_asked: time.monotonic() > ends)
-    monkeypatch.setattr(changing, "lacking", lambda *_asked: [] if time.monotonic() > ends else ["late"])
+    monkeypatch.setattr(executor, "lacking", lambda *_asked: [] if time.monotonic() > ends else ["late"])
     assert applied(three, content=toml(cart=(2, 1)), timeout=0.1)["changed"] and ids(three) == [ID]
 
 
 def test_a_member_that_falls_behind_is_waited_for_and_then_named(three, monkeypatch):
-    original = changing.Change.apply
+    original = executor.Executor._post
 
     def behind(run, wanted):
         original(run, wanted)
-        monkeypatch.setattr(changing.Look, "reliable_ids", ("n1", "n2"))
+        monkeypatch.setattr(Look, "reliable_ids", ("n1", "n2"))
 
-    monkeypatch.setattr(changing.Change, "apply", behind)
+    monkeypatch.setattr(executor.Executor, "_post", behind)
     done = applied(three, content=toml(cart=(2, 1)))
     assert "n3 is out of sync now" in done["msg"] and done["waited"]["seconds"] > 0.3
 
 
 def test_a_slice_that_another_blueprint_takes_at_the_same_moment(three, monkeypatch):
-    original = changing.Change.apply
+    original = executor.Executor._post
 
     def late(run, wanted):
         # The other controller is faster, after this one has looked.
         given(three, cart=(1, 1))
         original(run, wanted)
 
-    monkeypatch.setattr(changing.Change, "apply", late)
+    monkeypatch.setattr(executor.Executor, "_post", late)
     error = refused(three, content=toml(OTHER, cart=(2, 1), shop=(1, 1)))
     assert error.kind == "overruled" and "another blueprint with this slice" in error.message and error.data["artifact"] == CART
 
@@ -513,8 +514,8 @@ def test_a_slow_instance_is_named_at_the_deadline(three):
 
 def test_slices_that_stay_when_their_blueprint_is_deleted_end_with_what_may_help(three, monkeypatch):
     given(three, cart=(2, 1))
-    monkeypatch.setattr(changing, "RESTORED_WITHIN", 0.2)
-    monkeypatch.setattr(changing, "lacking", lambda look, plan: ["%s is still there" % CART])
+    monkeypatch.setattr(rollback, "RESTORED_WITHIN", 0.2)
+    monkeypatch.setattr(executor, "lacking", lambda look, plan: ["%s is still there" % CART])
     error = refused(three, id=ID, state="absent", timeout=0.2)
     assert error.kind == "not_settled" and "autoscaler" in error.message and "rolled_back" not in error.data
     given(three, cart=(2, 1))

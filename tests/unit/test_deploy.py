@@ -15,15 +15,17 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    rollout,
+    stand_in,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    change as changing,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,
     deploy,
+    executor,
     follow,
     migrate,
 )
@@ -48,7 +50,7 @@ QUICK = {"min_healthy_time": 0.6, "revert_after": 0.4, "healthy_deadline": 5.0}
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
-    monkeypatch.setattr(changing, "SOON", 0.02)
+    monkeypatch.setattr(executor, "SOON", 0.02)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.5)
     monkeypatch.setattr(migrate, "FAILED_FOR", 0.3)
@@ -131,22 +133,22 @@ def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkey
 def test_a_release_waits_until_no_node_has_the_former_version(tmp_path, monkeypatch, name, looks):
     """``looks``: for how many of them n2 keeps it, without an entry."""
     monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
-    read_view, wait, left = v1.read_view, deploy.wait_until_unloaded, []
+    read_view, wait, left = v1.read_view, rollout.Rollout._wait_until_unloaded, []
 
     def keeping(client, endpoint):
         view = read_view(client, endpoint)
         kept = {left.pop()} if left and view.id == "n2" else set()
         return replace(view, loaded=view.loaded | kept) if kept else view
 
-    def keep_and_wait(planned):
+    def keep_and_wait(*asked):
         left.extend(["org.example:%s:1.0.0" % name] * looks)
-        wait(planned)
+        wait(*asked)
         assert bool(left) == (looks > 3)
 
     with members(tmp_path) as cluster:
         release(cluster, tmp_path, "1.0.0")
         monkeypatch.setattr(v1, "read_view", keeping)
-        monkeypatch.setattr(deploy, "wait_until_unloaded", keep_and_wait)
+        monkeypatch.setattr(rollout.Rollout, "_wait_until_unloaded", keep_and_wait)
         result = release(cluster, tmp_path, "1.1.0")
         assert running(cluster) == {"org.example:cart:1.1.0": 3}
         assert ("still loaded on n2. It may answer" in result["msg"]) == (looks > 3)
@@ -157,14 +159,13 @@ def instances(cluster):
 
 
 @pytest.mark.parametrize("loaded", ["org.example:cart-former:1.0.0", "org.example:cart:1.1.0"])
-def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(monkeypatch, loaded):
+def test_a_copy_that_stays_is_named_only_if_a_node_runs_it(loaded):
     def stays(*_session, **_options):
         raise AetherError("not_settled", "It stays.")
 
-    monkeypatch.setattr(deploy.stand_in, "follow_up", stays)
     said, look = [], SimpleNamespace(answering=[SimpleNamespace(loaded={loaded})])
-    former = SimpleNamespace(blueprint=SimpleNamespace(id="org.example:shop:1.0.0"))
-    deploy.stand_in.stop(SimpleNamespace(last=look, say=said.append, dialect=v1), former)
+    asked = SimpleNamespace(last=look, say=said.append, slices=SimpleNamespace(delete=stays))
+    stand_in.stop(asked, SimpleNamespace(id="org.example:shop:1.0.0"))
     assert said == (["It stays."] if "former" in loaded else [])
 
 
@@ -309,11 +310,20 @@ def test_what_stays_is_said(tmp_path, monkeypatch):
     with members(tmp_path, app_errors="cart:1.1") as cluster:
         release(cluster, tmp_path, "1.0.0")
         error = failure(cluster, tmp_path, "1.1.0", auto_revert=False)
-        assert "The new version stays" in error.message
+        assert error.message.endswith("The new version stays: auto_revert is false.")
         assert running(cluster) == {"org.example:cart:1.1.0": 1}
         starting = [Finding("starting", "n3 is starting.")]
         monkeypatch.setattr(deploy, "unsafe_to_write", lambda *_asked: starting)
         assert failure(cluster, tmp_path, "1.2.0").kind == "refused"
+        assert running(cluster) == {"org.example:cart:1.1.0": 1}
+
+
+def test_a_version_that_stays_says_what_is_known_of_the_previous_one(tmp_path):
+    with members(tmp_path, app_errors="cart") as cluster:
+        first = failure(cluster, tmp_path, "1.0.0")
+        assert first.message.endswith("The new version stays: there is no previous one.")
+        second = failure(cluster, tmp_path, "1.1.0", healthy_deadline=2.0)
+        assert "requests to /cart/count just before the change (500" in second.message
         assert running(cluster) == {"org.example:cart:1.1.0": 1}
 
 

@@ -18,15 +18,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placemen
     given_up,
     unsettled_line,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import Policy
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    change as changing,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     quorum_check,
@@ -236,7 +234,7 @@ def test_a_slice_without_any_instance_gets_the_minimum_of_its_file_again(shop):
     text = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 3\nminAvailable = 3\n'
     with Session(parameters(blueprint, endpoints=shop.endpoint_list())) as session:
         wanted = from_toml(text % (SHOP["id"], CART))[0]
-        changing.follow_up(session, changing.Request(wanted, keep_file=True))
+        session.slices.apply(wanted, Policy(keep_file=True))
     shop._call(shop.nodes["n1"].duties.slices.failing.forget)  # else it removes the blueprint
     give_up(shop, "n1", "n2", "n3")
     assert len(started(shop)) == 1

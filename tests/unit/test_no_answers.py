@@ -6,18 +6,19 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import (
+    Policy,
+    SlicePlan,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,
-    deploy,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
@@ -115,14 +116,12 @@ def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tm
 
 
 def test_a_former_version_that_nobody_shows_is_not_unloaded():
-    planned = SimpleNamespace(
-        plan=SimpleNamespace(gone=[]), request=deploy.Request(timeout=0.1), remarks=[]
-    )
     with SimCluster(3) as silent:
         options = parameters(info, endpoints=silent.endpoint_list())
-        with Session(options) as planned.session:
-            deploy.wait_until_unloaded(planned)
-    assert planned.remarks[0].startswith("No member tells whether")
+        with Session(options) as asking:
+            rollout = asking.slices.rollout(SlicePlan(policy=Policy(timeout=0.1)))
+            rollout.retire(None)
+    assert rollout.outcome.remarks[0].startswith("No member tells whether")
 
 
 def test_slices_that_nobody_shows_are_not_active():

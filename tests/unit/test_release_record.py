@@ -32,6 +32,6 @@ def test_what_a_release_goes_back_to(monkeypatch, version, days, runs, expected)
     text = json.dumps({**note, "began": time.time() - days * 86400})
     monkeypatch.setattr(released, "ask", lambda *_asked: SimpleNamespace(get=lambda _key: text))
     name, dialect = "org.example:shop:" + version, SimpleNamespace(overrides=None)
-    record = released.Record(SimpleNamespace(dialect=dialect), name)
+    record = released.Record.read(SimpleNamespace(dialect=dialect), name)
     current = released.Former(from_toml(SHOP % ("2.0.0", "2.0.0"))[0] if runs else None, {})
     assert record.to_go_back_to(name, current).blueprint.id == "org.example:shop:" + expected

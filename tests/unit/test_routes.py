@@ -21,8 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
+    autoscaling,
     lost_routes,
-    missing_instances,
     route_guard,
     route_repair,
     upkeep,
@@ -474,7 +474,7 @@ def test_undoing_the_autoscaler_costs_no_route():
         options = parameters(info, endpoints=cluster.endpoint_list())
         with any_api.Session(options) as writing, no_outage(cluster, *names):
             writing.look()
-            assert missing_instances.undo_autoscaling(writing, before, room=3)
+            assert autoscaling.undo_autoscaling(writing, before, room=3)
             cluster.wait_for_count("cart", 1)
 
 

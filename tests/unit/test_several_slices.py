@@ -14,7 +14,15 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries, failures
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import route_guard
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    executor as april,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    races,
+    restoration,
+    route_guard,
+    slices,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -23,11 +31,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
     blueprint,
     check,
     deploy,
+    executor,
     follow,
-    races,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    change as changing,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
@@ -43,13 +48,13 @@ QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 60.0}
 @pytest.fixture(autouse=True)
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(changing, "SOON", 0.05)
+    monkeypatch.setattr(executor, "SOON", 0.05)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.2)
     monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)
-    for name in ("REMOVED_WITHIN", "MISSING_AFTER", "GIVEN_UP_AFTER"):
-        monkeypatch.setattr(follow, name, 0.3)
-    monkeypatch.setattr(races, "CALM_AFTER", 0.3)
-    monkeypatch.setattr(follow, "REST_WITHIN", 60.0)  # on a busy machine, too, all instances come
+    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
+    for name in ("CALM_AFTER", "MISSING_AFTER", "GIVEN_UP_AFTER"):
+        monkeypatch.setattr(races, name, 0.3)
+    monkeypatch.setattr(executor, "REST_WITHIN", 60.0)  # on a busy machine, too, all instances come
 
 
 @contextlib.contextmanager
@@ -114,7 +119,7 @@ def test_a_caller_that_was_activated_too_early_costs_no_other_slice(tmp_path):
 
 def test_after_a_removal_only_a_first_release_gets_another_try(tmp_path, monkeypatch):
     """It waits for the end of the removal. For a new version the way back is quicker."""
-    monkeypatch.setattr(changing, "keep_from_removal", lambda _session, _text: None)
+    monkeypatch.setattr(april, "keep_from_removal", lambda _session, _text: None)
     with members(tmp_path, early_slice="front", early_activations=3, removal_lasts=8.0) as cluster:
         assert len(writes(release(cluster))) > 1
         assert "not found in SliceStore" not in str(cluster.get("n1", "/api/events"))
@@ -183,10 +188,10 @@ def test_a_restore_applies_again_what_has_lost_a_race(tmp_path):
 @pytest.mark.parametrize("task", ["deploy", "restore"])
 def test_instances_that_are_given_up_come_with_another_try(tmp_path, monkeypatch, task):
     """No event tells of them. Without two of three, the slice is below its minimum."""
-    monkeypatch.setattr(state, "GIVEN_UP_AFTER", 0.3)
+    monkeypatch.setattr(restoration, "GIVEN_UP_AFTER", 0.3)
     monkeypatch.setattr(follow.NewEvents, "read", lambda _self: [])
     monkeypatch.setattr(Failing, "removed", lambda _self: {})
-    for module in (state, changing):
+    for module in (restoration, april):
         monkeypatch.setattr(module, "keep_from_removal", lambda _session, _text: None)
     saved = {"path": str(tmp_path / "saved"), "stable_for": 0.0}
     with members(tmp_path, early_slice="front") as cluster:
@@ -226,7 +231,7 @@ def test_a_slice_that_cannot_start_gets_no_second_try_beside_a_race(tmp_path):
     "fault", [pytest.param("phantoms", marks=pytest.mark.slow), "stuck_loads", "lost_activations"]
 )
 def test_an_application_with_its_minimum_stays(tmp_path, monkeypatch, fault):
-    monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
+    monkeypatch.setattr(executor, "REST_WITHIN", 1.2)
     with members(tmp_path) as cluster:
         if fault == "phantoms":
             release(cluster)
@@ -242,15 +247,15 @@ def test_an_application_with_its_minimum_stays(tmp_path, monkeypatch, fault):
 def test_a_last_instance_that_does_not_come_at_the_end_is_named(tmp_path, monkeypatch):
     def last_step(*step):
         switch(cluster, stuck_loads=1)
-        return follow_up(*step)
+        return apply(*step)
 
-    follow_up = changing.follow_up
+    apply = slices.Slices.apply
     with members(tmp_path) as cluster:
         release(cluster)
-        monkeypatch.setattr(follow, "REST_WITHIN", 1.2)
+        monkeypatch.setattr(executor, "REST_WITHIN", 1.2)
         monkeypatch.setattr(route_guard.RouteGuard, "before_removal", lambda *_asked: True)
-        monkeypatch.setattr(changing, "follow_up", last_step)
-        assert "runs 2 of 3 instances" in release(cluster, "1.1.0")["msg"]
+        monkeypatch.setattr(slices.Slices, "apply", last_step)
+        assert "runs 2 of 3 instances" in release(cluster, "1.1.0", stand_in=False)["msg"]
 
 
 @pytest.mark.parametrize(("stuck", "has_minimum"), [(1, True), (2, False)])
@@ -273,15 +278,14 @@ def test_a_look_tells_whether_each_slice_has_its_minimum(tmp_path, stuck, has_mi
 def test_the_wait_for_the_rest_counts_for_the_time_that_a_version_is_watched(monkeypatch):
     clock = SimpleNamespace(now=100.0)
     monkeypatch.setattr(waiting, "time", SimpleNamespace(monotonic=lambda: clock.now))
-    monkeypatch.setattr(follow, "REST_WITHIN", 12.0)
-    monkeypatch.setattr(follow, "NewEvents", bool)
-    monkeypatch.setattr(follow, "has_minimum", lambda _look, _plan: True)
-    watch = follow.Watch(None, follow.SlicePlan(), "org.example:shop:1.0.0", accepts_minimum=True)
-    assert watch.enough_for == 0 and not watch.gives_up_the_rest(None, 10.0)
+    monkeypatch.setattr(executor, "REST_WITHIN", 12.0)
+    enough = SimpleNamespace(documents=(), is_enough=lambda _look: True)
+    running = executor.Executor(SimpleNamespace(last=SimpleNamespace(reliable_ids=())), enough)
+    assert not running._gives_up_the_rest(None, 10.0)
     clock.now += 8  # another try begins
-    assert watch.enough_for == 8 and not watch.gives_up_the_rest(None, 2.0)
+    assert not running._gives_up_the_rest(None, 2.0)
     clock.now += 2
-    assert watch.gives_up_the_rest(None, 2.0)
+    assert running._gives_up_the_rest(None, 2.0)
 
 
 def test_good_answers_of_a_first_release_count_from_its_last_bad_one(monkeypatch):

@@ -112,7 +112,7 @@ def test_no_data_makes_it_fall_over(identity, entries):
 
 def test_scaling_says_what_changes_and_waits_for_it():
     plan = slice_plan.plan_scale(seen(deployed(cart=(2, 1))), CART, 3)
-    assert (plan.step, plan.changes, plan.wanted, plan.refusals) == ("scale", ["%s: 2 -> 3" % CART], {CART: 3}, [])
+    assert (plan.step, plan.changes, plan.wanted, plan.refusals) == ("scale", ["%s: 2 -> 3" % CART], {CART: 3}, ())
     same = slice_plan.plan_scale(seen(deployed(cart=(2, 1))), CART, 2)
     assert (same.step, same.changes, same.wanted) == ("none", [], {CART: 2})
 
@@ -138,7 +138,7 @@ def test_a_node_off_duty_is_no_room_and_is_named():
 def test_a_blueprint_that_is_there_changes_nothing():
     own = blueprints.Document("org.example:all:1.0.0", {CART: 2, SHOP: 3})
     plan = slice_plan.plan_apply(seen(deployed(cart=(2, 1), shop=(3, 2))), [own], made(cart=(2, 1), shop=(3, 2)))
-    assert (plan.step, plan.changes, plan.refusals, plan.remarks) == ("none", [], [], [])
+    assert (plan.step, plan.changes, plan.refusals, plan.remarks) == ("none", [], (), ())
 
 
 @pytest.mark.parametrize("wanted,change", [({"cart": (3, 1)}, "2 -> 3"), ({"cart": (2, 2)}, "the minimum 2"), ({"cart": (2, 1), "pay": (1, 1)}, "0 -> 1")])
@@ -170,7 +170,7 @@ def test_what_applying_is_refused_for_all_at_once():
     pruned = slice_plan.plan_apply(view, documents, made(cart=(2, 1)), ["dropped"])
     assert codes(pruned) == ["downtime"] and CART in pruned.refusals[0].sentence and PAY in pruned.refusals[0].sentence
     consented = slice_plan.plan_apply(view, documents, made(cart=(2, 1)), ["dropped", "downtime"])
-    assert (consented.step, consented.refusals, consented.gone) == ("replace", [], [PAY])
+    assert (consented.step, consented.refusals, consented.gone) == ("replace", (), [PAY])
 
 
 def test_dependencies_are_not_dropped():

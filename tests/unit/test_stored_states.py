@@ -12,6 +12,7 @@ import shutil
 import sys
 from pathlib import Path
 
+import disks
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -155,6 +156,21 @@ def test_an_interrupted_full_restart_of_each_release_continues(cluster, tmp_path
     assert "Not restored" not in restore(cluster, found["path"])["msg"]
     for node in cluster.ids:
         assert whole(cluster, node) == expected(release)
+
+
+def test_a_deployed_and_scaled_application_of_0_7_0_restores(tmp_path):
+    """0.7.0 has deployed shop in two versions, scaled cart to 2, and saved it with its notes."""
+    cart = "org.example:cart:1.1.0"
+    with SimCluster(3) as cluster:
+        hosts = disks.LocalDisks(tmp_path, cluster.ids)
+        disks.start(cluster, hosts)
+        path = own_copy("0.7.0", "after_deploy", tmp_path, cluster)
+        options = {"path": str(path), "stable_for": 0.1, "folder": str(tmp_path)}
+        assert "Every slice is active." in disks.run(state, cluster, hosts, **options)["msg"]
+        shown = whole(cluster, "n2")
+        assert shown["blueprints"] == {SHOP: {cart: 1}} and shown["counts"] == {cart: (2, 1)}
+        assert shown["overrides"] == saved.read(str(path)).state.overrides != {}
+        assert not disks.run(state, cluster, hosts, **options)["changed"]
 
 
 def without_place_and_time(folder):

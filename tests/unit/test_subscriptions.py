@@ -19,10 +19,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
+    autoscaling,
     eviction,
     left_override,
     lost_subscriptions,
-    missing_instances,
     moves,
     own_drain,
     topic_override,
@@ -200,7 +200,7 @@ def test_undoing_the_autoscaler_costs_no_subscription():
         before = {artifact("cart"): [3, 1], artifact("mail"): [1, 1]}
         with connect(cluster) as writing, every_subscription_kept(cluster):
             writing.look()
-            missing_instances.undo_autoscaling(writing, before, room=2)
+            autoscaling.undo_autoscaling(writing, before, room=2)
             cluster.wait_for_count("mail", 1)
 
 

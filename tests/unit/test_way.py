@@ -24,7 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.routing import taking
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     runbook_program,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (

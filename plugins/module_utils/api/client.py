@@ -469,4 +469,4 @@ def refusal(endpoint: Endpoint, path: str, answer: Answer) -> EndpointTrouble:
         text = "%s answers %s with %d: it is not an Aether management port, or has another version."
         return EndpointTrouble("not_aether", text % (url, path, status))
     text = "%s answers %s with %d: %s" % (url, path, status, error)
-    return EndpointTrouble("error", text, may_pass=status in RETRY_STATUS)
+    return EndpointTrouble("error", text, status in RETRY_STATUS, status, error)

@@ -21,12 +21,19 @@ ENTRY = re.compile(
 
 
 class EndpointTrouble(Exception):
-    """An endpoint could not be read. ``may_pass``: whether another try may help."""
+    """An endpoint could not be read. ``may_pass``: whether another try may help.
 
-    def __init__(self, kind: str, text: str, may_pass: bool = False):
+    ``status``, ``said``: the HTTP status and the product's own words, if it has answered.
+    """
+
+    def __init__(
+        self, kind: str, text: str, may_pass: bool = False, status: int = 0, said: str = ""
+    ):
         super().__init__(text)
         self.trouble = Trouble(kind, text)
         self.may_pass = may_pass
+        self.status = status
+        self.said = said
 
 
 @dataclass(frozen=True)

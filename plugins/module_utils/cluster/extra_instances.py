@@ -6,7 +6,7 @@
 
 The note is a configuration override. So any later play can remove the instances, whether a play or
 a keeper has added them, and a saved state has the counts that people asked for. A repair that
-must unload an instance first notes the lower count in the same way.
+must unload an instance first notes the lower count and minimum in the same way.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from typing import NamedTuple
 from .report import short, some
 
 NOTE = "aether-extra-instances"
+MINIMUM = "minimum of "  # before an artifact in the note; no slice has such a name
 
 
 class Extra(NamedTuple):
@@ -33,20 +34,30 @@ class Extra(NamedTuple):
 
 def from_note(overrides: Mapping[str, str | None], targets: Mapping[str, int]) -> dict[str, Extra]:
     """Read the slices that still have a noted count. A count that was set since then stays."""
-    try:
-        note = json.loads(overrides.get(NOTE) or "{}")
-        noted = {artifact: Extra(*map(int, counts)) for artifact, counts in note.items()}
-    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
-        return {}
     return {
         artifact: Extra(extra.wanted, targets[artifact])
-        for artifact, extra in noted.items()
+        for artifact, extra in _entries(overrides).items()
         if extra.explains(targets.get(artifact, 0))
     }
 
 
-def as_note(extras: Mapping[str, Extra]) -> str:
-    return json.dumps(extras, sort_keys=True) if extras else ""
+def minimums_in(overrides: Mapping[str, str | None]) -> dict[str, Extra]:
+    """Read the minimums that a repair has lowered: the wanted one, and the one that it set."""
+    entries = _entries(overrides).items()
+    return {key.removeprefix(MINIMUM): pair for key, pair in entries if key.startswith(MINIMUM)}
+
+
+def _entries(overrides: Mapping[str, str | None]) -> dict[str, Extra]:
+    try:
+        note = json.loads(overrides.get(NOTE) or "{}")
+        return {key: Extra(*map(int, counts)) for key, counts in note.items()}
+    except (ValueError, TypeError, AttributeError, OverflowError, RecursionError):
+        return {}
+
+
+def as_note(extras: Mapping[str, Extra], minimums: Mapping[str, Extra] | None = None) -> str:
+    entries = {**extras, **{MINIMUM + a: pair for a, pair in (minimums or {}).items()}}
+    return json.dumps(entries, sort_keys=True) if entries else ""
 
 
 def wanted_counts(extras: Mapping[str, Extra]) -> dict[str, int]:

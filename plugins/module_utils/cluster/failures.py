@@ -125,6 +125,17 @@ def lasting_failures(events: Iterable[Event]) -> list[Event]:
     return [e for e in not_started(events).values() if not e.is_retried]
 
 
+def faults_in(events: Iterable[Event]) -> list[Event]:
+    """Failures that are no races. A slice that cannot start makes others lose races, too."""
+    return lasting_failures(event for event in events if not event.is_race)
+
+
+def deleted_on_request(events: Iterable[Event]) -> set[str]:
+    """Find the blueprints whose last request was a deletion, as far as members remember."""
+    last = {e.blueprint: e.kind for e in sorted(events) if e.kind in (APPLIED, DELETED)}
+    return {blueprint for blueprint, kind in last.items() if kind == DELETED}
+
+
 def past_their_start(events: Iterable[Event], long_ago: str) -> set[tuple[str, str]]:
     """(artifact, node) of instances that have become active, and have not failed since.
 

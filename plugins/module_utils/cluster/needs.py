@@ -161,6 +161,17 @@ CLOSED = (
 )
 
 
+class Needs(NamedTuple):
+    """What a new version of an application needs, and what it finds in the cluster."""
+
+    name: str
+    manifests: Sequence[Manifest]
+    migrated: Iterable[str]  # sections of databases
+    members: Sequence[MemberSettings]
+    called: Mapping[str, str]  # slices that other blueprints call, each with such a blueprint
+    replaced: Sequence[str]  # slices that go
+
+
 def refusals_of(
     manifests: Sequence[Manifest],
     members: Sequence[MemberSettings],

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 
 from ..basics.findings import Finding
 from ..basics.names import base
+from .delivery import Sections
 from .needs import Manifest
 from .report import short
 
@@ -95,20 +96,21 @@ def _subscriptions(manifests: Iterable[Manifest]) -> dict[tuple[str, str], str]:
     }
 
 
-def lost_messages(replaced: Iterable[Manifest], has_durable_topics: bool) -> Iterator[str]:
+def topics_of(manifests: Iterable[Manifest]) -> Sections:
+    """List the sections of the topics that each slice subscribes to."""
+    return {m.artifact: frozenset(one.section for one in m.subscriptions) for m in manifests}
+
+
+def lost_messages(replaced: Sections, has_durable_topics: bool) -> Iterator[str]:
     """Announce the gap of subscribers that unload before their successors start.
 
     A topic drops what is published while it has no subscriber.
     """
-    topics = {
-        f"{subscription.section} ({short(manifest.artifact)})"
-        for manifest in replaced
-        for subscription in manifest.subscriptions
-    }
+    topics = {f"{section} ({short(a)})" for a in replaced for section in replaced[a]}
     if topics:
         exception = " Only a durable topic may keep them." if has_durable_topics else ""
         yield (
             f"Messages to {', '.join(sorted(topics))} are lost while the subscriber is replaced,"
-            f" and again in a rollback.{exception} The play switchover avoids that, on a second"
+            f" also in a rollback.{exception} The play switchover avoids that, on a second"
             " cluster."
         )

@@ -11,12 +11,15 @@ first, and is done only when every reliable member shows it.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from typing import Literal
 
 from ..basics.causes import with_members
+from ..basics.errors import AetherError
 from ..basics.findings import Finding
 from ..basics.names import base
+from ..basics.waiting import Waited
 from .blueprints import Blueprint, Document, Slice
 from .look import NO_VIEW, Layout, Look
 from .model import ACTIVE, ON_DUTY, View
@@ -31,63 +34,100 @@ ALLOWABLE = {
     "starting": "allow_starting",
     "lost_routes": "allow_lost_routes",
 }
-SWAP = "%s would replace all instances of %s at once, not one after the other."
+STAY = "stay"  # allows that slices which a blueprint has dropped run on without it
 
 
-@dataclass
+@dataclass(frozen=True)
+class Policy:
+    """What a change of slices may do, and when it is done."""
+
+    allowed: frozenset[str] = frozenset(ALLOWABLE)  # codes of refusals that do not count
+    timeout: float = 60.0
+    stable_for: float = 0.0
+    # The minimum of each slice is enough, if the other instances do not come.
+    accepts_minimum: bool = False
+    # Also store a file that has nothing but slices, so a saved state knows that nothing is missing.
+    keep_file: bool = False
+    cli: str = "aether-cli"
+
+
+@dataclass(frozen=True)
 class SlicePlan:
-    """A change of slices, and what the members must show in the end.
+    """A change of slices, and what the members must show in the end."""
 
-    ``step``: ``scale``, ``apply``, ``replace`` (delete and apply again), ``delete`` or ``none``.
-    ``changes``: sentences, empty without a difference. ``allowed``: codes that refuse nothing.
-    ``wanted``: artifact -> active instances, 0 for a slice that must go.
-    ``slices``: artifact -> what the members must show as wanted, which is more than ``wanted`` if
-    not all instances have room. ``before``: artifact -> the former number.
-    ``left``: slices that run on without a blueprint.
-    """
+    # To replace a blueprint is to delete it, and apply it again.
+    step: Literal["none", "scale", "apply", "replace", "delete"] = "none"
+    policy: Policy = Policy()
+    artifact: str = ""  # the slice to scale
+    id: str = ""  # the blueprint to apply or delete
+    blueprint: Blueprint | None = None
+    documents: Sequence[Document] = ()  # the blueprints in the cluster
+    differences: Mapping[str, str] = field(default_factory=dict)  # slice or blueprint -> in words
 
-    allowed: Collection[str] = ()
-    step: str = "none"
-    changes: list[str] = field(default_factory=list)
-    refusals: list[Finding] = field(default_factory=list)
-    remarks: list[str] = field(default_factory=list)
-    wanted: dict[str, int] = field(default_factory=dict)
-    slices: dict[str, Slice] = field(default_factory=dict)
-    before: dict[str, int] = field(default_factory=dict)
-    left: Sequence[str] = ()
+    # By artifact. A slice that must go has no instances.
+    before: Mapping[str, Slice] = field(default_factory=dict)
+    slices: Mapping[str, Slice] = field(default_factory=dict)
+    wanted: Mapping[str, int] = field(default_factory=dict)  # active instances that have room
+    left: Sequence[str] = ()  # slices that run on without a blueprint
+    has_calls: bool = False  # whether a slice that starts calls another one
+
+    refusals: Sequence[Finding] = ()
+    objections: Sequence[Finding] = ()  # of the cluster; they may end when it has the JARs
+    remarks: Sequence[str] = ()
+
+    @property
+    def changes(self) -> list[str]:
+        return list(self.differences.values())
 
     @property
     def applies(self) -> bool:
         return self.step in ("apply", "replace")
 
     @property
+    def current(self) -> Document | None:
+        """The blueprint as the cluster has it."""
+        return next((document for document in self.documents if document.id == self.id), None)
+
+    @property
+    def counts(self) -> dict[str, int]:
+        """The requested instances, also those without room."""
+        return {artifact: entry.instances for artifact, entry in self.slices.items()}
+
+    @property
+    def running(self) -> dict[str, int]:
+        """The previous counts of the slices that had any."""
+        return {a: entry.instances for a, entry in self.before.items() if entry.instances}
+
+    @property
     def gone(self) -> list[str]:
         return [artifact for artifact, count in self.wanted.items() if not count]
 
-    def refuse(self, code: str, sentence: str) -> None:
-        if code not in self.allowed:
-            option = "%s: true" % ALLOWABLE[code] if code in ALLOWABLE else None
-            self.refusals.append(Finding(code, sentence, option))
+    @property
+    def leaving(self) -> list[str]:
+        """The slices whose instances all unload, also those that start again."""
+        return list(self.wanted) if self.step == "replace" else self.gone
 
-    def place(self, seen: Layout, wanted: Slice) -> None:
-        """Each node on duty has room for one instance. Refuse more."""
-        room, artifact, count = len(seen.on_duty), wanted.artifact, wanted.instances
-        self.before[artifact] = as_shown(seen, artifact).instances
-        self.slices[artifact], self.wanted[artifact] = wanted, min(count, room)
-        if count > room:
-            off = [i for i, state in seen.states.items() if state != ON_DUTY]
-            text = (
-                "%s needs a node on duty for each of %d instances, and there are %d. You need to"
-                " increase slice capacity by %d (playbook add_node)%s."
-            )
-            back = ", or put %s back on duty" % ", ".join(sorted(off)) if off else ""
-            text = text % (artifact, count, room, count - room, back)
-            self.refuse("unplaceable", text)
-            self.remarks += [text] if "unplaceable" in self.allowed else []
+    def with_slice(self, entry: Slice, room: int) -> SlicePlan:
+        """Return the plan with other numbers for one slice."""
+        slices = {**self.slices, entry.artifact: entry}
+        wanted = {**self.wanted, entry.artifact: min(entry.instances, room)}
+        return replace(self, slices=slices, wanted=wanted)
 
-    def remove(self, seen: Layout, artifacts: Collection[str]) -> None:
-        for artifact in artifacts:
-            self.place(seen, Slice(artifact, 0, 0))
+    def is_enough(self, look: Look) -> bool:
+        """Whether the change may end, although instances may be missing."""
+        return self.policy.accepts_minimum and has_minimum(look, self)
+
+
+@dataclass(frozen=True)
+class Outcome:
+    """What has come of a plan."""
+
+    plan: SlicePlan  # with the counts that the cluster ends with
+    failure: AetherError | None = None  # the change was sent, and has not come about
+    waited: Waited = field(default_factory=Waited)
+    missing: Mapping[str, int] = field(default_factory=dict)  # instances above the minimums
+    enough_for: float = 0.0  # seconds for which each slice has had its minimum
+    remarks: Sequence[str] = ()
 
 
 def as_shown(seen: Layout, artifact: str) -> Slice:
@@ -100,27 +140,29 @@ def plan_scale(
     seen: Layout, artifact: str, instances: int, allowed: Collection[str] = ()
 ) -> SlicePlan:
     """Plan to scale one slice."""
-    plan, now = SlicePlan(allowed), as_shown(seen, artifact)
     versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
-    others = ", ".join(versions)
     if artifact not in versions and seen.states:
-        text = "%s is not deployed (%s). Scale what is, or apply a blueprint with this slice."
-        text = text % (artifact, others or "nor is another version")
-        plan.refuse("unknown_version" if versions else "unknown_slice", text)
-        return plan
-    if artifact not in versions and versions:  # the runbook's API replaces them
-        plan.refuse("swap", SWAP % (artifact, others))
-        plan.remove(seen, versions)
-    if instances < now.minimum:
-        text = (
-            "%s cannot have %d instances: its minimum is %d, from its blueprint or the autoscaler."
-            " First apply the blueprint, with a lower minAvailable."
+        others = ", ".join(versions) or "nor is another version"
+        sentence = (
+            f"{artifact} is not deployed ({others}). Scale what is, or apply a blueprint with this"
+            " slice."
         )
-        plan.refuse("below_minimum", text % (artifact, instances, now.minimum))
-    plan.place(seen, Slice(artifact, instances, 0))
-    if now.instances != instances:
-        plan.step, plan.changes = "scale", ["%s: %d -> %d" % (artifact, now.instances, instances)]
-    return plan
+        unknown = Finding("unknown_version" if versions else "unknown_slice", sentence)
+        return SlicePlan(artifact=artifact, refusals=(unknown,))
+    replaced = [] if artifact in versions else versions  # by the runbook's API
+    findings = [_swap(artifact, ", ".join(replaced))] if replaced else []
+    now = as_shown(seen, artifact)
+    if instances < now.minimum:
+        sentence = (
+            f"{artifact} cannot have {instances} instances: its minimum is {now.minimum}, from its"
+            " blueprint or the autoscaler. First apply the blueprint, with a lower minAvailable."
+        )
+        findings.append(Finding("below_minimum", sentence))
+    plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed)
+    if now.instances == instances:
+        return replace(plan, artifact=artifact)
+    differences = {artifact: f"{artifact}: {now.instances} -> {instances}"}
+    return replace(plan, step="scale", artifact=artifact, differences=differences)
 
 
 def plan_apply(
@@ -130,66 +172,134 @@ def plan_apply(
     allowed: Collection[str] = (),
 ) -> SlicePlan:
     """Plan to apply a whole blueprint. Slices that it does not have must go."""
-    plan = SlicePlan(allowed)
     own = next((d for d in documents if d.id == blueprint.id), Document(blueprint.id, {}))
-    owner = {base(a): d.id for d in documents if d.id != blueprint.id for a in d.slices}
-    mine = {base(a): a for a in own.slices}
+    findings = list(_owned_by_others(blueprint, documents))
+    unmatched = {base(artifact): artifact for artifact in own.slices}
+    differences = {}
+    removed = []
     for entry in blueprint.slices:
-        artifact, name, now = entry.artifact, base(entry.artifact), as_shown(seen, entry.artifact)
-        former = mine.pop(name, artifact)
-        if name in owner:
-            text = (
-                "%s belongs to the blueprint %s already. Remove it from one of the two, or deploy"
-                " a version with a new id with the playbook deploy."
-            )
-            plan.refuse("owned", text % (artifact, owner[name]))
-        if former != artifact:
-            plan.refuse("swap", SWAP % (artifact, former))
-            plan.remove(seen, [former])
-            plan.changes.append("%s -> %s" % (former, artifact.rpartition(":")[2]))
-        elif now.instances != entry.instances:
-            plan.changes.append("%s: %d -> %d" % (artifact, now.instances, entry.instances))
-        elif artifact in own.rolled_back.values():
-            plan.changes.append("%s: stays after the cluster's rollback" % artifact)
-        elif now != entry or own.slices.get(artifact) != now.instances or not seen.hosts[artifact]:
-            # A slice that the product has given up starts only with its blueprint, applied again.
-            text = "%s: %d, with the minimum %d of the blueprint"
-            plan.changes.append(text % (artifact, entry.instances, entry.minimum))
-        plan.place(seen, entry)
-    dropped = sorted(mine.values())
-    plan.changes += ["%s: removed" % artifact for artifact in dropped]
-    plan.step = "apply" if plan.changes else "none"
-    if "stay" in plan.allowed:
-        plan.left = dropped
-    elif dropped:
-        plan.step = "replace"
-        plan.remove(seen, dropped)
-        what = ", ".join(dropped)
-        text = "%s is not in the new version of %s, and would run on without a blueprint."
-        plan.refuse("dropped", text % (what, own.id))
-        if "dropped" in plan.allowed:
-            text = (
-                "To remove %s, the blueprint %s is deleted and applied again. All its slices (%s)"
-                " are down for about 5 s and the time of their start."
-            )
-            plan.refuse("downtime", text % (what, own.id, ", ".join(sorted(own.slices))))
-    return plan
+        previous = unmatched.pop(base(entry.artifact), entry.artifact)
+        if previous != entry.artifact:
+            findings.append(_swap(entry.artifact, previous))
+            removed.append(previous)
+            differences[previous] = f"{previous} -> {entry.artifact.rpartition(':')[2]}"
+        elif difference := _difference(seen, own, entry):
+            differences[entry.artifact] = f"{entry.artifact}: {difference}"
+    dropped = sorted(unmatched.values())
+    differences.update({artifact: f"{artifact}: removed" for artifact in dropped})
+    must_delete = dropped and STAY not in allowed  # only a deleted blueprint loses slices
+    if must_delete:
+        removed += dropped
+        findings.append(_dropping(own, dropped, allowed))
+    return replace(
+        _placed(seen, blueprint.slices, removed, findings, allowed),
+        step="replace" if must_delete else "apply" if differences else "none",
+        id=blueprint.id,
+        blueprint=blueprint,
+        differences=differences,
+        left=() if must_delete else tuple(dropped),
+    )
 
 
 def plan_delete(seen: Layout, documents: Sequence[Document], identity: str) -> SlicePlan:
     """Plan to delete a blueprint with its slices."""
-    plan = SlicePlan()
     own = next((d for d in documents if d.id == identity), None)
+    if own is None:
+        return SlicePlan(id=identity)
     others = [d for d in documents if d != own]
-    if own is not None:
-        plan.remove(seen, sorted(set(own.slices).difference(*(d.slices for d in others))))
-        what = ", ".join(plan.gone) or "no slices"
-        plan.step, plan.changes = "delete", ["%s: removed, with %s" % (identity, what)]
-        text = "%s of this blueprint is needed by %s. Delete that first."
-        for other in others:
-            for artifact in sorted(other.dependencies & set(own.slices)):
-                plan.refuse("bound", text % (artifact, other.id))
-    return plan
+    removed = sorted(set(own.slices).difference(*(d.slices for d in others)))
+    findings = [
+        Finding("bound", f"{artifact} of this blueprint is needed by {d.id}. Delete that first.")
+        for d in others
+        for artifact in sorted(d.dependencies & set(own.slices))
+    ]
+    differences = {identity: f"{identity}: removed, with {', '.join(removed) or 'no slices'}"}
+    plan = _placed(seen, (), removed, findings)
+    return replace(plan, step="delete", id=identity, differences=differences)
+
+
+def _placed(
+    seen: Layout,
+    staying: Sequence[Slice],
+    removed: Sequence[str] = (),
+    findings: Sequence[Finding] = (),
+    allowed: Collection[str] = (),
+) -> SlicePlan:
+    """Begin a plan with its counts and refusals. A node on duty has room for one instance."""
+    room = len(seen.on_duty)
+    slices = [*(Slice(artifact, 0, 0) for artifact in removed), *staying]
+    crowded = [_unplaceable(seen, entry) for entry in staying if entry.instances > room]
+    return SlicePlan(
+        before={entry.artifact: as_shown(seen, entry.artifact) for entry in slices},
+        slices={entry.artifact: entry for entry in slices},
+        wanted={entry.artifact: min(entry.instances, room) for entry in slices},
+        refusals=tuple(_with_option(f) for f in (*findings, *crowded) if f.code not in allowed),
+        remarks=tuple(finding.sentence for finding in crowded if finding.code in allowed),
+    )
+
+
+def _difference(seen: Layout, own: Document, entry: Slice) -> str:
+    """Say how a slice differs that keeps its version. Empty if it does not."""
+    now = as_shown(seen, entry.artifact)
+    if now.instances != entry.instances:
+        return f"{now.instances} -> {entry.instances}"
+    if entry.artifact in own.rolled_back.values():
+        return "stays after the cluster's rollback"
+    # A slice that the product has given up starts only with its blueprint, applied again.
+    is_given_up = not seen.hosts[entry.artifact]
+    if now != entry or own.slices.get(entry.artifact) != now.instances or is_given_up:
+        return f"{entry.instances}, with the minimum {entry.minimum} of the blueprint"
+    return ""
+
+
+def _with_option(finding: Finding) -> Finding:
+    option = ALLOWABLE.get(finding.code)
+    return replace(finding, option=f"{option}: true") if option else finding
+
+
+def _swap(artifact: str, previous: str) -> Finding:
+    sentence = (
+        f"{artifact} would replace all instances of {previous} at once, not one after the other."
+    )
+    return Finding("swap", sentence)
+
+
+def _owned_by_others(blueprint: Blueprint, documents: Sequence[Document]) -> Iterator[Finding]:
+    owners = {base(a): d.id for d in documents if d.id != blueprint.id for a in d.slices}
+    for entry in blueprint.slices:
+        if owner := owners.get(base(entry.artifact)):
+            yield Finding(
+                "owned",
+                f"{entry.artifact} belongs to the blueprint {owner} already. Remove it from one of"
+                " the two, or deploy a version with a new id with the playbook deploy.",
+            )
+
+
+def _dropping(own: Document, dropped: Sequence[str], allowed: Collection[str]) -> Finding:
+    """Ask for the consent to drop slices, and after that for the downtime that it costs."""
+    names = ", ".join(dropped)
+    if "dropped" not in allowed:
+        return Finding(
+            "dropped",
+            f"{names} is not in the new version of {own.id}, and would run on without a blueprint.",
+        )
+    return Finding(
+        "downtime",
+        f"To remove {names}, the blueprint {own.id} is deleted and applied again. All its slices"
+        f" ({', '.join(sorted(own.slices))}) are down for about 5 s and the time of their start.",
+    )
+
+
+def _unplaceable(seen: Layout, entry: Slice) -> Finding:
+    room = len(seen.on_duty)
+    off_duty = sorted(node for node, state in seen.states.items() if state != ON_DUTY)
+    alternative = f", or put {', '.join(off_duty)} back on duty" if off_duty else ""
+    return Finding(
+        "unplaceable",
+        f"{entry.artifact} needs a node on duty for each of {entry.instances} instances, and there"
+        f" are {room}. You need to increase slice capacity by {entry.instances - room} (playbook"
+        f" add_node){alternative}.",
+    )
 
 
 def lacking(look: Look, plan: SlicePlan) -> list[str]:
@@ -255,9 +365,7 @@ def has_minimum(look: Look, plan: SlicePlan) -> bool:
 
 def has_shown_minimum(look: Look, artifacts: Iterable[str]) -> bool:
     """The same without a change: by the numbers that the cluster has for these slices."""
-    plan, seen = SlicePlan(), look.layout
-    for artifact in artifacts:
-        plan.place(seen, as_shown(seen, artifact))
+    plan = _placed(look.layout, [as_shown(look.layout, artifact) for artifact in artifacts])
     return not plan.gone and has_minimum(look, plan)
 
 

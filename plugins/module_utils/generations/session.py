@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ..api.client import Endpoint, EndpointTrouble
 from ..api.node_release import shown_by
 from ..basics.errors import AetherError
@@ -15,20 +17,42 @@ from ..operations import session
 from ..operations.generation import Generation
 from .alpha import advice as alpha_advice
 from .alpha import members as alpha_members
+from .alpha import slice_rules as alpha_rules
+from .alpha import slices as alpha_slices
 from .alpha.api import v1
 from .alpha.runbook import runbook
+from .alpha.runbook_program import RunbookSlices
 from .nodes import NODES
 from .rc4 import advice as rc4_advice
 from .rc4 import members as rc4_members
+from .rc4 import slice_rules as rc4_rules
+from .rc4 import slices as rc4_slices
 from .rc4.api import rc4
+from .rc4.backup import Backup
 
+APRIL: Generation[session.Session] = Generation(
+    name=ALPHA,
+    api=v1,
+    members=alpha_members.Members(),
+    slices=alpha_slices.Slices,
+    slice_rules=alpha_rules.SliceRules,
+    advice=alpha_advice.Advice(),
+    node=NODES[v1.NAME],
+)
 # By the option ``api``. In a tie, the first one is taken.
 GENERATIONS = {
-    v1.NAME: Generation(ALPHA, v1, alpha_members.Members(), alpha_advice.Advice(), NODES[v1.NAME]),
-    runbook.NAME: Generation(
-        ALPHA, runbook, alpha_members.Members(), alpha_advice.Advice(), NODES[runbook.NAME]
+    v1.NAME: APRIL,
+    runbook.NAME: replace(APRIL, api=runbook, slices=RunbookSlices, node=NODES[runbook.NAME]),
+    rc4.NAME: Generation(
+        name=RC4,
+        api=rc4,
+        members=rc4_members.Members(),
+        slices=rc4_slices.Slices,
+        slice_rules=rc4_rules.SliceRules,
+        advice=rc4_advice.Advice(),
+        node=NODES[rc4.NAME],
+        backup=Backup(),
     ),
-    rc4.NAME: Generation(RC4, rc4, rc4_members.Members(), rc4_advice.Advice(), NODES[rc4.NAME]),
 }
 OF_RELEASES = {ALPHA: v1.NAME, RC4: rc4.NAME}
 

@@ -6,32 +6,39 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Generic, Protocol, TypeVar
 
 from ..api.management.api import Api
 from ..basics.errors import Data, Options
-from ..cluster.blueprints import Document
-from ..cluster.delivery import Delivery
+from ..basics.findings import Finding
+from ..cluster.blueprints import Blueprint, Document
+from ..cluster.delivery import Delivery, Sections
+from ..cluster.extra_instances import Extra
 from ..cluster.host import Host
+from ..cluster.libraries import Library
 from ..cluster.look import Look
+from ..cluster.model import View
+from ..cluster.needs import Manifest, MemberSettings, Needs
 from ..cluster.plan import Plan, Step, Want
 from ..cluster.routes import Routing
+from ..cluster.slice_plan import Outcome, Policy, SlicePlan
 from ..host.node import Node
+from ..saving import difference
+from ..saving.saved import Saved
+from ..saving.state import State
 
 if TYPE_CHECKING:
-    from .routes import RouteGuard
-    from .session import Session
     from .status.attention import Advice
 
+# A session holds its generation, so this file cannot import its class.
+Session = TypeVar("Session", contravariant=True)
 
-class Members(Protocol):
-    """How the members change, and what repairs a cluster.
 
-    ``RESTARTS_HELP``: whether a task may advise or make a restart of a member that is stuck.
-    """
-
-    RESTARTS_HELP: bool
+class Members(Protocol[Session]):
+    """How the members change, and what repairs a cluster."""
 
     def order(self, look: Look, want: Want) -> Plan:
         """Which node changes when, from the members as they run now to the requested change."""
@@ -47,20 +54,32 @@ class Members(Protocol):
     def drain(self, params: Options, session: Session) -> Data:
         """``params`` and the result are those of aether_drain."""
 
-    def route_guard(self, session: Session) -> RouteGuard:
-        """What keeps the routes reachable while instances unload."""
-
     def delivery(self, session: Session, routing: Routing) -> Delivery:
         """Find what keeps messages from the slices of the last look."""
 
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""
 
+    def worth_restarting(self, members: Iterable[str]) -> list[str]:
+        """Keep those of these stuck members whose restart a task may advise or make."""
+
+    def restarts_for_slices(self, session: Session) -> list[str]:
+        """Find the members whose restart brings back instances that the last look lacks."""
+
+    def staying_down(self, ended: Iterable[str]) -> set[str]:
+        """Keep those of these nodes that nothing starts again by itself."""
+
+    def may_still_form(self, look: Look) -> bool:
+        """Whether nodes without a cluster are worth waiting for, before a plan restarts them."""
+
+    def refusals(self, want: Want) -> list[Finding]:
+        """Find why such a change is impossible, whatever the members show."""
+
+    def own_peer(self, node: str) -> str:
+        """Return the id that the peer list of this node must have. Empty if it may lack its own."""
+
     def start_missing(self, session: Session, look: Look) -> list[str]:
         """Start instances that the product has given up. Returns a sentence for each slice."""
-
-    def before_deletion(self, session: Session, document: Document) -> None:
-        """Make sure that the deletion of this blueprint removes all its slices."""
 
     def lowered_counts(self, session: Session) -> list[str]:
         """A sentence for each slice whose number of instances a drain has left lowered."""
@@ -69,11 +88,140 @@ class Members(Protocol):
         """Slices in whose place the product has started a former version -> a sentence."""
 
 
-class Generation(NamedTuple):
+class Slices(Protocol):
+    """How the slices of a session's cluster change.
+
+    What a user requests is a ``rollout`` or a ``restoration``. ``apply``, ``scale`` and ``delete``
+    are steps inside one, such as those of a rollback: they plan, send, wait, and raise AetherError.
+    """
+
+    def rollout(self, plan: SlicePlan) -> Rollout: ...
+
+    def restoration(self, saved: Saved) -> Restoration: ...
+
+    def apply(self, blueprint: Blueprint, policy: Policy) -> Outcome: ...
+
+    def scale(self, artifact: str, instances: int, policy: Policy) -> Outcome: ...
+
+    def delete(self, identity: str, policy: Policy) -> Outcome: ...
+
+    def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+        """Return a running blueprint so that sending it again keeps these scaled counts."""
+
+    def repair_routes(self) -> list[str]:
+        """Make every route reachable, and return remarks. Raises AetherError (``lost_routes``)."""
+
+    def extra_instances(self) -> dict[str, Extra]:
+        """Read the slices that have more instances than wanted, for the sake of routes."""
+
+    def member_to_restart(self) -> str:
+        """Name a member after whose restart extra instances can go. Empty if there is none."""
+
+    def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
+        """Find (artifact, node) of instances on these members that run, whatever entries say."""
+
+
+class Rollout(Protocol):
+    """One planned change, from its first write until every route is reachable again."""
+
+    @property
+    def outcome(self) -> Outcome:
+        """What has come of it so far."""
+
+    def guarding_routes(self) -> AbstractContextManager[None]:
+        """Stand around the change and its rollback. Raises AetherError at the end of the block."""
+
+    def carry_out(self) -> Outcome:
+        """Send the plan, and wait for it. The caller rolls a failure back."""
+
+    def start_stand_in(self, previous: Blueprint | None, jars: JarStore) -> None:
+        """Let a copy of the previous version serve during the change, where that is possible."""
+
+    def stop_stand_in(self, previous: Blueprint | None) -> None: ...
+
+    def retire(self, previous: Blueprint | None) -> None:
+        """Wait until only the new version answers."""
+
+
+class Restoration(Protocol):
+    """The steps of a saved state. They are sent together, so that all slices start at once."""
+
+    def rounds(self, steps: Sequence[difference.Step]) -> Iterator[Sequence[difference.Step]]:
+        """Group the steps. The caller sends a round, and waits, before it takes the next."""
+
+    def send(self, step: difference.Step, now: State, write: Callable[[], object]) -> None:
+        """Call ``write`` when it is safe, or reach the same in another way."""
+
+    def watch(self, look: Look, pending: Collection[str]) -> bool:
+        """Follow the wait, and return True to end it. ``pending``: empty when all slices run."""
+
+    def finish(self) -> list[str]:
+        """Return remarks. Raises AetherError (``lost_routes``)."""
+
+
+class JarStore(Protocol):
+    """The JARs where the members look for them (applications/jars.py)."""
+
+    def read(self, artifact: str) -> bytes: ...
+
+    def store(self, artifact: str, content: bytes) -> None: ...
+
+
+class SliceRules(Protocol):
+    """What a plan must know about the product and the members of a session. Nothing here writes."""
+
+    def owners(
+        self, documents: Sequence[Document], identity: str, running: Collection[str]
+    ) -> Sequence[Document]:
+        """Leave out the blueprints whose slices the blueprint ``identity`` would take over."""
+
+    def leftovers(self, documents: Sequence[Document], blueprint: Blueprint) -> list[str]:
+        """List other versions that must be deleted before this one gets its slices."""
+
+    def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
+        """Keep those of the cluster's objections that no copied JAR can end."""
+
+    def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
+        """Read the settings of the reliable members, and why some do not tell them."""
+
+    def repositories(self, members: Sequence[str]) -> list[str]:
+        """Read where the first of these members that tells it looks for JARs. Empty if unknown."""
+
+    def unmet_needs(self, needs: Needs, jars: JarStore) -> list[Finding]:
+        """Find why slices would not run on these members, or not be reached."""
+
+    def newer_libraries(self, new: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
+        """Find slices that need another version of a library than the nodes have loaded."""
+
+    def unfit_slices(self, new: Iterable[Manifest], active: Iterable[Manifest]) -> list[Finding]:
+        """Find slices that this Aether version cannot run at all."""
+
+    def lost_messages(self, replaced: Sections) -> list[str]:
+        """Announce what the replacement of these subscribers costs."""
+
+    def unserved(self, replaced: Sequence[str], has_stand_in: bool) -> Sequence[str]:
+        """Keep the slices whose requests are sure to fail while they are replaced."""
+
+
+class Backup(Protocol[Session]):
+    """The product's own backup, from which a new cluster restores its state."""
+
+    def is_enabled(self, session: Session) -> bool:
+        """False also if the task cannot tell."""
+
+    def wait_until_restored(self, session: Session, timeout: float) -> None:
+        """Wait until the cluster takes writes. Raises AetherError."""
+
+
+@dataclass(frozen=True)
+class Generation(Generic[Session]):
     """``name``: as basics/release.py calls it."""
 
     name: str
     api: Api
-    members: Members
+    members: Members[Session]
+    slices: Callable[[Session], Slices]
+    slice_rules: Callable[[Session], SliceRules]
     advice: Advice
     node: Node
+    backup: Backup[Session] | None = None

@@ -6,12 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
-from ..cluster.extra_instances import Extra
 from ..cluster.routes import Routing, routing_of
 from .session import Session
 from .via_leader import ask_members
@@ -50,68 +48,12 @@ def confirmed_routing(session: Session, timeout: float = ANNOUNCED_WITHIN) -> Ro
     return read_routing(session)
 
 
-class RouteGuard:
-    """Stands before and after whatever unloads instances.
-
-    This one only checks. A generation whose members forget routes overrides the other methods.
-    """
-
-    def __init__(self, session: Session):
-        self.session = session
-
-    def extras(self) -> dict[str, Extra]:
-        """Read the slices that have more instances than wanted, for the sake of routes."""
-        return {}
-
-    def forecast(self, counts: Mapping[str, int]) -> list[str]:
-        """Say what else may change on the way to these counts. 0 removes a slice."""
-        return []
-
-    def want(self, counts: Mapping[str, int]) -> None:
-        """Note counts that people ask for. Running instances above them become extra ones."""
-
-    def lower(self, counts: Mapping[str, int]) -> None:
-        """Unload instances one at a time. Raises AetherError (``routes_at_risk``)."""
-
-    def lower_at_once(self, counts: Mapping[str, int]) -> None:
-        """Unload the instances that ``lower`` has left, although that may cost routes."""
-
-    def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
-        """Scale slices down until their removal costs no other one its routes.
-
-        They keep their minimums, unless they go ``for_good``, without a new version.
-        """
-
-    def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
-        """Protect the other slices from the removal of these, or announce a gap and return True.
-
-        ``fixed``: slices whose counts must not change.
-        """
-        return False
-
-    def start_repair(self, starting: Collection[str] = ()) -> list[str]:
-        """Start an instance of each slice with lost routes at the last look, and return those.
-
-        ``starting``: slices whose routes may not be announced yet.
-        """
-        return []
-
-    def repair(self) -> None:
-        """Repair lost routes, and wait for that. Only ``finish`` judges the outcome."""
-
-    def member_to_restart(self) -> str:
-        """Name a member after whose restart extra instances can go. Empty if there is none."""
-        return ""
-
-    def finish(self) -> list[str]:
-        """End a change, and return remarks. Raises AetherError (``lost_routes``)."""
-        if self.session.check_mode:
-            return []
-        routing = confirmed_routing(self.session, REACHABLE_WITHIN)
-        if routing.problems():
-            problems = " ".join(routing.problems())
-            message = (
-                f"Requests or messages do not reach every slice. {problems} Run the play status."
-            )
-            raise AetherError("lost_routes", message, routes=routing.as_data())
-        return []
+def check_routes(session: Session) -> None:
+    """End a change. Raises AetherError (``lost_routes``) unless every slice is reached."""
+    if session.check_mode:
+        return
+    routing = confirmed_routing(session, REACHABLE_WITHIN)
+    if routing.problems():
+        problems = " ".join(routing.problems())
+        message = f"Requests or messages do not reach every slice. {problems} Run the play status."
+        raise AetherError("lost_routes", message, routes=routing.as_data())

@@ -28,20 +28,18 @@ from ..api.node_release import not_operated, refusal_of
 from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
-from ..basics.times import utc
 from ..basics.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
-from ..cluster.entries import OLD_AFTER, Entries
-from ..cluster.failures import Event, past_their_start
+from ..cluster.entries import Entries
+from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
 from ..cluster.model import Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
-from .generation import Generation
+from .generation import Generation, SliceRules, Slices
 from .history import History
 from .legacy_results import of_cluster
 
 SECOND_LOOK = 1.0
 SHORTEST_LOOK = 1.0
-LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
 # Options that are not for the client.
 OWN_OPTIONS = {"endpoints", "members", "retired", "api"}
 # Troubles of a node that may have another release: it answers, but not as expected.
@@ -115,19 +113,19 @@ class Session(ABC):
         self.client.close()
 
     @abstractmethod
-    def recognise(self) -> Generation:
+    def recognise(self) -> Generation[Session]:
         """Which generation the members are. Raises AetherError."""
 
     @abstractmethod
-    def generation_named(self, name: str) -> Generation:
+    def generation_named(self, name: str) -> Generation[Session]:
         """For nodes that do not run yet. That of the members, if ``name`` is theirs or unknown."""
 
     @staticmethod
     @abstractmethod
-    def with_api(name: str) -> Generation:
+    def with_api(name: str) -> Generation[Session]:
         """By the option ``api``. For ``auto``, the one that counts while nobody answers."""
 
-    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Generation:
+    def generation_also_if_down(self, look: Look, of_hosts: Iterable[str]) -> Generation[Session]:
         """``of_hosts``: the generations of the JARs on the hosts. They count if nobody answers."""
         names = [name for name in of_hosts if name]
         if look.answering or not names:
@@ -135,7 +133,7 @@ class Session(ABC):
         return self.generation_named(max(sorted(names), key=names.count))
 
     @cached_property
-    def generation(self) -> Generation:
+    def generation(self) -> Generation[Session]:
         try:
             generation = self.recognise()
         except AetherError:
@@ -150,6 +148,14 @@ class Session(ABC):
     @property
     def dialect(self) -> Api:
         return self.generation.api
+
+    @property
+    def slices(self) -> Slices:
+        return self.generation.slices(self)
+
+    @property
+    def slice_rules(self) -> SliceRules:
+        return self.generation.slice_rules(self)
 
     def endpoint_of(self, node: str) -> Endpoint:
         """The endpoint of ``node``, or where it has answered. Raises AetherError without one."""
@@ -195,27 +201,12 @@ class Session(ABC):
         views = self.client.ask_all(lambda e: dialect.read_view(self.client, e))
         views = self._with_releases(views)
         look = self.gathered(views)
-        # A product that does not race with itself leaves no entry behind.
-        if not (self.entries.unproven and dialect.CAN_APPLY and dialect.LOSES_RACES):
-            return look
         unproven = [view for view in look.answering if view.id in self.entries.unproven]
-        started = self.client.ask_all(self._started_on, unproven)
-        self.entries.started = set(self.entries.started).union(*started)
+        started = self.slices.proven_starts(unproven) if unproven else ()
+        if not started:
+            return look
+        self.entries.started = {*self.entries.started, *started}
         return self.gathered(views)
-
-    def _started_on(self, view: View) -> set[tuple[str, str]]:
-        """The instances of a member that have become active, by its own events."""
-        try:
-            events = self.ask(view.id, self.dialect.slice_events)
-        except EndpointTrouble:
-            return set()
-        own_events = [event for event in events if event.node == view.id]
-        started = past_their_start(own_events, utc(time.time() - OLD_AFTER))
-        if (view.uptime or 0) < LONGEST_START:
-            return started
-        # It keeps only its latest events. A start that is under way would be among them.
-        forgotten = set(view.loaded or ()) - {event.artifact for event in own_events}
-        return started | {(artifact, view.id) for artifact in forgotten}
 
     def _with_releases(self, views: list[View]) -> list[View]:
         """The views, of which those of other releases say so. Raises AetherError (``release``).

@@ -10,7 +10,6 @@ if the members do not show it.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Callable
@@ -23,12 +22,25 @@ from ..cluster.look import Look
 from ..host.config_rules import KEY_ROLES
 from .session import Question, Session
 
-# Errors in the request itself. Other members would answer the same.
-FINAL = re.compile(
-    r" with 4\d\d: |Artifact not found|blueprint minimum|not part of any active blueprint"
-    r"|Invalid |TOML"
-)
+# The product's words for errors in the request itself. Other members would answer the same.
+NO_ARTIFACT = "Artifact not found"
+BELOW_MINIMUM = "blueprint minimum"
+FINAL = (NO_ARTIFACT, BELOW_MINIMUM, "not part of any active blueprint", "Invalid ", "TOML")
 REFUSED = "Refused, no changes were made."
+
+
+class WriteFailed(AetherError):
+    """A write has not taken effect. ``said``: the product's own words about it."""
+
+    said = ""
+
+    @property
+    def lacks_artifact(self) -> bool:
+        return NO_ARTIFACT in self.said
+
+    @property
+    def is_below_minimum(self) -> bool:
+        return BELOW_MINIMUM in self.said
 
 
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
@@ -174,6 +186,7 @@ def write_through(
             return Answer(200, {}, "not sent in check mode")
         tried.append(through)
         is_final = bool(only) or len(tried) > 1
+        said = ""
         try:
             endpoint = session.endpoint_of(through)
             answer = session.client.write(endpoint, method, path, body, took_effect)
@@ -182,8 +195,9 @@ def write_through(
             if not trouble and believe or took_effect():
                 return answer
         except EndpointTrouble as error:
-            trouble, kind = error.trouble.text, error.trouble.kind
-            is_final |= kind in ("unauthorized", "not_aether") or bool(FINAL.search(trouble))
+            trouble = error.trouble.text
+            said = error.said
+            is_final |= _is_final(error)
         if is_final or not set(session.last.reliable_ids) - set(tried):
             text = "%s %s on %s did not take effect: %s"
             text %= (
@@ -192,4 +206,11 @@ def write_through(
                 through,
                 trouble or "it was accepted, and not every member shows it",
             )
-            raise AetherError("write_failed" if trouble else "not_stored", text, **action)
+            failure = WriteFailed("write_failed" if trouble else "not_stored", text, **action)
+            failure.said = said
+            raise failure
+
+
+def _is_final(error: EndpointTrouble) -> bool:
+    is_refused = error.trouble.kind in ("unauthorized", "not_aether") or 400 <= error.status < 500
+    return is_refused or any(words in error.said for words in FINAL)

@@ -15,6 +15,7 @@ from ansible import constants as C
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
+from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.report import short
 from ...module_utils.cluster.switchover import stages
@@ -155,13 +156,13 @@ class Planner:
         if self.builds and any(host.is_installed for host in target.hosts):
             yield f"What {target.group} had before is discarded. Its saved states are set aside."
         if self.state:
-            yield from _side_effects(self.state, source.survey.is_rc4)
+            yield from _side_effects(self.state, source.survey.generation == RC4)
             yield from _fewer_instances(self.state.state, target)
             if self.state.left_out:
                 yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
         elif stages.OPEN in self.plan.stages:
             yield f"What streams and entities hold on {source.group} does not move."
-            if source.survey.is_rc4:
+            if source.survey.generation == RC4:
                 yield from left_on_rc4()
         if self._applications:
             yield from self._applications.differences()

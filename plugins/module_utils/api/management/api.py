@@ -38,8 +38,8 @@ Read = Callable[[Client, Endpoint], Any]
 class Api(Applications, Blueprints, Repository, Settings, ABC):
     """``NAME``: for the option ``api``. ``HAS_...`` and ``SHOWS_STATE``: what it shows.
 
-    ``CAN_...``: what it can do. ``COMMANDS``: it scales with its own program. Operations ask these
-    before they send a request that a dialect may lack.
+    ``CAN_...``: what it can do. Operations ask these before they send a request that a dialect
+    may lack.
 
     ``TELLS``: what aether_info can gather. For "cluster" one member in sync is asked, for "member"
     each one.
@@ -48,7 +48,6 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
     NAME: str
     HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = True
     CAN_ACTIVATE = CAN_APPLY = CAN_STORE = True
-    COMMANDS = False
     TELLS: dict[str, tuple[str, Read]]
     STATUS: str  # needs a key, if the node has any
     HEALTH: str  # every member answers it by itself, and at once

@@ -32,8 +32,6 @@ class Applications(Events):
     ROUTES: str
     SCHEMA: str
     TOPOLOGY = ""  # empty if the API does not show which slice a route belongs to
-    SHOWS_FILE = True  # the values of aether.toml, beside the overrides
-    IS_TRIED = True  # what we predict about applications was seen on real nodes
     HOLDS_SLICES = False  # a failed migration keeps the slices of its blueprint from starting
 
     def _of_node(self, client: Client, endpoint: Endpoint, path: str, **options: Any) -> Fields:
@@ -46,7 +44,7 @@ class Applications(Events):
         return {name: str(found.plain[name]) for name in found.names()}
 
     def member_settings(self, client: Client, endpoint: Endpoint) -> MemberSettings:
-        """Complete only with ``SHOWS_FILE``. Raises EndpointTrouble."""
+        """Complete only where the API shows aether.toml. Raises EndpointTrouble."""
         found = settings_in(endpoint.name or endpoint.url, self.configuration(client, endpoint))
         return found._replace(missed=self._missed(client, endpoint))
 
@@ -73,6 +71,10 @@ class Applications(Events):
         table = self.route_table(client, endpoint)
         subscribers = _labels(entries, "TOPIC_SUB")
         return MemberRoutes(table, of_slices, subscribers, _labels(entries, "TOPIC_PUB"))
+
+    def holding_schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
+        """As ``schemas``, but without a request where no migration holds slices."""
+        return self.schemas(client, endpoint) if self.HOLDS_SLICES else {}
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""

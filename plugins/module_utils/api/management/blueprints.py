@@ -35,11 +35,6 @@ class Blueprints:
     SCALE: str
     DEPLOYMENTS: str
     FLOOR = Floor()
-    NEEDS_STAND_IN = True  # a new version leaves a gap in which requests fail
-    LOSES_RACES = True  # with itself, so that a blueprint has to be applied again
-    KEEPS_NUMBERS = False  # a slice that runs keeps its instances, whatever a blueprint says
-    VALIDATES_JARS = False  # a blueprint may be invalid until the members have its JARs
-    TAKES_OVER = False  # a new version of a blueprint's id gets the slices of the former one
 
     def scale(self, artifact: str, instances: int) -> Write:
         return "POST", self.SCALE, {"artifact": artifact, "instances": instances}

@@ -19,7 +19,6 @@ from ..reading import (
 
 class Repository:
     CONFIG: str
-    CAN_OVERWRITE = True  # an upload. Where it cannot, no version may be a SNAPSHOT
 
     def repositories(self, client: Client, endpoint: Endpoint) -> list[str]:
         """Where the member looks for artifacts (``local``, ``builtin``). Empty if not shown.
@@ -27,6 +26,14 @@ class Repository:
         The rest of the answer may have keys, and is dropped.
         """
         return re.findall(r"[a-z]+", read(client, endpoint, self.CONFIG).text("slice.repositories"))
+
+    def needs_disks(self, places: list[str]) -> bool:
+        """Whether members that show these repositories are known to need JARs on their disks."""
+        return places[:1] != ["builtin"]
+
+    def upload_obstacle(self, artifact: str, overwrites: bool) -> str:
+        """Say why the cluster's own repository would refuse a JAR. Empty if it takes it."""
+        return ""
 
     def stored(self, client: Client, endpoint: Endpoint, artifact: str) -> Data | None:
         """An artifact in the cluster's repository. None if it is not there."""

@@ -26,7 +26,6 @@ class Settings:
     LEVELS: str
     CONFIG: str
     NODE_CONFIG: str  # overrides for one node
-    HAS_BACKUP = False  # it can restore the state of a new cluster by itself
     HAS_NODE_OVERRIDES = True  # they last, and can be read
 
     def change_nothing(self) -> Write:
@@ -64,6 +63,10 @@ class Settings:
         found = without_notes(read(client, endpoint, self.CONFIG + "/overrides"))
         values = {key: found.text(key) for key in found.names()}
         return {key: None if value == "***REDACTED***" else value for key, value in values.items()}
+
+    def keeps_overrides_for(self, node: str) -> bool:
+        """``node``: empty for all nodes."""
+        return self.HAS_NODE_OVERRIDES or not node
 
     def set_override(self, key: str, value: str, node: str = "") -> Write:
         """``node``: the only node for which it counts; empty for all."""

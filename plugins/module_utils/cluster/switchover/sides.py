@@ -67,7 +67,7 @@ class Survey:
     state: Fingerprint = field(default_factory=dict)
     balancers: Mapping[str, float] = field(default_factory=dict)  # name -> seconds between checks
     unfit_keepers: Sequence[str] = ()  # running members whose keeper is silent or too old
-    is_rc4: bool = False
+    generation: str = ""
 
 
 @dataclass(frozen=True)

@@ -32,7 +32,8 @@ WORKER = (
 class Advice:
     """See operations/status/attention.py. Nodes start by themselves, also after a reboot."""
 
-    REPAIRS = True
+    GIVEN_UP = "The cluster does not fix this by itself."
+    REMOVED_BUT_SAVED = "The keepers apply the saved one again."
     SIZES = 1, MOST
 
     def of_members(

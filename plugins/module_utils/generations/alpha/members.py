@@ -6,17 +6,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from ...basics.errors import Data, Options
-from ...cluster.blueprints import Document
+from ...basics.findings import Finding
 from ...cluster.delivery import Delivery
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...cluster.routes import Routing
-from ...operations import routes
+from ...operations.members.quorum_check import restarts_for_slices
 from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
@@ -24,14 +24,11 @@ from .lost_majority import oldest_without_leader
 from .lost_subscriptions import read_delivery
 from .lowered_counts import lowered_counts
 from .node_change import NodeChange
-from .route_guard import RouteGuard
 from .steps import with_peer_lists
 
 
 class Members:
     """See operations/generation.py."""
-
-    RESTARTS_HELP = True
 
     def order(self, look: Look, want: Want) -> Plan:
         if want.crosses and want.change != "full_restart":
@@ -49,20 +46,32 @@ class Members:
     def drain(self, params: Options, session: Session) -> Data:
         return drain.run(params, session)
 
-    def route_guard(self, session: Session) -> routes.RouteGuard:
-        return RouteGuard(session) if session.dialect.TOPOLOGY else routes.RouteGuard(session)
-
     def delivery(self, session: Session, routing: Routing) -> Delivery:
         return read_delivery(session, routing)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)
 
+    def worth_restarting(self, members: Iterable[str]) -> list[str]:
+        return list(members)
+
+    def restarts_for_slices(self, session: Session) -> list[str]:
+        return restarts_for_slices(session)
+
+    def staying_down(self, ended: Iterable[str]) -> set[str]:
+        return set()
+
+    def may_still_form(self, look: Look) -> bool:
+        return False
+
+    def refusals(self, want: Want) -> list[Finding]:
+        return []
+
+    def own_peer(self, node: str) -> str:
+        return node
+
     def start_missing(self, session: Session, look: Look) -> list[str]:
         return missing_instances.start_missing(session, look)
-
-    def before_deletion(self, session: Session, document: Document) -> None:
-        missing_instances.before_deletion(session, document)
 
     def lowered_counts(self, session: Session) -> list[str]:
         return lowered_counts(session)

@@ -13,7 +13,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
-from contextlib import suppress
 from dataclasses import replace
 
 from ...basics.causes import once_each
@@ -21,9 +20,8 @@ from ...basics.errors import AetherError
 from ...cluster.blueprints import Document, with_counts
 from ...cluster.failures import changed_by_autoscaler, not_started
 from ...cluster.look import Look
-from ...cluster.placement import Numbers, autoscaled, given_up, wanted_numbers
+from ...cluster.placement import Numbers, given_up, wanted_numbers
 from ...cluster.succession import former_versions
-from ...operations.applications.races import keep_from_removal
 from ...operations.applications.released import (
     Former,
     former_blueprint,
@@ -33,6 +31,7 @@ from ...operations.applications.released import (
 )
 from ...operations.session import Session
 from ...operations.via_leader import write_through
+from .races import keep_from_removal
 
 TAKEN_AFTER = 1.0  # seconds until the leader has written the counts of a blueprint; no view tells
 
@@ -46,27 +45,6 @@ def start_missing(session: Session, look: Look) -> list[str]:
     numbers = wanted_numbers(look)
     reasons = {a: "%s had %d of %d instances." % (a, n, numbers[a][0]) for a, n in wrong.items()}
     return apply_again(session, numbers, reasons)
-
-
-def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
-    """Restore the versions and numbers of instances in ``before``. ``room``: how many members stay.
-
-    Returns sentences about the slices that have others.
-    """
-    text = "%s was autoscaled from %d to %d instances."
-    wrong = autoscaled(before, session.last, room)
-    reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
-    lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
-    if lower_counts:
-        guard = session.generation.members.route_guard(session)
-        with suppress(AetherError):
-            guard.lower(lower_counts)
-        with suppress(AetherError):  # the blueprint then unloads the rest, and a repair follows
-            guard.lower_at_once(lower_counts)
-    now = wanted_numbers(session.last)
-    if not set(before) <= set(now):
-        reasons.update(downgraded(session))
-    return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)
 
 
 def align_blueprints(session: Session, minimums: Mapping[str, int]) -> None:
@@ -98,7 +76,7 @@ def before_deletion(session: Session, document: Document) -> None:
         for artifact, count in document.slices.items()
         if artifact in numbers and (artifact in scaled or numbers[artifact][0] != count)
     }
-    if apply_again(session, numbers, reasons):
+    if apply_again(session, numbers, reasons) and not session.check_mode:
         time.sleep(TAKEN_AFTER)
 
 

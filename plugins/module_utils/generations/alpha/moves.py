@@ -113,7 +113,7 @@ class Moves:
             minimums = self.session.last.layout.minimums
             return [why for a, why in reasons.items() if minimums.get(a, 0) > counts[a]]
 
-        if apply_again(self.session, numbers, reasons):
+        if apply_again(self.session, numbers, reasons) and not self.session.check_mode:
             self.until(lacks, INSTANCE_TIMEOUT)
 
     def activate(self, member: str) -> None:
@@ -140,6 +140,7 @@ class Moves:
             return progress.poll()
 
         progress = _DrainProgress(self, member)
+        progress.begin()
         timeout = timeout or PATIENCE + PER_SLICE * len(progress.left)
         with keeping_subscriptions(self.session, [member]):
             if not is_off_duty():
@@ -216,6 +217,9 @@ class _DrainProgress:
         self._member = member
         self._empty = Lasting()
         self._moved_at = time.monotonic()
+        self.left: frozenset[str] = frozenset()
+
+    def begin(self) -> None:
         self.left = self._loaded()
 
     def poll(self) -> Polled:

@@ -46,9 +46,9 @@ from ...operations.session import Session, common_result
 from ...operations.via_leader import write_through
 from . import drain
 from .api import v1
+from .autoscaling import undo_autoscaling
 from .changes import check_step
 from .eviction import Eviction
-from .missing_instances import undo_autoscaling
 from .route_guard import RouteGuard
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
@@ -374,7 +374,7 @@ class NodeChange:
         if said:
             session.say(" ".join(said))
             session.say(make_whole(session, SETTLE_TIMEOUT))
-            session.generation.members.route_guard(session).repair()
+            RouteGuard(session).repair()
 
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.

@@ -14,6 +14,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
+from dataclasses import replace
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
@@ -23,9 +24,10 @@ from ...cluster.model import DRAINING
 from ...cluster.placement import unsettled, wanted_numbers
 from ...cluster.report import short
 from ...cluster.routes import Routing
-from ...operations import routes
 from ...operations.applications.released import read_documents
+from ...operations.routes import check_routes
 from ...operations.session import Session
+from ...operations.via_leader import WriteFailed, write_through
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
@@ -34,6 +36,7 @@ from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
+from .unloading import keeping_subscriptions
 
 # All in seconds.
 MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
@@ -46,13 +49,13 @@ SIDE_EFFECTS = (
 )
 
 
-class RouteGuard(routes.RouteGuard):
-    """See operations/routes.py. A drain passes its own ``moves`` and ``intents``."""
+class RouteGuard:
+    """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``."""
 
     def __init__(
         self, session: Session, moves: Moves | None = None, intents: Intents | None = None
     ):
-        super().__init__(session)
+        self.session = session
         self._moves = moves or Moves(session)
         self._intents = intents or intents_of(session)
         self._failed_drains: Counter[str] = Counter()
@@ -64,10 +67,12 @@ class RouteGuard(routes.RouteGuard):
     # --- extra instances
 
     def extras(self) -> dict[str, Extra]:
+        """Read the slices that have more instances than wanted, for the sake of routes."""
         noted = self._tables.noted()
         return {a: counts for a, counts in noted.items() if counts.running > counts.wanted}
 
-    def want(self, counts: Mapping[str, int]) -> None:
+    def want(self, counts: Mapping[str, int]) -> dict[str, Extra]:
+        """Note requested counts. Running instances above them become extra ones."""
         noted = self._tables.noted()
         extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
         planner = self._planner()
@@ -77,14 +82,17 @@ class RouteGuard(routes.RouteGuard):
                 extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
         if extras != noted:
             self._tables.note(extras)
+        return extras
 
     def member_to_restart(self) -> str:
+        """Name a member after whose restart extra instances can go. Empty if there is none."""
         counts = wanted_counts(self.extras())
         return self._planner().member_to_restart(counts) if counts else ""
 
     # --- before instances unload
 
     def forecast(self, counts: Mapping[str, int]) -> list[str]:
+        """Say what else may change on the way to these counts. 0 removes a slice."""
         leaving = [artifact for artifact, count in counts.items() if not count]
         planner = self._planner(leaving)
         lowered = set(planner.above(counts)).intersection(planner.routing.routes) - set(leaving)
@@ -102,7 +110,7 @@ class RouteGuard(routes.RouteGuard):
             sentences.append(f"The topic names on {names(delivery.overridden)} would be restored.")
         if delivery.misdirected:
             sentences.append(f"The instances on {names(delivery.misdirected)} would be moved.")
-        if unfinished := self._repair.unfinished():
+        if unfinished := {*self._repair.unfinished(), *self._tables.lowered_minimums()}:
             sentences.append(f"An interrupted repair of {names(unfinished)} would be finished.")
         if lowered:
             sentences.append(
@@ -121,6 +129,37 @@ class RouteGuard(routes.RouteGuard):
             sentences.append(f"No instance can go safely before a restart of {member}.")
         return sentences
 
+    def preview_lowering(self, counts: Mapping[str, int]) -> None:
+        """In check mode, list the first move of ``lower``."""
+        if counts:
+            planner = self._planner()
+            highest = [Move("unload", artifact) for artifact in planner.above(counts)]
+            self._preview(planner.lowering(counts) or next(iter(highest), None))
+
+    def preview_removal(self, artifacts: Collection[str], for_good: bool) -> None:
+        """In check mode, list the first move of ``shrink`` or ``before_removal``."""
+        planner = self._planner(artifacts)
+        if not (artifacts and planner.exposed_by_removal()):
+            return
+        if for_good:
+            self._moves.allow(dict.fromkeys(artifacts, 1))
+            minimums = {**planner.layout.minimums, **dict.fromkeys(artifacts, 1)}
+            planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
+        self._preview(planner.shrinking() or planner.before_removal())
+
+    def _preview(self, move: Move | None) -> None:
+        """Later moves depend on where the leader starts and unloads instances."""
+        if move is None:
+            return
+        if move.kind == "add":
+            self._repair.add([move.subject])
+        elif move.kind == "unload":
+            self._moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
+        else:
+            with keeping_subscriptions(self.session, [move.subject]):
+                request = self.session.dialect.drain(move.subject)
+                write_through(self.session, request, f"drain {move.subject}", lambda: True)
+
     def forecast_drain(self, member: str) -> list[str]:
         exposed = self._planner().exposed_by_drain(member)
         return [f"Only {member} is known to run {names(exposed)}.", SIDE_EFFECTS] if exposed else []
@@ -129,7 +168,10 @@ class RouteGuard(routes.RouteGuard):
         return self._planner().can_lower_together(artifacts)
 
     def lower(self, counts: Mapping[str, int], keep_room: bool = False) -> None:
-        """``keep_room``: a drain follows, which an instance on the last free member would block."""
+        """Unload instances one at a time. Raises AetherError (``routes_at_risk``).
+
+        ``keep_room``: a drain follows, which an instance on the last free member would block.
+        """
         planner = self._follow(lambda planner: planner.lowering(counts, keep_room))
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
@@ -143,12 +185,17 @@ class RouteGuard(routes.RouteGuard):
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
+        """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
         self._moves.allow(counts)
         for artifact in self._planner().above(counts):
             self._moves.set_count(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
+        """Scale slices down until their removal costs no other one its routes.
+
+        They keep their minimums, unless they go ``for_good``, without a new version.
+        """
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
         self.session.say(f"scale {names(artifacts)} down first, so that others keep their routes")
@@ -157,6 +204,10 @@ class RouteGuard(routes.RouteGuard):
         self._follow(RoutePlanner.shrinking, artifacts)
 
     def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
+        """Protect the other slices from the removal of these, or announce a gap and return True.
+
+        ``fixed``: slices whose counts must not change.
+        """
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return False
         planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
@@ -217,20 +268,26 @@ class RouteGuard(routes.RouteGuard):
     # --- afterwards
 
     def start_repair(self, starting: Collection[str] = ()) -> list[str]:
+        """``starting``: slices whose routes may not be announced yet."""
         return self._repair.start(starting)
 
     def repairable(self) -> set[str]:
         return self._repair.repairable()
 
     def repair(self, ignored: Collection[str] = ()) -> None:
+        """Repair lost routes, and wait for that. Only ``finish`` judges the outcome."""
         self._repair.complete(ignored)
 
     def finish(self) -> list[str]:
-        """Also remove the extra instances, and announce slices that are known on one host only."""
+        """Remove extra instances, announce slices that are known on one host only, and judge.
+
+        Returns remarks. Raises AetherError (``lost_routes``).
+        """
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
         for artifact, count in self._repair.unfinished().items():
             self._moves.scale(artifact, count, STARTS_WITHIN)
+        self._repair.restore_minimums()
         if self.session.actions:
             self._unload_surplus()
         self._follow(lambda planner: planner.draining(sorted(planner.routing.delivery.misdirected)))
@@ -244,7 +301,7 @@ class RouteGuard(routes.RouteGuard):
             self._align_blueprints()
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
-            super().finish()
+            check_routes(self.session)
         remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
         lacking = planner.lacking() if self._moved_at > NEVER else ()
         if lacking:
@@ -355,8 +412,8 @@ class RouteGuard(routes.RouteGuard):
         time.sleep(max(0.0, self._moved_at + RECOUNTS_AFTER - time.monotonic()))
         try:
             self._moves.scale(artifact, count)
-        except AetherError as error:
-            if "blueprint minimum" not in error.message:  # the autoscaler has just raised it
+        except WriteFailed as error:
+            if not error.is_below_minimum:  # the autoscaler has just raised it
                 raise
 
     def _drain(self, member: str) -> None:

@@ -133,11 +133,25 @@ class RouteRepair:
         noted = self._tables.noted()
         return {a: counts.wanted for a, counts in noted.items() if counts.running < counts.wanted}
 
-    def _note(self, counts: Mapping[str, int]) -> None:
+    def restore_minimums(self) -> None:
+        """Raise the minimums that a repair has lowered, unless they were set since."""
+        lowered = self._tables.lowered_minimums()
+        if not lowered:
+            return
+        now = self._session.observe().layout.minimums
+        still_lowered = {a: pair for a, pair in lowered.items() if now.get(a) == pair.running}
+        if still_lowered:
+            align_blueprints(self._session, wanted_counts(still_lowered))
+            self._session.observe()
+        self._tables.note(self._tables.noted(), minimums={})
+
+    def _note(self, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None) -> None:
         """Note what people want, before these counts are set."""
         noted = self._tables.noted()
         wanted = {**self._session.last.layout.targets, **wanted_counts(noted)}
-        self._tables.note({**noted, **{a: Extra(wanted[a], count) for a, count in counts.items()}})
+        extras = {a: Extra(wanted[a], count) for a, count in counts.items()}
+        lowered = {a: Extra(minimum, counts[a]) for a, minimum in (minimums or {}).items()}
+        self._tables.note({**noted, **extras}, {**self._tables.lowered_minimums(), **lowered})
 
     def _replace(self, artifacts: Collection[str]) -> None:
         """Unload an instance of each slice, and ask for it again: it is announced when it starts.
@@ -156,7 +170,7 @@ class RouteRepair:
             return [f"waiting for an instance of {names(full)} to unload"] if full else []
 
         noted = self._tables.noted()
-        self._note(fewer)
+        self._note(fewer, minimums)
         self._moves.allow(fewer)
         try:
             for artifact, count in fewer.items():
@@ -169,9 +183,7 @@ class RouteRepair:
                 if reduced.free_for(artifact):
                     self._expect_instance(artifact, reduced.routing)
             self._tables.note(noted)
-            if minimums:
-                self._session.observe()
-                align_blueprints(self._session, minimums)
+            self.restore_minimums()
 
     def _expect_instance(self, artifact: str, before: Routing) -> None:
         self._added_at[artifact] = time.monotonic()

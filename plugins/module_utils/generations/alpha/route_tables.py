@@ -12,7 +12,7 @@ from functools import cached_property
 
 from ...basics.errors import AetherError
 from ...basics.names import base
-from ...cluster.extra_instances import NOTE, Extra, as_note, from_note
+from ...cluster.extra_instances import NOTE, Extra, as_note, from_note, minimums_in
 from ...cluster.look import Layout
 from ...cluster.report import short, some
 from ...cluster.routes import Routing
@@ -82,11 +82,19 @@ class RouteTables:
         targets = self._session.last.layout.targets
         return from_note(self.overrides, targets) if targets else {}
 
-    def note(self, counts: Mapping[str, Extra]) -> None:
+    def lowered_minimums(self) -> dict[str, Extra]:
+        """Read the minimums that a repair has lowered, and not restored yet."""
+        return minimums_in(self.overrides)
+
+    def note(
+        self, counts: Mapping[str, Extra], minimums: Mapping[str, Extra] | None = None
+    ) -> None:
+        """``minimums``: by default they stay as noted."""
         if self._reading().overrides is None:  # the old note may hold counts that people want
             message = "The configuration overrides cannot be read from any member."
             raise AetherError("no_member_answers", message)
-        write_note(self._session, NOTE, as_note(counts), "note the extra instances")
+        note = as_note(counts, self.lowered_minimums() if minimums is None else minimums)
+        write_note(self._session, NOTE, note, "note the extra instances")
         self._read = _Reading(self._session)
 
     def _unlisted(self) -> set[str]:
@@ -100,7 +108,7 @@ class RouteTables:
                 documents = read_documents(self._session)
             except AetherError:  # a repair is worth trying anyway
                 return set()
-            self._listed[ids] = {base(artifact) for d in documents for artifact in d.slices}
+            self._listed[ids] = {base(a) for d in documents for a in (*d.slices, *d.dependencies)}
         return {artifact for artifact in routed if base(artifact) not in self._listed[ids]}
 
     def _reading(self) -> _Reading:

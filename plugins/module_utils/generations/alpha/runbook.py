@@ -29,7 +29,6 @@ class Runbook(Api):
     NAME = "runbook"
     HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = False
     CAN_ACTIVATE = CAN_APPLY = CAN_STORE = False
-    COMMANDS = True
     HEALTH = "/health"
 
     def __init__(self) -> None:

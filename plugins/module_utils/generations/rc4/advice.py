@@ -45,7 +45,8 @@ OF_SETUP = tuple(code for code in REMEDIES if not play_for(code))
 class Advice:
     """See operations/status/attention.py."""
 
-    REPAIRS = False
+    GIVEN_UP = "If it stays so, the journals in a support bundle say why."
+    REMOVED_BUT_SAVED = "Restore the saved one."
     SIZES = min(Node.SIZES), max(Node.SIZES)
 
     def of_members(

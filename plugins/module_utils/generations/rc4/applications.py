@@ -29,9 +29,17 @@ LATEST = 2**33  # seconds since 1970 that a date can still show
 
 class Applications(Api):
     FLOOR = Floor(instances=3, minimum=2)
-    CAN_OVERWRITE = HAS_NODE_OVERRIDES = LOSES_RACES = NEEDS_STAND_IN = False
-    SHOWS_FILE = IS_TRIED = False
-    HAS_ONE_LOG = HOLDS_SLICES = TAKES_OVER = HAS_BACKUP = KEEPS_NUMBERS = VALIDATES_JARS = True
+    HAS_NODE_OVERRIDES = False
+    HAS_ONE_LOG = HOLDS_SLICES = True
+
+    def needs_disks(self, places: list[str]) -> bool:
+        """The API does not show aether.toml."""
+        return False
+
+    def upload_obstacle(self, artifact: str, overwrites: bool) -> str:
+        if artifact.endswith("-SNAPSHOT"):
+            return "takes no SNAPSHOT"
+        return "has other content under this version, and cannot overwrite it" if overwrites else ""
 
     def documents(self, client: Client, endpoint: Endpoint, ids: Iterable[str]) -> list[Document]:
         found = super().documents(client, endpoint, ids)

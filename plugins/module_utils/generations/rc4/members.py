@@ -6,28 +6,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from ...basics.errors import Data, Options
-from ...cluster.blueprints import Document
+from ...basics.findings import Finding
 from ...cluster.delivery import Delivery
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents, rolled_back
-from ...operations.routes import RouteGuard
 from ...operations.session import Session
 from . import drain, subscriptions
 from .node_change import NodeChange
 from .planner import plan_members
 
+NO_ROLLING_REBOOT = (
+    "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
+    " full_restart -e aether_reboot=always, which has a downtime, or a switchover to other hosts."
+)
+
 
 class Members:
     """See operations/generation.py. What is wrong with slices is reported, and not repaired."""
-
-    RESTARTS_HELP = False
 
     def order(self, look: Look, want: Want) -> Plan:
         return plan_members(look, want)
@@ -50,20 +52,33 @@ class Members:
     def drain(self, params: Options, session: Session) -> Data:
         return drain.run(params, session)
 
-    def route_guard(self, session: Session) -> RouteGuard:
-        return RouteGuard(session)
-
     def delivery(self, session: Session, routing: Routing) -> Delivery:
         return Delivery(subscriptions.lost_subscriptions(session))
 
     def stuck(self, look: Look) -> str | None:
         return None
 
-    def start_missing(self, session: Session, look: Look) -> list[str]:
+    def worth_restarting(self, members: Iterable[str]) -> list[str]:
         return []
 
-    def before_deletion(self, session: Session, document: Document) -> None:
-        pass
+    def restarts_for_slices(self, session: Session) -> list[str]:
+        return []
+
+    def staying_down(self, ended: Iterable[str]) -> set[str]:
+        return set(ended)
+
+    def may_still_form(self, look: Look) -> bool:
+        return all(view.answers and not view.core_nodes for view in look.views)
+
+    def refusals(self, want: Want) -> list[Finding]:
+        return [Finding("no_rolling_reboot", NO_ROLLING_REBOOT)] if want.maintenance else []
+
+    def own_peer(self, node: str) -> str:
+        """A replacement under a fresh id is absent from its own peer list."""
+        return ""
+
+    def start_missing(self, session: Session, look: Look) -> list[str]:
+        return []
 
     def lowered_counts(self, session: Session) -> list[str]:
         return []

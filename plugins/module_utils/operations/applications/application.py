@@ -41,7 +41,7 @@ def run(params: Options, session: Session) -> Data:
         if name:
             text = _repair(name, params, session)
         for document in read_documents(session):
-            record = Record(session, document.id).data
+            record = Record.read(session, document.id).data
             applications.append(
                 {
                     "blueprint": document.id,

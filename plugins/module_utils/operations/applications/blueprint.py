@@ -6,11 +6,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from ...basics.errors import Data, Options
-from ...basics.findings import Finding
+from ...basics.errors import AetherError, Data, Options
 from ...basics.names import as_node_writes
 from ...basics.options import options, required
 from ...basics.text_files import read_text
@@ -21,18 +19,16 @@ from ...cluster.blueprints import (
     from_data,
     read_for,
 )
-from ...cluster.slice_plan import (
-    ALLOWABLE,
-)
+from ...cluster.slice_plan import ALLOWABLE, Outcome, Policy, SlicePlan, progress
 from ..session import Session, common_result
-from ..via_leader import (
-    bad_input,
-    failing_with,
-)
-from .change import Change, validate
-from .jars import Jars
+from ..via_leader import bad_input
+from .jars import Jars, provide_jars, unlisted_members
+from .messages import refused, still_unloading, summary
+from .planning import plan_blueprint, plan_deletion, plan_scaling, validate, validate_with_jars
 from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
-from .request import Request
+from .released import read_documents
+from .results import blueprint_result
+from .rollback import carry_out_or_roll_back
 
 SLICE_SPEC = {
     **required(artifact="str"),
@@ -62,30 +58,12 @@ USAGE = (
     "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
     " or 'id' and 'slices'; or the 'id' of a blueprint with state: absent."
 )
-
-
-@dataclass
-class CheckedChange(Change):
-    """A change that a user asks for. ``allow``: codes of predictions that only warn."""
-
-    allow: Collection[str] = ()
-
-    def prepare(self) -> list[Finding]:
-        refusals = super().prepare()
-        if refusals or not self.plan.applies:
-            return refusals
-        plan = self.plan
-        starting = [a for a, count in plan.wanted.items() if count and not self.seen.active(a)]
-        if not (starting or plan.gone):  # only counts change, so no JAR is fetched
-            return []
-        jars = Jars(self.session, self.look)
-        findings, remarks = predict(self, jars, read_manifests(jars, starting))
-        refusals, warnings = refusals_and_warnings(findings, self.allow)
-        self.remarks += [*remarks, *warnings]
-        if not (refusals or self.session.check_mode):
-            for line in [*remarks, *warnings]:
-                self.session.say(line)
-        return refusals
+DONE = {
+    "scale": "scaled",
+    "apply": "applied",
+    "replace": "deleted and applied again",
+    "delete": "deleted",
+}
 
 
 def run(params: Options, session: Session) -> Data:
@@ -105,9 +83,84 @@ def run(params: Options, session: Session) -> Data:
         remarks += warnings
         text = " ".join(["The options are valid.", *remarks])
         return common_result(session, look, msg=text, remarks=remarks)
-    change = CheckedChange(request_of(params, blueprint), session, remarks, params["allow"])
-    with failing_with(lambda: change.result("")):
-        return change.make()
+    session.look()
+    return change_slices(params, session, blueprint, remarks)
+
+
+def change_slices(
+    params: Options, session: Session, blueprint: Blueprint | None, remarks: list[str]
+) -> Data:
+    """Plan, copy, carry out, and roll back if needed. An error gets the result so far."""
+    plan = SlicePlan()
+    rollout = None
+    try:
+        plan = plan_change(params, session, blueprint)
+        if plan.refusals:
+            raise refused(plan.refusals)
+        if plan.applies:
+            plan = copy_jars(session, plan)
+        rollout = session.slices.rollout(plan)
+        with rollout.guarding_routes():
+            carry_out_or_roll_back(session, rollout, plan, always=params["rollback_on_failure"])
+    except AetherError as error:
+        outcome = rollout.outcome if rollout else Outcome(plan)
+        remarks = [*remarks, *plan.remarks, *outcome.remarks]
+        rolled_back = error.data.get("rolled_back")
+        error.data["result"] = blueprint_result(session, outcome, remarks, "", rolled_back)
+        raise
+    outcome = rollout.outcome
+    lingering = still_unloading(session.entries.lingering)
+    remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
+    return blueprint_result(session, outcome, remarks, verdict(params, session, outcome.plan))
+
+
+def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:
+    policy = Policy(
+        allowed=frozenset(code for code, option in ALLOWABLE.items() if params[option]),
+        timeout=params["timeout"],
+        stable_for=params["stable_for"],
+        cli=params["cli"],
+    )
+    if params["artifact"]:
+        return plan_scaling(session, params["artifact"], params["instances"], policy)
+    if blueprint is None or params["state"] == "absent":
+        return plan_deletion(session, blueprint.id if blueprint else params["id"], policy)
+    plan = plan_blueprint(session, blueprint, policy, read_documents(session))
+    if plan.refusals or not plan.applies:
+        return plan
+    return with_predictions(session, plan, params["allow"])
+
+
+def with_predictions(session: Session, plan: SlicePlan, allowed: list[str]) -> SlicePlan:
+    """Add what the JARs say about slices that start or go."""
+    seen = session.last.layout
+    starting = [a for a, count in plan.wanted.items() if count and not seen.active(a)]
+    if not (starting or plan.gone):  # only counts change, so no JAR is fetched
+        return plan
+    jars = Jars(session, session.last)
+    findings, remarks = predict(plan, jars, read_manifests(jars, starting))
+    refusals, warnings = refusals_and_warnings(findings, allowed)
+    if not refusals and set(starting).difference(seen.targets):
+        refusals = unlisted_members(session)
+    if not (refusals or session.check_mode):
+        for line in [*remarks, *warnings]:
+            session.say(line)
+    return replace(plan, refusals=tuple(refusals), remarks=(*plan.remarks, *remarks, *warnings))
+
+
+def copy_jars(session: Session, plan: SlicePlan) -> SlicePlan:
+    plan = provide_jars(session, plan)
+    return replace(plan, remarks=(*plan.remarks, *validate_with_jars(session, plan)))
+
+
+def verdict(params: Options, session: Session, plan: SlicePlan) -> str:
+    if plan.changes:
+        name = plan.artifact or params["id"] or plan.id
+        verb = "would be" if session.check_mode else "is"
+        return summary(name, f"{verb} {DONE[plan.step]}", plan)
+    if plan.artifact and session.actions and not session.check_mode:  # extra instances have gone
+        return f"{plan.artifact} is scaled to {params['instances']}."
+    return f"Nothing differs: {progress(session.last, plan) or f'{plan.id} is not there'}."
 
 
 def read_options(params: Options, session: Session) -> tuple[Blueprint | None, list[str]]:
@@ -130,18 +183,3 @@ def read_options(params: Options, session: Session) -> tuple[Blueprint | None, l
     if found:
         raise bad_input(found)
     return blueprint, remarks
-
-
-def request_of(params: Options, blueprint: Blueprint | None) -> Request:
-    request = Request(
-        allowed=frozenset(code for code, option in ALLOWABLE.items() if params[option]),
-        timeout=params["timeout"],
-        stable_for=params["stable_for"],
-        cli=params["cli"],
-        rollback_on_failure=params["rollback_on_failure"],
-    )
-    if params["artifact"]:
-        return replace(request, artifact=params["artifact"], instances=params["instances"])
-    if params["state"] == "absent":
-        return replace(request, delete_id=blueprint.id if blueprint else params["id"])
-    return replace(request, blueprint=blueprint)

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Module aether_deploy: releases a new version of an application, and puts the former one back.
+"""Module aether_deploy: deploys a new version of an application, or restores the previous one.
 
 The product says "applied" whatever comes of it, and a version that answers every request with an
 error is healthy to it. So the judge is the application itself, asked on every member before and
@@ -11,31 +11,29 @@ after the change.
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options, required
-from ...basics.waiting import SOON, Polled
-from ...cluster.blueprints import with_counts
 from ...cluster.failures import BEGUN
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short, some
+from ...cluster.slice_plan import Policy
+from ..generation import Rollout
 from ..session import Session
 from ..via_leader import failing_with, refused
-from . import stand_in
-from .change import follow_up, restore
 from .check import Check
+from .deployment import Deployment, plan_deployment
 from .jars import Jars
-from .messages import change_lines
-from .migrate import migrate
+from .migrate import migrate_databases
+from .planning import validate_with_jars
 from .predictions import ALLOW_SPEC
-from .release import Release
-from .released import Former, Record, former_blueprint, renamed, rolled_back
-from .request import Request
+from .released import Former, Record, former_blueprint, rolled_back
+from .results import deployment_result
+from .rollback import carry_out_or_roll_back, roll_back, steps_back_to
 
 FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
-OF_BLUEPRINT = ("blueprint", "instances", "rolled_back", "true_after", "restart")  # its results
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
     "allow": ALLOW_SPEC,
@@ -52,139 +50,136 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input``, ``cannot``, ``refused``, ``not_migrated``,
     ``bad_version``, and those of aether_artifact and aether_blueprint.
     """
-    release = Release(params, session)
+    deployment = plan_deployment(params, session)
     if session.check_mode:
-        with release.guarding_routes():
-            release.validate_again()
-        would = bool(release.copies or release.migrations or release.plan.changes)
-        text = "would be deployed" if would else "runs already"
-        return dict(result(release, "%s %s." % (release.name, text)), changed=would)
-    with Check(session, release.applications, params) as check:
-        with failing_with(lambda: result(release, "", check)), release.guarding_routes():
-            text = released(release, check)
-        return result(release, "%s %s." % (release.name, text), check)
+        session.progress = None  # its lines would announce writes that are only listed
+        params = {**params, "check_path": None}
+        warnings = (*deployment.warnings, *validate_with_jars(session, deployment.plan))
+        deployment = replace(deployment, warnings=warnings)
+    rollout = session.slices.rollout(deployment.plan)
+    with Check(session, deployment.applications, params) as check:
+
+        def result(head: str = "") -> Data:
+            return deployment_result(session, deployment, rollout.outcome, check.as_data(), head)
+
+        with failing_with(result), rollout.guarding_routes():
+            verdict = Deployer(session, params, deployment, rollout, check).deploy()
+        return result(f"{deployment.name} {verdict}.")
 
 
-def released(release: Release, check: Check) -> str:
-    """Copy the JARs, migrate the databases, replace the former version, and judge the new one."""
-    session, name, jars, params = release.session, release.name, release.jars, release.params
-    for line in [*outage(release), *once_each(release.remarks)]:
-        session.say(line)
-    record = Record(session, name)
-    current = former_blueprint(session, release.running)
-    former = record.to_go_back_to(name, current)
-    if release.copies:
-        session.say("copy %s to the hosts" % some([short(name) for name in release.copies]))
-    jars.store_all(release.copies)
-    jars.complete(jars.needed(s.artifact for s in release.blueprint.slices) - set(release.copies))
-    release.validate_again()
-    migrate_databases(release, current)
-    if not release.plan.changes and former == current:
-        release.carry_out()  # waits for instances that are on their way
-        stand_in.stop(session, former)
+@dataclass(frozen=True)
+class Deployer:
+    session: Session
+    params: Options
+    deployment: Deployment
+    rollout: Rollout
+    check: Check
+
+    def deploy(self) -> str:
+        """Copy, migrate, apply, judge, roll back. Returns the verdict. Raises AetherError."""
+        session = self.session
+        deployment = self.deployment
+        record = Record.read(session, deployment.name)
+        current = former_blueprint(session, deployment.running)
+        former = record.to_go_back_to(deployment.name, current)
+
+        self.announce()
+        self.copy_jars()
+        migrate_databases(session, deployment, current, self.params["migration_timeout"])
+        if not deployment.plan.changes and former == current:
+            return self.confirm(record, former)
+        self.check.begin_change(runs=former == current)
+        record.begin(deployment.name, former)
+        if self.params["stand_in"]:
+            self.rollout.start_stand_in(former.blueprint, deployment.jars)
+        try:
+            self.apply()
+            if session.check_mode:
+                return "would be deployed"
+            self.rollout.retire(former.blueprint)
+            self.judge(former)
+        except AetherError as error:
+            if session.check_mode:
+                raise
+            raise self.roll_back(error, record, former) from error
+        record.end("released", deployment.name)
+        remove_old_jars(session, deployment.jars, former)
+        return "is deployed"
+
+    def announce(self) -> None:
+        for line in [*self.deployment.outage, *once_each(self.deployment.warnings)]:
+            self.session.say(line)
+
+    def copy_jars(self) -> None:
+        jars = self.deployment.jars
+        copies = self.deployment.copies
+        if copies:
+            self.session.say(f"copy {some([short(artifact) for artifact in copies])} to the hosts")
+        jars.store_all(copies)
+        needed = jars.needed(entry.artifact for entry in self.deployment.blueprint.slices)
+        jars.complete(needed.difference(copies))
+        validate_with_jars(self.session, self.deployment.plan)
+
+    def confirm(self, record: Record, former: Former) -> str:
+        """Wait for instances that are on their way, and end what an interrupted run has left."""
+        carry_out_or_roll_back(self.session, self.rollout, self.deployment.plan, always=False)
+        self.rollout.stop_stand_in(former.blueprint)
         if record.former:
-            record.end("released", name)
-        return "runs already"
-    check.begin_change(runs=former == current)
-    record.begin(name, former)
-    if params["stand_in"] and session.dialect.NEEDS_STAND_IN:
-        stand_in.start(release, former)
-    try:
-        apply(release)
-        stand_in.stop(session, former)
-        wait_until_unloaded(release)
-        release.guard.repair()
-        check.judge_new_version(0.0 if former.blueprint else release.enough_for)
-        check_not_rolled_back(release)
-    except AetherError as error:
-        before, failed, is_made = check.before(), error, error.kind != "refused"
-        has_worked = before.failed < max(before.requests, 1)
-        if is_made and "rolled_back" not in error.data and has_worked and params["auto_revert"]:
-            failed = release.undone(error, former.steps)
-        if failed.data.get("rolled_back") and former.blueprint:
-            failed.data["rolled_back"], text = check.wait_until_it_answers()
-            failed.message += " The previous version %s." % text
-        elif is_made and "rolled_back" not in failed.data:
-            text = " The new version stays: no previous one works, or auto_revert is false."
-            failed.message += text
-        if failed.data.get("rolled_back") is not False:  # else the copy serves
-            stand_in.stop(session, former)
-            record.end("%s failed: %s" % (name, error.message))
-        raise failed from error
-    record.end("released", name)
-    remove_old_jars(session, jars, former)
-    return "is deployed"
+            record.end("released", self.deployment.name)
+        would_change = self.session.check_mode and self.deployment.changes_anything
+        return "would be deployed" if would_change else "runs already"
 
+    def apply(self) -> None:
+        """Replace the previous version, and wait until every member shows the new one as active."""
+        session = self.session
+        for identity in self.deployment.leftovers:
+            session.slices.delete(identity, Policy())
+        session.say("apply the blueprint")
+        # A migration may have taken long.
+        if refusals := unsafe_to_write(session.look(), self.params["allow_starting"]):
+            raise refused(refusals)
+        plan = self.deployment.plan
+        carry_out_or_roll_back(session, self.rollout, plan, always=self.params["auto_revert"])
 
-def migrate_databases(release: Release, current: Former) -> None:
-    """Migrate with the blueprint that runs. Without any, the product starts the new one as well."""
-    session, running = release.session, current.blueprint or release.blueprint
-    if not release.jar or not release.migrations:
-        return
-    if current.scaled and not session.dialect.KEEPS_NUMBERS:  # its own counts could unload some
-        running = with_counts(running, current.scaled)
-        follow_up(session, Request(running, keep_file=True, accepts_minimum=True))
-    try:
-        migrate(release, release.jar, running.text)
-    except AetherError:
-        if current.blueprint is None:
-            follow_up(session, Request(delete_id=running.id))
-        raise
-    finally:
-        # The file has its own numbers of instances.
-        restore(session, [replace(step, accepts_minimum=True) for step in current.steps[1:]])
+    def judge(self, former: Former) -> None:
+        """Ask the application. Raises AetherError (``bad_version``)."""
+        session = self.session
+        self.check.judge_new_version(0.0 if former.blueprint else self.rollout.outcome.enough_for)
+        # Good answers may have come from the previous version.
+        documents = session.ask_witness(session.dialect.documents, [self.deployment.plan.id])
+        if replaced := rolled_back(documents or ()):
+            raise AetherError("bad_version", " ".join(replaced.values()))
 
+    def roll_back(self, error: AetherError, record: Record, former: Former) -> AetherError:
+        """Restore the previous version, unless ``apply`` has. Returns the error to report."""
+        failure = error
+        if error.kind != "refused" and "rolled_back" not in error.data:
+            if reason := self.why_it_stays(former):
+                failure.message += f" The new version stays: {reason}."
+            else:
+                steps = steps_back_to(self.session, former)
+                failure = roll_back(self.session, steps, error, Policy(accepts_minimum=True))
+        if failure.data.get("rolled_back") and former.blueprint:
+            failure.data["rolled_back"], how = self.check.wait_until_it_answers()
+            failure.message += f" The previous version {how}."
+        if failure.data.get("rolled_back") is not False:  # else the stand-in serves
+            self.rollout.stop_stand_in(former.blueprint)
+            record.end(f"{self.deployment.name} failed: {error.message}")
+        return failure
 
-def apply(release: Release) -> None:
-    """Replace the former version, and wait until every member says that the new one is active."""
-    session = release.session
-    for identity in release.leftovers:
-        follow_up(session, Request(delete_id=identity))
-    session.say("apply the blueprint")
-    # A migration may have taken long.
-    refusals = unsafe_to_write(session.look(), release.params["allow_starting"])
-    if refusals:
-        raise refused(refusals)
-    release.carry_out()
-
-
-def outage(release: Release) -> list[str]:
-    """The announcement, if slices are replaced and no copy can serve meanwhile."""
-    if not release.params["has_clients"]:
-        return []
-    plan = release.plan
-    replaced = [short(artifact) for artifact in plan.gone if plan.before[artifact]]
-    if not replaced or release.params["stand_in"] and release.session.dialect.NEEDS_STAND_IN:
-        return []
-    text = "There is an outage: requests to %s fail until the new version has started."
-    return [text % some(replaced), "The play switchover deploys without one, on a second cluster."]
-
-
-def check_not_rolled_back(release: Release) -> None:
-    """Good answers may have come from the previous version. Raises AetherError."""
-    session = release.session
-    found = rolled_back(session.ask_witness(session.dialect.documents, [release.id]) or ())
-    if found:
-        raise AetherError("bad_version", " ".join(found.values()))
-
-
-def wait_until_unloaded(release: Release) -> None:
-    """A node may keep a former version after its entry has gone (docs/product.md 5).
-
-    That is no fault of the new one, so it is only a warning if it stays.
-    """
-    gone = {*release.plan.gone, *(renamed(a, stand_in.SUFFIX) for a in release.plan.gone)}
-
-    def poll() -> Polled:
-        views = release.session.observe().answering
-        if not views:
-            return False, "No member tells whether the previous version is still loaded."
-        late = [view.id for view in views if gone.intersection(view.loaded or ())]
-        return not late, "The previous version is still loaded on %s." % ", ".join(late)
-
-    waited = release.session.wait(poll, release.request.timeout, longest_pause=SOON)
-    if not waited.met:
-        release.remarks.append(waited.last + " It may answer requests. Run rolling_restart.")
+    def why_it_stays(self, former: Former) -> str:
+        """Say why a version that has failed is not rolled back. Empty if it is."""
+        if not self.params["auto_revert"]:
+            return "auto_revert is false"
+        if former.blueprint is None:
+            return "there is no previous one"
+        before = self.check.before()
+        if before.requests and before.failed == before.requests:
+            return (
+                f"the previous one failed all {before.requests} requests to {self.check.path} just"
+                f" before the change ({before.problem}). If it was only starting, deploy it again"
+            )
+        return ""
 
 
 def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
@@ -202,48 +197,4 @@ def remove_old_jars(session: Session, jars: Jars, former: Former) -> None:
             slices = {*former.counts, *look.witness.targets}
             jars.clean(slices, int(max(look.uptimes.values())), started)
     except AetherError as error:
-        session.say("Old JARs stay on the hosts: %s" % error.message)
-
-
-def report(release: Release, requests: Data | None) -> list[str]:
-    """What people read below the outcome."""
-    lines = change_lines(release.plan, release.name.partition(":")[0])
-    if release.session.check_mode:
-        lines += outage(release)
-    if release.copies:
-        lines.append("JARs for the hosts: %d." % len(release.copies))
-    for section, files in release.migrations.items():
-        lines.append("Migrations of %s: %s." % (section, ", ".join(files)))
-    if requests:
-        text = ", %(failed)d of %(requests)d requests failed."
-        if release.running:
-            lines.append("During the change" + text % requests["meanwhile"])
-        lines.append("After it" + text % requests["after"])
-    elif not release.session.check_mode:
-        lines.append("Only the members say so: give check_path to ask the application itself.")
-    for artifact, count in release.missing.items():
-        wanted = release.plan.wanted[artifact]
-        text = "Warning: %s runs %d of %d instances."
-        lines.append(text % (short(artifact), wanted - count, wanted))
-    if release.missing:
-        lines.append("Each slice has its minimum. The keepers continue; status shows what is left.")
-    return [*lines, *once_each(release.remarks)]
-
-
-def result(release: Release, text: str, check: Check | None = None) -> Data:
-    """For people and for a pipeline."""
-    requests = check.as_data() if check else None
-    about = {
-        "version": release.name,
-        "id": release.id,
-        "slices": {s.artifact: s.instances for s in release.blueprint.slices},
-        "former": dict(release.running.slices) if release.running else {},
-        "uploaded": list(release.copies),
-        "migrated": release.migrations,
-        "changes": release.plan.changes,
-        "missing": release.missing,
-    }
-    known = release.result("", predicted=check is None)
-    known = {name: value for name, value in known.items() if name not in OF_BLUEPRINT}
-    message = "\n".join([text, *report(release, requests)]).strip()
-    return {**known, "msg": message, "release": about, "requests": requests}
+        session.say(f"Old JARs stay on the hosts: {error.message}")

@@ -18,6 +18,7 @@ import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from functools import cached_property
 from itertools import product
 from pathlib import Path
@@ -32,12 +33,12 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.refusals import found as refusals_for
+from ...cluster.slice_plan import SlicePlan
 from ...host.disk import Answers
 from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
-from .configured import repositories
 
 LARGEST_UPLOAD = 10 * 2**20  # bytes; the cluster's own repository loses larger ones
 LARGEST_DOWNLOAD = 512 * 2**20
@@ -67,7 +68,7 @@ class Jars:
     def places(self) -> list[str]:
         """Where the members look, in this order. Empty if that is unknown."""
         answering = [view.id for view in self._look.reliable or self._look.answering]
-        return repositories(self.session, answering)
+        return self.session.slice_rules.repositories(answering)
 
     @property
     def asks_cluster(self) -> bool:
@@ -316,8 +317,7 @@ class Jars:
     def refusals(self, artifact: str, size: int) -> list[Finding]:
         """Why a JAR cannot get to where the members look for it."""
         found = list[Finding]()
-        is_unknown = not self.session.dialect.SHOWS_FILE  # without the disks
-        if self.session.disks is None and not (is_unknown or self.asks_cluster):
+        if self.session.disks is None and self.session.dialect.needs_disks(self.places):
             text = (
                 "This task does not reach the disks of the hosts, where the members look for JARs:"
                 " it runs on another host (aether_via, delegate_to, async), or its endpoints are"
@@ -337,13 +337,11 @@ class Jars:
 
     def not_taken(self, artifact: str, sha1: str, known: Mapping[str, str]) -> list[Finding]:
         """Why the cluster's own repository would refuse a JAR. ``known``: its ``checksums``."""
-        if CLUSTER not in known or self.session.dialect.CAN_OVERWRITE:
+        if CLUSTER not in known:
             return []
-        if _plain(artifact).endswith("-SNAPSHOT"):
-            why = "takes no SNAPSHOT"
-        elif known[CLUSTER] not in ("", sha1):
-            why = "has other content under this version, and cannot overwrite it"
-        else:
+        overwrites = known[CLUSTER] not in ("", sha1)
+        why = self.session.dialect.upload_obstacle(_plain(artifact), overwrites)
+        if not why:
             return []
         text = "%s cannot be uploaded: the cluster's own repository %s. Give it another version."
         return [Finding("other_content", text % (artifact, why))]
@@ -395,6 +393,25 @@ class Jars:
                     self.session, self.session.dialect.download, _plain(artifact), LARGEST_DOWNLOAD
                 )
         return b""
+
+
+def provide_jars(session: Session, plan: SlicePlan) -> SlicePlan:
+    """Copy what new slices need to hosts that lack it. Returns the plan with what the JARs tell.
+
+    Raises AetherError (``refused``) for a JAR that is nowhere.
+    """
+    new = set(plan.wanted).difference(plan.gone, session.last.layout.targets)
+    jars = Jars(session, session.last)
+    nowhere = jars.complete(jars.needed(new))
+    if refusals := jars.missing(nowhere):
+        raise refused(refusals)
+    remarks = list(plan.remarks)
+    if nowhere and session.check_mode:
+        remarks.append(
+            f"The JAR of {', '.join(nowhere)} is neither on the hosts nor in the cluster's"
+            " repository. The nodes may find it elsewhere."
+        )
+    return replace(plan, has_calls=jars.call_others(new), remarks=tuple(remarks))
 
 
 def unlisted_members(session: Session) -> list[Finding]:

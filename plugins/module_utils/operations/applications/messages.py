@@ -57,13 +57,12 @@ def group_once(lines: Sequence[str]) -> list[str]:
     return [*(prefix.sub("", line) for line in lines), "The group is %s." % group]
 
 
-def outcome(head: str, plan: SlicePlan, group: str) -> str:
-    """One sentence for a few slices, else a table. ``head``: says the ``group``."""
+def summary(name: str, verb: str, plan: SlicePlan) -> str:
+    """Say what happens to a slice or blueprint: one sentence for a few slices, else a table."""
     if len(plan.slices) < OFTEN:
-        subject = head.partition(" ")[0]
-        changes = [change.removeprefix(f"{subject}: ") for change in plan.changes]
-        return f"{head}: {'; '.join(changes)}."
-    return "\n".join([head + ".", *change_lines(plan, group)])
+        changes = [change.removeprefix(f"{name}: ") for change in plan.changes]
+        return f"{name} {verb}: {'; '.join(changes)}."
+    return "\n".join([f"{name} {verb}.", *change_lines(plan, name.partition(":")[0])])
 
 
 def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
@@ -78,17 +77,16 @@ def still_unloading(places: Collection[tuple[str, str]]) -> list[str]:
 
 def change_lines(plan: SlicePlan, group: str) -> list[str]:
     """A table of the slices that change, and the other changes. ``group``: was said already."""
-    changes = plan.gone if plan.step == "delete" else plan.changes
-    subjects = {change: change.partition(" ")[0].rstrip(":") for change in changes}
-    changed = sorted({base(subject) for subject in subjects.values() if subject in plan.wanted})
-    former = {base(a): (_version(a), count) for a, count in plan.before.items() if count}
+    differences = dict.fromkeys(plan.gone, "") if plan.step == "delete" else plan.differences
+    changed = sorted({base(subject) for subject in differences if subject in plan.wanted})
+    former = {base(a): (_version(a), count) for a, count in plan.running.items()}
     new = {base(a): (_version(a), s.instances) for a, s in plan.slices.items() if s.instances}
     rows = [["SLICE", "FROM", "TO", "INSTANCES"]]
     for name in changed:
         (old_version, had), (version, has) = former.get(name, ("-", 0)), new.get(name, ("-", 0))
         count = str(has) if had in (0, has) else "%d -> %d" % (had, has)
         rows.append([name.removeprefix(group + ":"), old_version, version, count])
-    others = [change + "." for change, subject in subjects.items() if subject not in plan.wanted]
+    others = [f"{change}." for subject, change in differences.items() if subject not in plan.wanted]
     return [*(columns(rows) if changed else ()), *others]
 
 

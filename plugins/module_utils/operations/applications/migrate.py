@@ -16,11 +16,13 @@ from collections.abc import Sequence
 from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
 from ...cluster.migrations import COMPLETED, FAILED, Schema
+from ...cluster.slice_plan import Policy
 from ...host.slice_jar import BLUEPRINT, BlueprintJar, with_entry
 from ..session import Session
 from ..via_leader import ask, write_through
-from .release import Release
-from .released import renamed
+from .deployment import Deployment
+from .released import Former, renamed
+from .rollback import restore, scaling_steps
 
 # Seconds for which a migration must be failed: the product tries some again.
 FAILED_FOR = 3.0
@@ -30,14 +32,36 @@ REASON = r"'%s': (?:.*?Cause: )?(.+?)(?: \(attempt | — retrying |$)"
 UNKNOWN = Schema(0, "", "PENDING")
 
 
-def migrate(release: Release, jar: BlueprintJar, running: str) -> None:
-    """Raises AetherError (``not_migrated``).
+def migrate_databases(
+    session: Session, deployment: Deployment, current: Former, timeout: float
+) -> None:
+    """Migrate with the blueprint that runs. Without any, the product starts the new one as well.
 
-    ``running``: the text of the blueprint that runs, or of the new one without any.
+    Raises AetherError (``not_migrated``).
     """
-    session, wanted = release.session, release.migrations
-    carrier, names = renamed(release.name, "-migrations"), sorted(wanted)
-    release.jars.store(carrier + ":blueprint", with_entry(jar.path, BLUEPRINT, jar.text, running))
+    if not (deployment.source and deployment.migrations):
+        return
+    running = session.slices.pin_counts(current.blueprint or deployment.blueprint, current.scaled)
+    try:
+        _start(session, deployment, deployment.source, running.text)
+        if not session.check_mode:
+            wait_for(session, sorted(deployment.migrations), timeout)
+    except AetherError:
+        if current.blueprint is None:
+            session.slices.delete(running.id, Policy())
+        raise
+    finally:
+        # The file has its own numbers of instances.
+        restore(session, scaling_steps(session, current.scaled), Policy(accepts_minimum=True))
+
+
+def _start(session: Session, deployment: Deployment, jar: BlueprintJar, running: str) -> None:
+    """``running``: the text of the blueprint that the migrations come with."""
+    wanted = deployment.migrations
+    names = sorted(wanted)
+    carrier = renamed(deployment.name, "-migrations")
+    content = with_entry(jar.path, BLUEPRINT, jar.text, running)
+    deployment.jars.store(f"{carrier}:blueprint", content)
 
     def took_effect() -> bool:
         told = ask(session, session.dialect.schemas)
@@ -45,7 +69,6 @@ def migrate(release: Release, jar: BlueprintJar, running: str) -> None:
 
     why = "migrate %s" % ", ".join(names)
     write_through(session, session.dialect.deploy(carrier), why, took_effect)
-    wait_for(session, names, release.params["migration_timeout"])
 
 
 def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:

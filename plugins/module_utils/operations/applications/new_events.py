@@ -6,16 +6,22 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from ...cluster.failures import Event
 from ..session import Session
 
 
+@dataclass(frozen=True)
 class NewEvents:
-    """Events of slices since this was made. There are none for an API without events."""
+    """There are none for an API without events."""
 
-    def __init__(self, session: Session):
-        self._session, self._since = session, ""
-        self._since = max((event.at for event in self.read()), default="")
+    session: Session
+    since: str = ""
+
+    @classmethod
+    def from_now(cls, session: Session) -> NewEvents:
+        return cls(session, max((event.at for event in cls(session).read()), default=""))
 
     def read(self) -> list[Event]:
-        return self._session.ask_witness(self._session.dialect.slice_events, self._since) or []
+        return self.session.ask_witness(self.session.dialect.slice_events, self.since) or []

@@ -15,10 +15,10 @@ from dataclasses import replace
 
 from ...basics.errors import with_code
 from ...basics.findings import WARNING, Finding
-from ...cluster.needs import Manifest, hanging_tasks
-from ...cluster.new_version import NewVersion, lost_messages
+from ...cluster.needs import Manifest
+from ...cluster.new_version import NewVersion, topics_of
+from ...cluster.slice_plan import SlicePlan
 from ...host.slice_jar import UnfitJar, read_slice
-from .change import Change
 from .jars import Jars
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
@@ -61,24 +61,21 @@ def read_manifests(jars: Jars, artifacts: Iterable[str]) -> dict[str, Manifest]:
 
 
 def predict(
-    change: Change, jars: Jars, new: Mapping[str, Manifest], has_clients: bool = True
+    plan: SlicePlan, jars: Jars, new: Mapping[str, Manifest], has_clients: bool = True
 ) -> tuple[list[Finding], list[str]]:
     """Return the findings against a planned blueprint, and what its plan has to say.
 
     ``new``: the manifests of its slices.
     """
-    plan, seen = change.plan, change.seen
-    is_april = change.session.dialect.IS_TRIED
-    previous = [artifact for artifact, count in plan.before.items() if count]
-    replaced = [a for a in previous if a in plan.gone or plan.step == "replace"]
+    rules = jars.session.slice_rules
+    seen = jars.session.last.layout
+    previous = list(plan.running)
     manifests = {**read_manifests(jars, set(previous) - new.keys()), **new}
     version = NewVersion(previous, set(plan.wanted) - set(plan.gone), manifests)
-    findings = list(version.lost_routes())
-    if is_april:
-        active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
-        findings += hanging_tasks(new.values(), active)
+    active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
+    findings = [*version.lost_routes(), *rules.unfit_slices(new.values(), active)]
     remarks = list(version.differences())
     if has_clients:
-        subscribers = [manifests[artifact] for artifact in replaced if artifact in manifests]
-        remarks += lost_messages(subscribers, has_durable_topics=not is_april)
+        replaced = [manifests[a] for a in previous if a in plan.leaving and a in manifests]
+        remarks += rules.lost_messages(topics_of(replaced))
     return findings, remarks

@@ -14,6 +14,7 @@ import hashlib
 import json
 import time
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from ...basics.errors import Data
@@ -23,7 +24,6 @@ from ...cluster.placement import Numbers, wanted_numbers
 from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
 from ..session import Session
 from ..via_leader import ask, write_through
-from .request import Request
 
 UNJUDGED_FOR = 86400  # seconds
 LONGEST = 300  # characters of an outcome
@@ -65,14 +65,6 @@ class Former:
         slices = self.blueprint.slices if self.blueprint else ()
         in_file = {entry.artifact: entry.instances for entry in slices}
         return {a: count for a, count in self.counts.items() if in_file.get(a, count) != count}
-
-    @property
-    def steps(self) -> list[Request]:
-        """The changes that bring it back. Empty if there was none."""
-        if self.blueprint is None:
-            return []
-        scalings = [Request(artifact=a, instances=count) for a, count in self.scaled.items()]
-        return [Request(self.blueprint, keep_file=True), *scalings]
 
 
 def former_blueprint(
@@ -134,11 +126,15 @@ class Record:
         self.session = session
         # The API hides the values of overrides with certain words in their names.
         self.key = "aether-former.%s" % hashlib.sha256(base(name).encode()).hexdigest()[:16]
-        try:
-            found = json.loads(ask(session, session.dialect.overrides).get(self.key) or "{}")
-        except ValueError:
-            found = None
-        self.data: Data = found if isinstance(found, dict) else {}
+        self.data: Data = {}
+
+    @classmethod
+    def read(cls, session: Session, name: str) -> Record:
+        record = cls(session, name)
+        with suppress(ValueError):
+            data = json.loads(ask(session, session.dialect.overrides).get(record.key) or "{}")
+            record.data = data if isinstance(data, dict) else {}
+        return record
 
     @property
     def former(self) -> Former | None:

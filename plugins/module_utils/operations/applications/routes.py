@@ -19,10 +19,9 @@ def run(params: Options, session: Session) -> Data:
     if not session.look().reliable:
         raise nobody_answers(session.last)
     session.require(bool(session.dialect.TOPOLOGY), "shows no routes.")
-    guard = session.generation.members.route_guard(session)
     routing = confirmed_routing(session)
     with failing_with(lambda: common_result(session, session.last)):
-        remarks = guard.forecast({}) if session.check_mode else guard.finish()
+        remarks = session.slices.repair_routes()
     sentences = routing.problems()
     if not (sentences and session.check_mode):
         sentences.append("Every member in sync serves every route now.")

@@ -62,8 +62,7 @@ def check(config: Mapping[str, Any], generation: Generation) -> Iterator[str]:
     if not generation.api.HAS_IDS:  # a peer is only its address, and no member shows its list
         yield from peer_findings(config["socket"], peers, has_ids=False)
     else:
-        # A replacement under a fresh id is absent from its own peer list.
-        yield from peer_findings(node if generation.node.RETURNS else "", peers)
+        yield from peer_findings(generation.members.own_peer(node), peers)
         known = [*config["leaving"], *(peer.split(":")[0] for peer in peers)]
         yield from list_findings(known, config["running_lists"])
     if not is_node_id(node):

@@ -70,7 +70,7 @@ def run(params: Options, session: Session) -> Data:
     if arrival.succeeded:
         return result
     kind, text = FAILURES[state], "After %.0f s: %s" % (waited.seconds, waited.last)
-    if reason and session.generation.members.RESTARTS_HELP:
+    if reason and session.generation.members.worth_restarting([node]):
         kind = "out_of_sync" if state == "present" else kind
         text += " Restart %s when nothing writes to the cluster." % node
     missing = more.get("missing_in")

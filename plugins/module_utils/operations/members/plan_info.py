@@ -58,10 +58,6 @@ ARGUMENT_SPEC: Data = {
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
 PASSING |= {"in_between", "replacing", "hung"}
 PATIENCE = 30.0
-NO_ROLLING_REBOOT = (
-    "On 1.0.0-rc4 a node does not rejoin after a reboot, so hosts cannot reboot one at a time. Run"
-    " full_restart -e aether_reboot=always, which has a downtime, or a switchover to other hosts."
-)
 
 
 class Ordered(NamedTuple):
@@ -171,23 +167,21 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         within = seconds_since(began) if want.change == "restart" else 0
         look, generation = _to_start(session, look, hosts, want)
         crosses = generation is not session.generation
-        if want.maintenance and not generation.node.RETURNS:
-            raise refused([Finding("no_rolling_reboot", NO_ROLLING_REBOOT)])
+        if impossible := generation.members.refusals(want):
+            raise refused(impossible)
         resumed = replace(want, restarted_within=within, unmaintained=unmaintained(began, hosts))
         order = generation.members.order(look, replace(resumed, crosses=crosses))
         order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.
         ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
-        stays_down = not generation.members.RESTARTS_HELP
-        stopped = {*want.hung, *(ended if stays_down else ())}
+        stopped = {*want.hung, *generation.members.staying_down(ended)}
         running = [host for host in hosts if host.id not in stopped]
         refusals = [*order.refusals, *silent(running, look, order)]
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
-        is_forming = stays_down and all(v.answers and not v.core_nodes for v in look.views)
-        if is_forming and order.steps and not order.restore:
+        if generation.members.may_still_form(look) and order.steps and not order.restore:
             passing.append("All nodes run, and may still form their cluster.")
         return not passing, " ".join(passing)
 

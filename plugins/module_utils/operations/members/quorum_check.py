@@ -56,16 +56,12 @@ def run(params: Options, session: Session) -> Data:
     # On a busy machine, the last look may have come too late for all answers.
     look = looks[-1] if looks[-1].answering else looks[-2:][0]
     text, restart, settled = waited.last, list[str](), False
-    restarts_help = session.generation.members.RESTARTS_HELP
+    members = session.generation.members
     if waited.met and params["settle_timeout"]:
         text += " " + make_whole(session, params["settle_timeout"])
         fail_if_removed(look, session.last)
         settled = not unsettled_line(session.last)
-        idle = members_to_restart(session.entries.shown_by, session.last)
-        if restarts_help:
-            idle |= stuck_callers(session)
-            restart = oldest_if_writes_hang(session)
-            restart = restart or sorted(idle.union(not_activated(session.last)))
+        restart = members.restarts_for_slices(session)
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
         return {**result, "settled": settled}
@@ -79,8 +75,10 @@ def run(params: Options, session: Session) -> Data:
         what += " (asked for %.0f s)" % waited.seconds
     unstable = "The requirement was met, but not for %g s without interruption."
     why = explain(reasons) or with_code(unstable % params["stable_for"], "not_stable")
-    unled = [m.id for m in look.members.values() if restarts_help and m.ready and not m.healthy]
-    oldest = next(filter(None, map(session.generation.members.stuck, reversed(looks))), None)
+    unled = members.worth_restarting(
+        m.id for m in look.members.values() if m.ready and not m.healthy
+    )
+    oldest = next(filter(None, map(members.stuck, reversed(looks))), None)
     raise AetherError(
         "quorum",
         "The cluster %s: %s" % (what, why),
@@ -123,6 +121,12 @@ def fail_if_removed(before: Look, now: Look) -> None:
             " without keepers, run deploy."
         )
         raise AetherError("not_settled", text % ", ".join(gone), left=gone)
+
+
+def restarts_for_slices(session: Session) -> list[str]:
+    """Find the members that keep instances from running, or from being called."""
+    idle = members_to_restart(session.entries.shown_by, session.last) | stuck_callers(session)
+    return oldest_if_writes_hang(session) or sorted(idle.union(not_activated(session.last)))
 
 
 def stuck_callers(session: Session) -> set[str]:

@@ -24,7 +24,6 @@ from ...cluster.load import Load
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.model import ACTIVE
-from ..applications.configured import member_settings
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..status.capacity_info import measure
@@ -83,7 +82,7 @@ def try_out(
     ``path``: a path of the application that is asked, too, with ``headers``; or empty.
     """
     session.observe()
-    events, began = NewEvents(session), time.monotonic()
+    events, began = NewEvents.from_now(session), time.monotonic()
     members = [session.endpoint_of(member) for member in able(session)]
     health = session.dialect.HEALTH
     asked = {health: Requests(session.client, members, health, {})}
@@ -148,7 +147,7 @@ def _worse(node: str, why: str) -> AetherError:
 
 def applications(session: Session) -> list[Endpoint]:
     """Where the application is asked: on each member that tells its port."""
-    told, troubles = member_settings(session)
+    told, troubles = session.slice_rules.member_settings()
     for entry in troubles.items():
         session.say("The application on %s is not asked: %s" % entry)
     return [at_port(session.endpoint_of(known.member), known.port) for known in told]

@@ -37,4 +37,4 @@ def too_few_instances(state: State, api: Api) -> list[Finding]:
 
 def lost_overrides(state: State, api: Api) -> set[str]:
     """Configuration overrides for single nodes, where the release keeps none."""
-    return set() if api.HAS_NODE_OVERRIDES else {k for k in state.overrides if node_of(k)[0]}
+    return {key for key in state.overrides if not api.keeps_overrides_for(node_of(key)[0])}

@@ -37,7 +37,7 @@ def run(params: Options, session: Session) -> Data:
         "keeps an override for one node only as long as its process, and does not show it. Put it"
         " into aether_config of that host, and run rolling_restart."
     )
-    session.require(not node or dialect.HAS_NODE_OVERRIDES, lack)
+    session.require(dialect.keeps_overrides_for(node), lack)
 
     def read(client: Client, member: Endpoint) -> Shown:
         config = dialect.overrides(client, member)

@@ -23,31 +23,24 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options, required
 from ...basics.text_files import read_text
-from ...basics.waiting import FIRST_PAUSE, SOON, Lasting, Polled, Waited
+from ...basics.waiting import FIRST_PAUSE, SOON, Polled, Waited
 from ...cluster.blueprints import Blueprint, from_toml
 from ...cluster.look import Look
-from ...cluster.placement import GIVEN_UP_AFTER, left_alone
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
-from ...host.slice_jar import UnfitJar, read_slice
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
 from ...saving.blueprint_files import as_released, fits
-from ...saving.difference import Difference, Step, absent, overview, slices_of
+from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
 from ...saving.state import summary, with_counts_up_to
 from ...saving.tasks import Task
-from ..applications.configured import has_backup
-from ..applications.follow import TryAgain, with_retries
 from ..applications.jars import Jars, unlisted_members
-from ..applications.new_events import NewEvents
-from ..applications.races import MOST_TRIES, Races, keep_from_removal
+from ..routes import read_routing
 from ..session import Session
 from ..via_leader import ask, failing_with, key_refusals, refused, write_through
 from . import full_restart, pauses
-from .backup import wait_for_writes
 from .gathered import ALLOWABLE, Gathered, check, store
 from .restorable import lost_overrides, too_few_instances
-from .restore_guard import RestoreGuard
 
 ARGUMENT_SPEC: Data = {
     "overrides": {"type": "dict", "default": {}, "no_log": True},
@@ -74,10 +67,11 @@ def run(params: Options, session: Session) -> Data:
     check(session, params["source"])
     if state == "saved":
         return save(path, params, session)
-    restore = Restore(path, params, session)
+    restore = Restore(saved.read(path), params, session)
+    restore.compare(session.look())
     with failing_with(restore.result):
         outcome = restore.carry_out()
-        return restore.result(" ".join([outcome, *restore.routes.finish()]))
+        return restore.result(" ".join([outcome, *restore.gaps, *restore.slices.finish()]))
 
 
 # --- save
@@ -86,7 +80,7 @@ def run(params: Options, session: Session) -> Data:
 def save(path: str, params: Options, session: Session) -> Data:
     files = _read_files(params["blueprint_files"], session.dialect.FLOOR.instances)
     before = saved.read(path) if os.path.isdir(path) else None
-    now = Gathered(session, session.look(), params["source"], before)
+    now = Gathered.read(session, session.look(), params["source"], before)
     now.find_removed()
     files = [as_released(file, now.state) for file in files]
     if not before:
@@ -175,9 +169,10 @@ class Restore:
     ``of_nodes``: overrides for single nodes that this release of Aether cannot keep.
     """
 
-    def __init__(self, path: str, params: Options, session: Session):
+    now: Gathered
+
+    def __init__(self, found: saved.Saved, params: Options, session: Session):
         self.session, self.params = session, params
-        found = saved.read(path)
         if params["max_instances"] > 0:
             found = replace(found, state=with_counts_up_to(found.state, params["max_instances"]))
         # What the user gives is not lost.
@@ -191,11 +186,11 @@ class Restore:
         self.unpaused: dict[Task, Step] = {}  # saved pauses that the cluster still lacks
         self.downtime: float | None = None
         self.waited = Waited()
-        self.routes = RestoreGuard(session)
-        self.compare(session.look())
+        self.gaps: list[str] = []  # what check mode says about lost messages
+        self.slices = session.slices.restoration(self.saved)
 
     def compare(self, look: Look) -> Difference:
-        self.now = Gathered(self.session, look, before=self.saved)
+        self.now = Gathered.read(self.session, look, before=self.saved)
         return self.now.difference.without_pauses()
 
     def carry_out(self) -> str:
@@ -256,30 +251,11 @@ class Restore:
             )
 
     def put_back(self, steps: Sequence[Step]) -> None:
-        """Send the steps and wait. A blueprint whose slice loses a race is applied again.
-
-        After such a race the product sets the blueprint's numbers again. So scaled numbers are
-        sent when the blueprints run.
-        """
-        session, blueprints = self.session, [step for step in steps if step.kind == "blueprint"]
-        may_lose = blueprints and session.dialect.LOSES_RACES and not session.check_mode
-        counts = [step for step in steps if may_lose and step.kind == "count"]
-        left = [step for step in steps if step not in counts]
-
-        def attempt(tries: int) -> None:
-            nonlocal left
-            events = NewEvents(session) if may_lose and tries < MOST_TRIES else None
-            for step in left:
+        for together in self.slices.rounds(steps):
+            for step in together:
                 self.send(step)
-            lost = set() if session.check_mode else self.wait_until_active(events)
-            if lost:
-                left = [step for step in blueprints if lost.intersection(step.value.artifacts)]
-                text = "%s lost a race in the cluster" % ", ".join(step.name for step in left)
-                raise TryAgain(text, {name for step in left for name in step.value.artifacts})
-
-        with_retries(session, attempt)
-        if counts:
-            self.put_back(counts)
+            if not self.session.check_mode:
+                self.wait_until_active()
 
     def wait_for_backup(self) -> None:
         """With ``[backup]`` the product restores first, and takes no writes until then.
@@ -288,13 +264,14 @@ class Restore:
         Not every task can read whether the section is there, so each one waits for writes.
         """
         session = self.session
-        if not (session.dialect.HAS_BACKUP and session.last.reliable):
+        backup = session.generation.backup
+        if not (backup and session.last.reliable):
             return
-        if has_backup(session):
+        if backup.is_enabled(session):
             self.replaces = self.replaces and self.params["overwrite"]
         if session.check_mode:
             return
-        wait_for_writes(session, self.params["timeout"])
+        backup.wait_until_restored(session, self.params["timeout"])
         self.compare(session.look())
 
     def result(self, text: str = "") -> Data:
@@ -374,16 +351,26 @@ class Restore:
         if step.kind == "count" and not self.session.check_mode:
             self.session.wait(is_shown, SHOWS_AFTER, longest_pause=SOON)
             if {view.targets.get(step.name) for view in self.session.last.reliable} == {step.value}:
-                self.routes.prepare(step, self.now.state)
+                self.slices.send(step, self.now.state, lambda: None)
                 return  # a slice that the cluster adds has its number already
-        why = "as it was saved; %s" % step.why
-        if self.routes.prepare(step, self.now.state):
-            write_through(self.session, self._request(step), why, took_effect)
-        self.done[step.why] = step
         if step.kind == "blueprint":
+            self.announce_lost_messages(step)
             self.applied |= step.value.own
-            if any(map(self._calls_others, step.value.own)):
-                keep_from_removal(self.session, self.saved.text(step.name))
+        why = "as it was saved; %s" % step.why
+        write = partial(write_through, self.session, self._request(step), why, took_effect)
+        self.slices.send(step, self.now.state, write)
+        self.done[step.why] = step
+
+    def announce_lost_messages(self, step: Step) -> None:
+        """A subscriber's running version unloads before the saved one starts."""
+        session = self.session
+        replaced = {a for a, count in counts_after(step, self.now.state).items() if not count}
+        subscribers = read_routing(session).subscribers if replaced else {}
+        topics = {artifact: subscribers[artifact] for artifact in replaced & subscribers.keys()}
+        for sentence in session.slice_rules.lost_messages(topics):
+            session.say(sentence)
+            if session.check_mode:
+                self.gaps.append(sentence)
 
     def pause_tasks(self) -> None:
         """A task is listed, and runs, from the start of its slice. A failure is only reported."""
@@ -395,12 +382,6 @@ class Restore:
                 pauses.pause(self.session, [task])
                 step = self.unpaused.pop(task)
                 self.done[step.why] = step
-
-    def _calls_others(self, artifact: str) -> bool:
-        try:
-            return artifact in self.saved.jars and bool(read_slice(self.saved.jars[artifact]).calls)
-        except UnfitJar:
-            return False
 
     def _request(self, step: Step) -> Write:
         dialect, name, value = self.session.dialect, step.name, step.value
@@ -419,34 +400,27 @@ class Restore:
         }
         return make[step.kind]()
 
-    def wait_until_active(self, events: NewEvents | None) -> set[str]:
-        """Wait until every saved slice has its active instances in every view.
+    def expected(self, look: Look) -> SlicePlan:
+        """Count the instances that the saved slices need. A node on duty has room for one."""
+        targets = {**dict.fromkeys(self.applied, 1), **look.layout.targets}
+        names = set(self.saved.state.names()).intersection(targets)
+        room = len(look.layout.on_duty)
+        return SlicePlan(wanted={name: min(targets[name], room) for name in names})
 
-        There is room for one instance on each node on duty. Ends early, and returns them, if
-        ``events`` tell that slices which were applied have lost a race, or if the cluster starts no
-        more of them. At the end of the wait, the minimum of each slice is enough.
-        """
-        plan, applied, lost = SlicePlan(), dict.fromkeys(self.applied, 1), set[str]()
-        races, stays_short = Races(), Lasting()
+    def wait_until_active(self) -> None:
+        """Wait until every view shows the saved slices. At the end, their minimums are enough."""
 
         def poll() -> Polled:
             look = self.session.observe()
             self.pause_tasks()
-            self.routes.start_repair()
-            targets, room = {**applied, **look.layout.targets}, len(look.layout.on_duty)
-            names = set(self.saved.state.names()).intersection(targets)
-            plan.wanted = {name: min(targets[name], room) for name in names}
+            plan = self.expected(look)
             is_done = not lacking(look, plan)
-            if events and not is_done:
-                own = [event for event in events.read() if event.artifact in applied]
-                lost.update(event.artifact for event in races.lost(own))
-                short = left_alone(look, names).intersection(applied)
-                if stays_short.has_lasted(short, GIVEN_UP_AFTER):
-                    lost.update(short)
-            return is_done or bool(lost), progress(look, plan) or "nothing to wait for"
+            needs_another_round = self.slices.watch(look, () if is_done else plan.wanted)
+            return is_done or needs_another_round, progress(look, plan) or "nothing to wait for"
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
+        plan = self.expected(self.session.last)
         self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
         is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted)
         if not (self.waited.met or is_enough):
@@ -459,4 +433,3 @@ class Restore:
             raise AetherError("not_settled", text, left=left)
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
-        return lost

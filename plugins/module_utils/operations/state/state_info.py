@@ -33,7 +33,7 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``cannot``, ``bad_input``, ``incomplete`` if ``path`` has no state."""
     check(session, params["source"])
     before = saved.read(params["path"]) if params["path"] else None
-    gathered = Gathered(session, session.look(), params["source"], before)
+    gathered = Gathered.read(session, session.look(), params["source"], before)
     gathered.find_removed()
     if gathered.unreadable:  # no loss if a disk has it
         gathered.find_jars()

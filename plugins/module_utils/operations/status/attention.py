@@ -23,8 +23,6 @@ from ...cluster.routes import Routing
 from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No play fixes this."
-STAYS = "The cluster does not fix this by itself."
-UNEXPLAINED = "If it stays so, the journals in a support bundle say why."
 NO_KEEPER = (
     "No keeper answers on the host of %s. Install the keepers, and open their port for this"
     " machine."
@@ -67,12 +65,13 @@ class Advised(NamedTuple):
 class Advice(Protocol):
     """What helps a cluster of one generation.
 
-    ``REPAIRS``: whether keepers and site start slices that the cluster has given up. ``SIZES``: the
-    fewest and the most members. ``hosts_up``: members whose hosts answer, with or without a node.
+    ``SIZES``: the fewest and the most members. ``hosts_up``: members whose hosts answer, with or
+    without a node.
     """
 
-    REPAIRS: bool
     SIZES: tuple[int, int]
+    GIVEN_UP: str  # the sentence about a slice that the cluster has given up
+    REMOVED_BUT_SAVED: str  # the same about a blueprint that it has removed, and keepers have
 
     def of_members(
         self, look: Look, workers: Sequence[str], hosts_up: Collection[str]
@@ -154,19 +153,19 @@ def of_slices(
     removed: Mapping[str, Event],
     failed: Mapping[str, Event],
     saved: bool,
-    repairs: bool = True,
+    advice: Advice,
 ) -> list[ToFix]:
     """What helps slices that do not run as wanted.
 
     ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
     ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
-    (failures.py). ``saved``: keepers have the former blueprint. ``repairs``: see Advice.
+    (failures.py). ``saved``: keepers have the former blueprint.
     """
     found = []
     for blueprint, event in sorted(removed.items()):
         how = "Apply it again." if event.is_race else "Apply a version that starts."
         if saved:
-            how = "The keepers apply the saved one again." if repairs else "Restore the saved one."
+            how = advice.REMOVED_BUT_SAVED
         text = "The cluster has removed %s with all its slices: %s does not start on %s (%s). %s"
         text %= (blueprint, event.artifact, event.node, event.reason, how)
         found.append(ToFix("removed_but_saved" if saved else "removed", text))
@@ -180,7 +179,7 @@ def of_slices(
                 why = f"It does not start on {event.node} ({event.reason})."
                 why += " Deploy a version that starts."
             elif artifact in given_up(look) or not_activated(look):
-                code, why = "given_up", STAYS if repairs else UNEXPLAINED
+                code, why = "given_up", advice.GIVEN_UP
             elif wanted > room:
                 code = "no_room"
                 why = "Each member on duty runs one at most. Add nodes, or want fewer."

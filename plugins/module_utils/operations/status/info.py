@@ -147,7 +147,7 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
 
 def _held(session: Session) -> list[ToFix]:
     """Failed migrations, where they keep slices from starting."""
-    told = session.ask_witness(session.dialect.schemas) if session.dialect.HOLDS_SLICES else None
+    told = session.ask_witness(session.dialect.holding_schemas)
     return [
         ToFix("failed_migration", finding.sentence, {"database": section})
         for section, schema in sorted((told or {}).items())
@@ -196,7 +196,7 @@ def _result(
     events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
     notes, failed = session.entries.notes, not_started(events)
-    slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice.REPAIRS)
+    slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice)
     with suppress(AetherError):  # the table shows a member that does not answer
         slices += [
             ToFix("downgraded", sentence)
@@ -205,9 +205,8 @@ def _result(
     workers = set(document.pop("workers", None) or ()).intersection(look.ids)
     members = advice.of_members(with_causes(look, hosts, keepers or {}), sorted(workers), hosts_up)
     to_fix = needs_attention(look, members, slices, certificates, keepers)
-    guard = session.generation.members.route_guard(session)
     routing = confirmed_routing(session)
-    extras = guard.extras()
+    extras = session.slices.extra_instances()
     to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     to_fix += _lowered(session, hosts)

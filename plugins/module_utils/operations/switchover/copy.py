@@ -21,7 +21,6 @@ from ...cluster.switchover.sides import Expected
 from ...saving.fingerprint import not_from
 from ..session import Session
 from ..state import pauses
-from ..state.backup import wait_for_writes
 from ..via_leader import ask, write_through
 from .survey import read_fingerprint
 
@@ -34,10 +33,11 @@ EQUAL_WITHIN = 10.0
 def clear(params: Options, session: Session) -> Data:
     """Remove all state from a target that this run has just formed."""
     group = Expected(**params["expected"]).group
-    if not session.dialect.HAS_BACKUP:
+    backup = session.generation.backup
+    if backup is None:
         return {"msg": f"{group} has no backup of its own."}
     session.look()
-    wait_for_writes(session, RESTORED_WITHIN)
+    backup.wait_until_restored(session, RESTORED_WITHIN)
 
     def is_empty() -> Polled:
         session.observe()

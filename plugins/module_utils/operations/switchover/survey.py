@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import asdict
 
 from ...basics.errors import AetherError, Data, Options
-from ...basics.release import RC4
 from ...cluster.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
 from ...saving.fingerprint import fingerprint
@@ -33,7 +32,7 @@ def survey(params: Options, session: Session) -> Data:
 def _read(session: Session, keeper_port: int) -> Survey:
     check(session)
     look = session.look()
-    gathered = Gathered(session, look)
+    gathered = Gathered.read(session, look)
     unfit_keepers = []
     if keeper_port:
         reports = ask_keepers(session.endpoints, keeper_port)
@@ -55,12 +54,12 @@ def _read(session: Session, keeper_port: int) -> Survey:
         state=fingerprint(gathered.state),
         balancers=balancers,
         unfit_keepers=unfit_keepers,
-        is_rc4=session.generation.name == RC4,
+        generation=session.generation.name,
     )
 
 
 def read_fingerprint(session: Session) -> dict[str, str]:
-    gathered = Gathered(session, session.last)
+    gathered = Gathered.read(session, session.last)
     if not gathered.told:
         raise AetherError("no_member_answers", gathered.sentence())
     return fingerprint(gathered.state)

@@ -34,7 +34,7 @@ class SavedState:
 
     def follow(self, session: Session, look: Look) -> bool:
         """Do what keeping.py decides. Returns whether the state is saved."""
-        gathered, copy = Gathered(session, look), self.shelf.copy
+        gathered, copy = Gathered.read(session, look), self.shelf.copy
         if not gathered.agreed.is_certain(look.needed):
             self.host.say("Nothing is saved until a majority of members shows the same state.")
             return False

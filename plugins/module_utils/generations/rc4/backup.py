@@ -9,11 +9,22 @@ from __future__ import annotations
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled
-from ..session import Session
-from ..via_leader import able
+from ...operations.session import Session
+from ...operations.via_leader import able
+from .configured import has_backup
 
 
-def wait_for_writes(session: Session, timeout: float) -> None:
+class Backup:
+    """See operations/generation.py."""
+
+    def is_enabled(self, session: Session) -> bool:
+        return has_backup(session)
+
+    def wait_until_restored(self, session: Session, timeout: float) -> None:
+        _wait_for_writes(session, timeout)
+
+
+def _wait_for_writes(session: Session, timeout: float) -> None:
     """A new cluster takes no writes until it has restored its backup. Raises AetherError."""
 
     def takes_writes() -> Polled:

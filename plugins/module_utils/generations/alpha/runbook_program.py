@@ -16,12 +16,32 @@ from ...api.endpoints import EndpointTrouble
 from ...api.routing import Way
 from ...basics.errors import AetherError
 from ...basics.waiting import SOON, Polled
+from ...cluster.slice_plan import SlicePlan
 from ...host.relay import CHUNK, in_background
-from ..session import Session
-from ..via_leader import able
+from ...operations.applications.executor import Executor
+from ...operations.applications.slices import PlainSlices
+from ...operations.session import Session
+from ...operations.via_leader import able
 
 ENDS_WITHIN = 30.0  # seconds
 SHOWS_AFTER = 3.0  # seconds to find out whether a command that failed was applied anyway
+
+
+class ProgramExecutor(Executor):
+    _said = ""
+
+    def _scale(self, artifact: str, count: int) -> None:
+        self._said = scale_with_program(self.session, self.plan.policy.cli, artifact, count)
+
+    def _obstacles(self, goal: SlicePlan) -> Iterator[str]:
+        if self._said:
+            yield f"The program said: {self._said.rstrip('.')}."
+
+
+class RunbookSlices(PlainSlices):
+    """See operations/generation.py. This API shows neither routes nor events."""
+
+    EXECUTOR = ProgramExecutor
 
 
 def scale_with_program(session: Session, program: str, artifact: str, instances: int) -> str:

@@ -16,22 +16,20 @@ from contextlib import suppress
 from ...basics.text_files import toml
 from ...cluster.needs import MemberSettings, settings_in
 from ...host.configuration import values
-from ..session import Session
-from ..via_leader import able, ask, ask_members
+from ...operations.session import Session
+from ...operations.via_leader import able, ask
 
 Values = Mapping[str, str]  # by names such as app-http.port
 DEFAULTS = {"app-http.security_mode": "api-key"}  # of 1.0.0-rc4
 
 
-def member_settings(session: Session) -> tuple[list[MemberSettings], dict[str, str]]:
-    """(settings of the reliable members, member -> why it does not tell)."""
-    dialect, members = session.dialect, able(session)
-    if dialect.SHOWS_FILE:
-        told, troubles = ask_members(session, members, dialect.member_settings)
-        return list(told.values()), troubles
-    files, shown = _files(session, members), ask(session, dialect.configuration)
+def member_settings(session: Session) -> list[MemberSettings]:
+    """Read the settings of the reliable members."""
+    members = able(session)
+    files = _files(session, members)
+    shown = ask(session, session.dialect.configuration)
     found = [settings_in(m, {**DEFAULTS, **shown, **files.get(m, {})}) for m in members]
-    return [one._replace(is_known=one.member in files) for one in found], {}
+    return [one._replace(is_known=one.member in files) for one in found]
 
 
 def repositories(session: Session, members: Sequence[str]) -> list[str]:
@@ -49,7 +47,7 @@ def has_backup(session: Session) -> bool:
 
 def _files(session: Session, members: Sequence[str]) -> dict[str, Values]:
     """In the order of ``members``, without those whose file this task cannot read."""
-    if session.dialect.SHOWS_FILE or session.disks is None:
+    if session.disks is None:
         return {}
     asked = [member for member in members if member in session.disks.folders]
     texts, found = session.disks.ask(asked, "configuration").values, dict[str, Values]()

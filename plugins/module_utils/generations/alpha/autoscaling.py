@@ -1,0 +1,36 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Undoes what the autoscaler has changed because members changed (docs/product.md 6)."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from ...basics.errors import AetherError
+from ...cluster.placement import Numbers, autoscaled, wanted_numbers
+from ...operations.session import Session
+from .missing_instances import apply_again, downgraded
+from .route_guard import RouteGuard
+
+
+def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
+    """Restore the versions and numbers of instances in ``before``. ``room``: how many members stay.
+
+    Returns sentences about the slices that have others.
+    """
+    text = "%s was autoscaled from %d to %d instances."
+    wrong = autoscaled(before, session.last, room)
+    reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
+    lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
+    if lower_counts:
+        guard = RouteGuard(session)
+        with suppress(AetherError):
+            guard.lower(lower_counts)
+        with suppress(AetherError):  # the blueprint then unloads the rest, and a repair follows
+            guard.lower_at_once(lower_counts)
+    now = wanted_numbers(session.last)
+    if not set(before) <= set(now):
+        reasons.update(downgraded(session))
+    return apply_again(session, {**now, **{a: before[a] for a in reasons if a in before}}, reasons)

@@ -1,0 +1,84 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""How the slices of 1.0.0-alpha and the April candidate change."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping, Sequence
+
+from ...api.client import EndpointTrouble
+from ...basics.times import utc
+from ...cluster.blueprints import Blueprint, with_counts
+from ...cluster.entries import OLD_AFTER
+from ...cluster.extra_instances import Extra
+from ...cluster.failures import past_their_start
+from ...cluster.model import View
+from ...cluster.slice_plan import Outcome, Policy, SlicePlan
+from ...operations.applications.slices import PlainSlices
+from ...saving.saved import Saved
+from .executor import Executor
+from .restoration import Restoration
+from .rollout import Rollout
+from .route_guard import RouteGuard
+
+LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
+
+
+class Slices(PlainSlices):
+    """See operations/generation.py."""
+
+    def rollout(self, plan: SlicePlan) -> Rollout:
+        return Rollout(Executor(self.session, plan, has_rollback=True))
+
+    def restoration(self, saved: Saved) -> Restoration:
+        return Restoration(self.session, saved)
+
+    def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+        if not counts:
+            return blueprint
+        pinned = with_counts(blueprint, counts)
+        self.apply(pinned, Policy(accepts_minimum=True, keep_file=True))
+        return pinned
+
+    def repair_routes(self) -> list[str]:
+        guard = RouteGuard(self.session)
+        return guard.forecast({}) if self.session.check_mode else guard.finish()
+
+    def extra_instances(self) -> dict[str, Extra]:
+        return RouteGuard(self.session).extras()
+
+    def member_to_restart(self) -> str:
+        return RouteGuard(self.session).member_to_restart()
+
+    def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
+        return set[tuple[str, str]]().union(*self.session.client.ask_all(self._started_on, views))
+
+    def _execute(self, plan: SlicePlan) -> Outcome:
+        """A step must be quick, so leaving slices are not scaled down first."""
+        executor = Executor(self.session, plan)
+        guard = executor.guard
+
+        def protect_routes() -> None:
+            extras = guard.extras()  # a rollback makes none of them a wanted instance
+            guard.want({a: count for a, count in plan.counts.items() if a not in extras})
+            if not self.session.check_mode:
+                guard.before_removal(plan.leaving)
+
+        return executor.run(protect_routes)
+
+    def _started_on(self, view: View) -> set[tuple[str, str]]:
+        """Find the instances of a member that have become active, by its own events."""
+        try:
+            events = self.session.ask(view.id, self.session.dialect.slice_events)
+        except EndpointTrouble:
+            return set()
+        own_events = [event for event in events if event.node == view.id]
+        started = past_their_start(own_events, utc(time.time() - OLD_AFTER))
+        if (view.uptime or 0) < LONGEST_START:
+            return started
+        # It keeps only its latest events. A start that is under way would be among them.
+        forgotten = set(view.loaded or ()) - {event.artifact for event in own_events}
+        return started | {(artifact, view.id) for artifact in forgotten}

@@ -1,0 +1,68 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What 1.0.0-rc4 does with a blueprint and its slices, by its sources (docs/product-rc4.md 9)."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+
+from ...basics.findings import Finding
+from ...basics.names import base
+from ...cluster.blueprints import Blueprint, Document
+from ...cluster.delivery import Sections
+from ...cluster.libraries import Library
+from ...cluster.needs import Manifest, MemberSettings, Needs, doubts_about, newer_libraries
+from ...cluster.new_version import lost_messages
+from ...operations.generation import JarStore
+from ...operations.session import Session
+from . import configured
+
+
+class SliceRules:
+    """See operations/generation.py."""
+
+    def __init__(self, session: Session):
+        self.session = session
+
+    def owners(
+        self, documents: Sequence[Document], identity: str, running: Collection[str]
+    ) -> Sequence[Document]:
+        """A previous version shows again when the product has removed its successor."""
+
+        def is_taken_over(other: Document) -> bool:
+            is_version = other.id != identity and base(other.id) == base(identity)
+            return is_version and set(other.slices).isdisjoint(running)
+
+        return [document for document in documents if not is_taken_over(document)]
+
+    def leftovers(self, documents: Sequence[Document], blueprint: Blueprint) -> list[str]:
+        """The versions that it shows have slices that run."""
+        return []
+
+    def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
+        """A blueprint may be invalid until the members have its JARs."""
+        return []
+
+    def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
+        return configured.member_settings(self.session), {}
+
+    def repositories(self, members: Sequence[str]) -> list[str]:
+        return configured.repositories(self.session, members)
+
+    def unmet_needs(self, needs: Needs, jars: JarStore) -> list[Finding]:
+        return list(doubts_about(needs.manifests, needs.members, needs.migrated, needs.called))
+
+    def newer_libraries(self, new: Sequence[Manifest], used: Iterable[Library]) -> list[Finding]:
+        return newer_libraries(new, used, is_rc4=True)
+
+    def unfit_slices(self, new: Iterable[Manifest], active: Iterable[Manifest]) -> list[Finding]:
+        return []
+
+    def lost_messages(self, replaced: Sections) -> list[str]:
+        return list(lost_messages(replaced, has_durable_topics=True))
+
+    def unserved(self, replaced: Sequence[str], has_stand_in: bool) -> Sequence[str]:
+        """It refuses a second slice with the same routes, so nothing can stand in."""
+        return replaced

@@ -1,0 +1,222 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans a new version of an application, or says why it cannot run here. Nothing here writes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from ...api.application import PATH
+from ...api.client import Endpoint, EndpointTrouble
+from ...api.endpoints import at_port
+from ...basics.errors import AetherError, Options
+from ...basics.findings import Finding
+from ...basics.names import base
+from ...cluster.blueprints import Blueprint, Document
+from ...cluster.migrations import Schema, pending, still_migrating
+from ...cluster.needs import MemberSettings, Needs
+from ...cluster.report import short, some
+from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
+from ...cluster.succession import running_version, with_id
+from ...host.slice_jar import BlueprintJar, UnfitJar
+from ..session import Session
+from ..via_leader import ask, bad_input
+from .build import read_build
+from .jar_plan import plan_jars
+from .jars import Jars, unlisted_members
+from .messages import refused
+from .planning import layout_of, plan_blueprint
+from .predictions import predict, refusals_and_warnings
+from .released import read_documents
+
+
+@dataclass(frozen=True)
+class Deployment:
+    """All that is decided before the first write of a deployment."""
+
+    name: str  # of the new version
+    blueprint: Blueprint  # with the id of the version that runs
+    running: Document | None  # the version that it replaces
+    leftovers: Sequence[str]  # other versions, to which the cluster gives no slices
+    plan: SlicePlan
+    jars: Jars  # reaches the hosts, and remembers what it has read
+    copies: Mapping[str, Path]  # by artifact
+    source: BlueprintJar | None  # if the blueprint came in a JAR
+    migrations: Mapping[str, Sequence[str]]  # section of a database -> files
+    applications: Sequence[Endpoint]  # where the members serve it
+    outage: Sequence[str]  # its announcement
+    warnings: Sequence[str]
+
+    @property
+    def changes_anything(self) -> bool:
+        return bool(self.copies or self.migrations or self.plan.changes)
+
+
+def plan_deployment(params: Options, session: Session) -> Deployment:
+    """Read the files and the cluster.
+
+    Raises AetherError: ``bad_input``, ``refused`` with every reason at once, and others.
+    """
+    try:
+        return _plan(params, session)
+    except UnfitJar as error:
+        message = f"{params['src']}, or a JAR of its slices, {error}."
+        raise AetherError("bad_input", message) from error
+    except EndpointTrouble as error:
+        raise AetherError("no_member_answers", error.trouble.text) from error
+
+
+def _plan(params: Options, session: Session) -> Deployment:
+    folders = _checked_folders(params)
+    build = read_build(Path(params["src"]), folders, lambda: session.dialect.FLOOR)
+    lack = "does not accept whole blueprints. Use scale_slices."
+    session.require(session.dialect.CAN_APPLY, lack)
+    look = session.look()
+    documents = read_documents(session)
+    running, blueprint = _as_successor(session, build.blueprint, documents)
+    leftovers = session.slice_rules.leftovers(documents, blueprint)
+    plan = _plan_slices(session, blueprint, _policy_of(params), documents, leftovers)
+    jars = Jars(session, look)
+    jar_plan = plan_jars(jars, build, folders)
+    manifests = {manifest.artifact: manifest for manifest in jar_plan.manifests}
+    settings = _read_settings(session)
+    schemas = ask(session, session.dialect.schemas)
+    migrations = pending(build.jar.migrations if build.jar else {}, schemas)
+    called = {a: d.id for d in plan.documents if d.id != plan.id for a in d.dependencies}
+    needs = Needs(build.blueprint.id, jar_plan.manifests, migrations, settings, called, plan.gone)
+    predicted, differences = predict(plan, jars, manifests, params["has_clients"])
+
+    # A finding refuses the deployment, unless it is a warning or the user allows it.
+    findings = [
+        *plan.refusals,
+        *jar_plan.findings,
+        *session.slice_rules.unmet_needs(needs, jars),
+        *_unfinished_migrations(schemas, plan.id, migrations),
+        *predicted,
+    ]
+    if jar_plan.copies or migrations or plan.changes:
+        findings += unlisted_members(session)
+    refusals, allowed = refusals_and_warnings(findings, _allowed_predictions(params))
+    if refusals:
+        raise refused(refusals)
+    warnings = (
+        *build.remarks,
+        *plan.remarks,
+        *jar_plan.remarks,
+        *_unknown_ports(settings),
+        *differences,
+        *allowed,
+    )
+    return Deployment(
+        name=build.blueprint.id,
+        blueprint=blueprint,
+        running=running,
+        leftovers=leftovers,
+        plan=replace(plan, has_calls=any(manifest.calls for manifest in jar_plan.manifests)),
+        jars=jars,
+        copies=jar_plan.copies,
+        source=build.jar,
+        migrations=migrations,
+        applications=[at_port(session.endpoint_of(s.member), s.port) for s in settings],
+        outage=_outage(session, plan, params),
+        warnings=warnings,
+    )
+
+
+def _checked_folders(params: Options) -> list[Path]:
+    """Return where JARs are looked for. Raises AetherError with all that is wrong."""
+    folders = params["jars"] or ()
+    mistakes = [f"'jars' has {f}, which is no directory." for f in folders if not Path(f).is_dir()]
+    path = params["check_path"]
+    if path and not PATH.fullmatch(path):
+        mistakes.append(f"check_path is {path!r}. Give only the path, such as /notes/count.")
+    if mistakes:
+        raise bad_input(mistakes)
+    return [Path(folder) for folder in folders] or [Path(params["src"]).parent]
+
+
+def _policy_of(params: Options) -> Policy:
+    allowed = {code for code, option in ALLOWABLE.items() if params.get(option)}
+    return Policy(
+        allowed=frozenset({"swap", *allowed}),
+        timeout=params["healthy_deadline"],
+        stable_for=0.0 if params["check_path"] else params["min_healthy_time"],
+        accepts_minimum=True,
+        keep_file=True,
+    )
+
+
+def _allowed_predictions(params: Options) -> set[str]:
+    about_routes = ("closed_route", "open_route") if params["allow_closed_routes"] else ()
+    return {*params["allow"], *about_routes}
+
+
+def _as_successor(
+    session: Session, blueprint: Blueprint, documents: Sequence[Document]
+) -> tuple[Document | None, Blueprint]:
+    """Find the version that has the slices, and give its id to the new blueprint."""
+    slices = {*layout_of(session).targets, *session.generation.members.downgraded(session)}
+    running = running_version(blueprint, documents, slices)
+    try:
+        return running, with_id(blueprint, running.id if running else blueprint.id)
+    except ValueError as error:
+        raise AetherError("bad_input", str(error)) from error
+
+
+def _plan_slices(
+    session: Session,
+    blueprint: Blueprint,
+    policy: Policy,
+    documents: Sequence[Document],
+    leftovers: Sequence[str],
+) -> SlicePlan:
+    """Plan as if the leftovers were deleted already."""
+    remaining = [replace(d, slices={}) if d.id in leftovers else d for d in documents]
+    plan = plan_blueprint(session, blueprint, policy, remaining)
+    removals = {identity: f"{identity}: removed, an earlier version" for identity in leftovers}
+    return replace(plan, differences={**plan.differences, **removals})
+
+
+def _read_settings(session: Session) -> list[MemberSettings]:
+    settings, troubles = session.slice_rules.member_settings()
+    if troubles:
+        raise AetherError("no_member_answers", next(iter(troubles.values())))
+    return settings
+
+
+def _unknown_ports(settings: Sequence[MemberSettings]) -> list[str]:
+    return [
+        f"This task cannot read aether.toml of {s.member}, and expects the application on port"
+        f" {s.port}."
+        for s in settings
+        if not s.is_known
+    ]
+
+
+def _unfinished_migrations(
+    schemas: Mapping[str, Schema], identity: str, migrations: Mapping[str, Sequence[str]]
+) -> list[Finding]:
+    """A failed migration only holds its own application, and this deployment may correct it."""
+
+    def is_in_the_way(section: str, schema: Schema) -> bool:
+        is_held = base(schema.holds) == base(identity) and section not in migrations
+        return is_held or not schema.holds
+
+    return still_migrating({name: s for name, s in schemas.items() if is_in_the_way(name, s)})
+
+
+def _outage(session: Session, plan: SlicePlan, params: Options) -> list[str]:
+    """Announce that slices are replaced, if nothing serves in their place meanwhile."""
+    replaced = [artifact for artifact in plan.gone if artifact in plan.running]
+    unserved = session.slice_rules.unserved(replaced, params["stand_in"])
+    if not (unserved and params["has_clients"]):
+        return []
+    names = some([short(artifact) for artifact in unserved])
+    return [
+        f"There is an outage: requests to {names} fail until the new version has started.",
+        "The play switchover deploys without one, on a second cluster.",
+    ]

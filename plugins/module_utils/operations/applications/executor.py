@@ -1,0 +1,254 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Sends the writes of a plan, and waits until the members show it.
+
+The product answers "applied" before a change is made, and sometimes never makes it. A write that
+ends with an error may have been made (docs/product.md 6). So only the members' views count.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+
+from ...api.client import Answer, Write
+from ...basics.errors import AetherError
+from ...basics.names import base
+from ...basics.waiting import SOON, Lasting, Polled, Waited
+from ...cluster.blueprints import Blueprint, Slice
+from ...cluster.look import Look
+from ...cluster.slice_plan import Outcome, SlicePlan, as_shown, lacking, minimums, progress, too_few
+from ..session import Session
+from ..via_leader import WriteFailed, ask, write_through
+from .follow import NOT_TAKEN_AFTER, Watch, wait_until_removed
+from .messages import listed
+from .new_events import NewEvents
+from .planning import compare_blueprint
+from .released import Record, keep_file, read_documents
+
+LAGGING = 5.0  # seconds that a member may need to show a change, before it counts as out of sync
+REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
+WHERE_JARS_GO = (
+    " Deploy the slice with the play deploy, or copy its JAR with aether_artifact. If it was"
+    " uploaded with the product's command line or mvn deploy, set aether_repositories:"
+    " [builtin, local], and run rolling_restart."
+)
+
+
+class Executor:
+    """Carries out one plan, and never rolls it back. In check mode it only lists the writes."""
+
+    WATCH = Watch
+
+    def __init__(self, session: Session, plan: SlicePlan):
+        self.session = session
+        self.plan = plan
+        self.expected = plan  # with the counts that the members must show for now
+        self.outcome = Outcome(plan)
+        self._documents = plan.documents
+        self._in_sync = set(session.last.reliable_ids)
+        self._has_minimum = Lasting()
+
+    def run(self, before_sending: Callable[[], None] = lambda: None) -> Outcome:
+        """A plan without changes still waits for instances that are on their way."""
+        is_on_its_way = not self.session.check_mode and lacking(self.session.last, self.plan)
+        if self.plan.changes or is_on_its_way:
+            self._prepare()
+            before_sending()
+            self._carry_out()
+        return self.outcome
+
+    def expect(self, entry: Slice) -> None:
+        """From now on, the members must show other numbers for a slice."""
+        self.expected = self.expected.with_slice(entry, len(self.session.last.layout.on_duty))
+        if not self.session.check_mode:
+            self.outcome = replace(self.outcome, plan=self.expected)
+
+    def remark(self, *sentences: str) -> None:
+        self.outcome = replace(self.outcome, remarks=(*self.outcome.remarks, *sentences))
+
+    def _prepare(self) -> None:
+        if self.plan.applies and not self.session.check_mode:
+            wait_until_removed(self.session, minimums(self.plan))
+
+    def _carry_out(self) -> None:
+        if self.session.check_mode:
+            self._send()
+            return
+        try:
+            self._send_and_wait()
+        except AetherError as error:
+            self.outcome = replace(self.outcome, failure=error)
+        else:
+            self.outcome = replace(self.outcome, enough_for=self._has_minimum.seconds)
+
+    def _send_and_wait(self) -> None:
+        watch = self.WATCH(self.session, NewEvents.from_now(self.session), self._counts_before())
+        self._send()
+        self.wait(watch)
+
+    def _counts_before(self) -> Mapping[str, int]:
+        """Return the counts that the members show until they have taken the change."""
+        return {} if self.plan.step == "replace" else self.plan.running
+
+    # --- sending
+
+    def _send(self) -> None:
+        plan = self.plan
+        if plan.step == "scale":
+            self._scale(plan.artifact, plan.counts[plan.artifact])
+        if plan.step in ("delete", "replace"):
+            self._delete("; ".join(plan.changes))
+        if plan.step == "replace" and not self.session.check_mode:
+            self.wait(goal=SlicePlan(wanted=dict.fromkeys(plan.leaving, 0)))
+        if plan.applies and plan.blueprint:
+            self._apply(plan.blueprint)
+        if plan.step == "delete":
+            self._write_notes(None)
+
+    def _scale(self, artifact: str, count: int) -> None:
+        def is_shown() -> bool:
+            return as_shown(self.session.last.layout, artifact).instances == count
+
+        why = f"scale {artifact} to {count} instances"
+        self._write(self.session.dialect.scale(artifact, count), why, is_shown)
+
+    def _apply(self, blueprint: Blueprint) -> None:
+        self._post(blueprint)
+        self._write_notes(blueprint)
+
+    def _post(self, blueprint: Blueprint) -> None:
+        session = self.session
+        was_listed = self._is_listed()
+
+        def is_shown() -> bool:
+            self._documents = read_documents(session)
+            now = compare_blueprint(session, blueprint, self.plan.policy, self._documents)
+            return self._is_listed() != was_listed or not now.changes
+
+        request = session.dialect.apply(blueprint.text)
+        try:
+            answer = self._write(request, "; ".join(self.plan.changes), is_shown)
+        except WriteFailed as error:
+            if error.lacks_artifact:
+                error.message += WHERE_JARS_GO
+            raise
+        for sentence in session.dialect.not_bound(answer):
+            session.say(sentence)
+            self.remark(sentence)
+
+    def _delete(self, why: str) -> None:
+        session = self.session
+
+        def is_gone() -> bool:
+            self._documents = read_documents(session)
+            return not self._is_listed()
+
+        # Previous versions go first, because they would show again without their successor.
+        for identity in ask(session, session.dialect.former_ids, self.plan.id):
+            request = session.dialect.delete(identity)
+            write_through(session, request, "a previous version", lambda: False)
+        self._write(session.dialect.delete(self.plan.id), why, is_gone)
+        self._documents = [document for document in self._documents if document.id != self.plan.id]
+
+    def _is_listed(self) -> bool:
+        return any(document.id == self.plan.id for document in self._documents)
+
+    def _write(self, request: Write, why: str, is_shown: Callable[[], bool]) -> Answer:
+        def took_effect() -> bool:
+            return bool(self.session.observe().reliable) and is_shown()
+
+        return write_through(self.session, request, why, took_effect)
+
+    def _write_notes(self, blueprint: Blueprint | None) -> None:
+        """Keep the file of the applied blueprint for saved states. None: it was deleted."""
+        identity = self.plan.id
+        is_kept = blueprint and (blueprint.more or self.plan.policy.keep_file)
+        others = [base(document.id) for document in self._documents if document.id != identity]
+        try:
+            keep_file(self.session, identity, blueprint.text if blueprint and is_kept else "")
+            if blueprint is None and base(identity) not in others:
+                Record(self.session, identity).write({})
+        except AetherError as error:  # the change itself is made
+            self.remark(f"The notes for saved states are old: {error}")
+
+    # --- waiting
+
+    def wait(self, watch: Watch | None = None, goal: SlicePlan | None = None) -> None:
+        """Wait until the members show ``goal``, by default what is expected.
+
+        ``watch`` may end the wait earlier. Raises AetherError.
+        """
+        session = self.session
+        policy = self.plan.policy
+        watched = self._has_minimum.seconds if watch else 0.0  # in previous tries
+        stable_for = max(0.0, policy.stable_for - watched)
+        shortfall = _Shortfall(session, self._in_sync, self.plan.gone)
+        session.entries.unwanted = self.plan.gone
+
+        def poll() -> Polled:
+            look = self._observe()
+            for entry in watch.check(look, self.expected) if watch else ():
+                self.expect(entry)
+            shortfall.update(look, goal or self.expected)
+            line = progress(look, goal or self.expected) or "".join(shortfall.lacks[:1])
+            gives_up = bool(watch) and self._gives_up_the_rest(look, stable_for)
+            return gives_up or not shortfall.lacks, line
+
+        waited = session.wait(poll, policy.timeout, stable_for, longest_pause=SOON)
+        if not waited.met and watch and watch.untaken and self.plan.applies:
+            # A rejected blueprint must be removed, because the next leader would start it. The
+            # cluster may also be slow.
+            longer = session.wait(poll, NOT_TAKEN_AFTER, stable_for, longest_pause=SOON)
+            waited = replace(longer, seconds=waited.seconds + longer.seconds)
+        self.outcome = replace(self.outcome, waited=waited)
+        if not (waited.met or watch and self.expected.is_enough(session.last)):
+            raise self._not_settled(goal or self.expected, waited, shortfall.lacks)
+        missing = too_few(session.last, goal or self.expected) if shortfall.lacks else {}
+        self.outcome = replace(self.outcome, missing=missing)
+        if late := shortfall.late:
+            self.remark(f"{late} is out of sync now, and does not show this change. Restart it.")
+
+    def _observe(self) -> Look:
+        return self.session.observe()
+
+    def _gives_up_the_rest(self, look: Look, stable_for: float) -> bool:
+        """Whether enough runs, and the other instances have had their time.
+
+        The wait goes on for ``stable_for`` after that, which counts for their time.
+        """
+        return self._has_minimum.has_lasted(self.expected.is_enough(look), REST_WITHIN - stable_for)
+
+    def _not_settled(self, goal: SlicePlan, waited: Waited, lacks: list[str]) -> AetherError:
+        head = listed(f"Not done after {waited.seconds:.0f} s", lacks)
+        message = " ".join([head, *self._obstacles(goal)])
+        return AetherError("not_settled", message, left=lacks, last=waited.last)
+
+    def _obstacles(self, goal: SlicePlan) -> Iterator[str]:
+        """Say what is known to keep the cluster from the goal."""
+        yield from ()
+
+
+class _Shortfall:
+    """Follows what the members do not show yet, from look to look."""
+
+    def __init__(self, session: Session, in_sync: set[str], gone: list[str]):
+        self._session = session
+        self._in_sync = in_sync
+        self._gone = gone
+        self._lagging = Lasting()
+        self.lacks: list[str] = []
+        self.late = ""  # the members that were in sync, and are not now
+
+    def update(self, look: Look, goal: SlicePlan) -> None:
+        self.lacks = lacking(look, goal)
+        # A stale entry takes the place of an instance. That is no harm to a slice that must go.
+        for artifact, node in self._session.entries.missing:
+            if artifact in goal.wanted and artifact not in self._gone:
+                self.lacks.append(f"{node} does not run {artifact}")
+        ready = {view.id for view in look.answering if view.ready}
+        self.late = ", ".join(sorted(self._in_sync & ready - set(look.reliable_ids)))
+        if not self._lagging.has_lasted(self.late, LAGGING) and self.late:
+            self.lacks.append(f"{self.late} has not caught up")

@@ -1,0 +1,109 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the JARs that a deployment must copy to the hosts, and reads what its slices need."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from pathlib import Path
+from zipfile import is_zipfile
+
+from ...basics.findings import Finding
+from ...cluster.needs import Manifest
+from ...host.slice_jar import files_of, is_same_code, read_slice
+from .build import Build
+from .jars import Jars, sha1_of
+
+
+@dataclass(frozen=True)
+class JarPlan:
+    copies: Mapping[str, Path] = field(default_factory=dict)  # the user's JARs that hosts lack
+    manifests: Sequence[Manifest] = ()
+    findings: Sequence[Finding] = ()
+    remarks: Sequence[str] = ()
+
+
+def plan_jars(jars: Jars, build: Build, folders: Sequence[Path]) -> JarPlan:
+    """Plan the slices of a build, those that they call, and their libraries."""
+    running = jars.session.last.layout.targets
+    slices = _merged(list(_plan_slices(jars, build, folders, running)))
+    return _merged([slices, *_plan_libraries(jars, slices.manifests, folders, running)])
+
+
+def _plan_slices(
+    jars: Jars, build: Build, folders: Sequence[Path], running: Collection[str]
+) -> Iterator[JarPlan]:
+    asked: set[str] = set()
+    wanted = {*build.files, *(entry.artifact for entry in build.blueprint.slices)}
+    while wanted:
+        called: set[str] = set()
+        for artifact, checksums in jars.checksums(wanted).items():
+            path = build.files.get(artifact)
+            if jar := path or jars.read(artifact):
+                manifest = read_slice(jar)
+                called.update(manifest.calls)
+                yield JarPlan(manifests=[manifest])
+            elif artifact not in running:
+                advice = "Build it, or name its folder in aether_jars."
+                yield _missing(jars, artifact, folders, advice)
+            if path and set(checksums.values()) != {sha1_of(path)}:
+                yield _plan_copy(jars, artifact, path, checksums, artifact in running)
+        asked |= wanted
+        wanted = called - asked
+
+
+def _plan_copy(
+    jars: Jars, artifact: str, path: Path, checksums: Mapping[str, str], is_running: bool
+) -> JarPlan:
+    in_use = jars.read(artifact) if is_running else b""
+    if not in_use:  # it may run, and be lost
+        findings = jars.refusals(artifact, path.stat().st_size)
+        findings += jars.not_taken(artifact, sha1_of(path), checksums)
+        return JarPlan({artifact: path}, findings=findings)
+    if is_same_code(path, in_use):
+        return JarPlan()
+    sentence = (
+        f"{artifact} runs with other code than its JAR in {path.parent} has, and a running slice"
+        " never loads it again. Build it with a new version, and name that in the blueprint."
+    )
+    return JarPlan(findings=[Finding("changed_jar", sentence)])
+
+
+def _plan_libraries(
+    jars: Jars, manifests: Sequence[Manifest], folders: Sequence[Path], running: Collection[str]
+) -> Iterator[JarPlan]:
+    """A library that a host has stays as it is: nodes have it open."""
+    starting = [manifest for manifest in manifests if manifest.artifact not in running]
+    for_starting = {library.artifact for manifest in starting for library in manifest.libraries}
+    wanted = {one.artifact for m in manifests for one in m.libraries if not one.is_built_in}
+    for artifact, checksums in jars.checksums(wanted).items():
+        if any(checksums.values()):
+            continue
+        if path := next(filter(is_zipfile, files_of(artifact, folders)), None):
+            yield JarPlan({artifact: path}, findings=jars.refusals(artifact, path.stat().st_size))
+        elif artifact in for_starting and not jars.read(artifact):
+            advice = "Slices need this library: add ~/.m2/repository to aether_jars."
+            yield _missing(jars, artifact, folders, advice)
+    if starting:
+        rules = jars.session.slice_rules
+        yield JarPlan(findings=rules.newer_libraries(starting, jars.libraries(running)))
+
+
+def _missing(jars: Jars, artifact: str, folders: Sequence[Path], advice: str) -> JarPlan:
+    """Refuse a JAR that is nowhere, unless the members may find it elsewhere."""
+    sentence = f"{artifact} is neither in {', '.join(map(str, folders))} nor on the hosts."
+    if jars.missing([artifact]):
+        return JarPlan(findings=[Finding("no_jar", f"{sentence} {advice}")])
+    return JarPlan(remarks=[f"{sentence} The nodes may find it elsewhere."])
+
+
+def _merged(parts: Sequence[JarPlan]) -> JarPlan:
+    return JarPlan(
+        {artifact: path for part in parts for artifact, path in part.copies.items()},
+        tuple(manifest for part in parts for manifest in part.manifests),
+        tuple(finding for part in parts for finding in part.findings),
+        tuple(remark for part in parts for remark in part.remarks),
+    )

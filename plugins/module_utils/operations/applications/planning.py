@@ -1,0 +1,132 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Plans a change of slices from the last look. Nothing here writes.
+
+A plan has all reasons against it, and none without a difference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ...basics.findings import Finding
+from ...basics.names import base
+from ...cluster.blueprints import Blueprint, Document, Slice
+from ...cluster.failures import removed_by_product
+from ...cluster.look import Layout
+from ...cluster.refusals import unsafe_to_write
+from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
+from ..session import Session
+from ..via_leader import ask, key_refusals, nobody_answers
+from .messages import refused
+from .released import kept_file, read_documents
+
+
+def layout_of(session: Session) -> Layout:
+    """Return the slices at the last look. Raises AetherError if no member in sync answers."""
+    if not session.last.reliable:
+        raise nobody_answers(session.last)
+    return session.last.layout
+
+
+def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy) -> SlicePlan:
+    plan = plan_scale(layout_of(session), artifact, instances, policy.allowed)
+    # The cluster itself refuses to scale so far.
+    too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
+    return _if_writable(session, replace(plan, policy=policy, remarks=(*plan.remarks, *too_few)))
+
+
+def plan_blueprint(
+    session: Session, blueprint: Blueprint, policy: Policy, documents: Sequence[Document]
+) -> SlicePlan:
+    """``documents``: the blueprints in the cluster."""
+    plan = compare_blueprint(session, blueprint, policy, documents)
+    if plan.wanted and not plan.changes and _has_other_settings(session, plan, blueprint):
+        differences = {plan.id: f"{plan.id}: other settings than slices"}
+        plan = replace(plan, step="apply", differences=differences)
+    plan = _if_writable(session, plan)
+    return _validated(session, plan, blueprint) if plan.applies else plan
+
+
+def compare_blueprint(
+    session: Session, blueprint: Blueprint, policy: Policy, documents: Sequence[Document]
+) -> SlicePlan:
+    """Plan by the slices alone, without a request."""
+    seen = layout_of(session)
+    owners = session.slice_rules.owners(documents, blueprint.id, seen.targets)
+    plan = plan_apply(seen, owners, blueprint, policy.allowed)
+    return replace(plan, policy=policy, documents=tuple(documents))
+
+
+def plan_deletion(session: Session, name: str, policy: Policy) -> SlicePlan:
+    """``name``: the id of a blueprint, with or without its version.
+
+    A blueprint that the product has removed is deleted as well. Without that, a keeper would take
+    it for wanted, and apply it again.
+    """
+    documents = read_documents(session)
+    removed = removed_by_product(session.events(), [document.id for document in documents])
+    documents += [Document(identity, {}) for identity in removed]
+    identity = next((d.id for d in documents if name in (d.id, base(d.id))), name)
+    plan = plan_delete(layout_of(session), documents, identity)
+    return _if_writable(session, replace(plan, policy=policy, documents=tuple(documents)))
+
+
+def validate(session: Session, blueprint: Blueprint) -> tuple[list[Finding], list[str]]:
+    """Ask a member for its errors and warnings about the blueprint."""
+    errors, warnings = ask(session, session.dialect.validate, blueprint.text)
+    findings = [Finding("invalid", f"The cluster refuses the blueprint: {e}") for e in errors]
+    return findings, warnings
+
+
+def validate_with_jars(session: Session, plan: SlicePlan) -> list[str]:
+    """Ask again when the JARs are copied. Raises AetherError; check mode only returns warnings."""
+    if session.check_mode:
+        return [f"Warning: {f.sentence} (this check has copied no JARs)" for f in plan.objections]
+    if plan.objections and plan.blueprint:
+        errors, _warnings = validate(session, plan.blueprint)
+        if errors:
+            raise refused(errors)
+    return []
+
+
+def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint) -> bool:
+    """A blueprint whose slices stay the same may differ in the rest of its file."""
+    if plan.current is None:
+        return False
+    kept = kept_file(session, plan.current) or Blueprint("", ())
+    return kept.text != blueprint.text and (kept.more or blueprint.more)
+
+
+def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
+    """Add the reasons against any write. Scaling takes a lower role (docs/product.md 7)."""
+    if not plan.changes:
+        return plan
+    unsafe = unsafe_to_write(session.last, "starting" in plan.policy.allowed)
+    unauthorized = key_refusals("OPERATOR" if plan.step == "scale" else "ADMIN", session)
+    return replace(plan, refusals=(*plan.refusals, *unsafe, *unauthorized))
+
+
+def _validated(session: Session, plan: SlicePlan, blueprint: Blueprint) -> SlicePlan:
+    errors, warnings = validate(session, blueprint)
+    too_few = _below_floor(session, blueprint.slices) if errors else []
+    refusals = too_few or session.slice_rules.final_objections(errors)
+    return replace(
+        plan,
+        refusals=(*plan.refusals, *refusals),
+        objections=() if refusals else tuple(errors),
+        remarks=(*plan.remarks, *warnings),
+    )
+
+
+def _below_floor(session: Session, slices: Sequence[Slice]) -> list[Finding]:
+    """Find counts that this Aether version does not take, by its sources."""
+    floor = session.dialect.FLOOR
+    return [
+        Finding("few_instances", sentence)
+        for entry in slices
+        for sentence in floor.findings(entry.artifact, entry.instances, entry.minimum)
+    ]
