@@ -83,6 +83,7 @@ class Restoration:
         if self._session.check_mode:
             lowered = {a: counts[a] for a in self._guard.want(counts) if counts.get(a)}
             self._guard.preview_lowering(lowered)
+            self._guard.preview_protection(leaving, fixed=counts)
             return step.kind != "count" or not lowered
         running = self._session.observe().layout.targets
         self._guard.want(counts)

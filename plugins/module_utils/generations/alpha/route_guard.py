@@ -147,6 +147,10 @@ class RouteGuard:
             planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
         self._preview(planner.shrinking() or planner.before_removal())
 
+    def preview_protection(self, artifacts: Collection[str], fixed: Collection[str]) -> None:
+        """In check mode, list the first move of ``before_removal``."""
+        self._preview(self._planner(artifacts).before_removal(fixed) if artifacts else None)
+
     def _preview(self, move: Move | None) -> None:
         """Later moves depend on where the leader starts and unloads instances."""
         if move is None:
