@@ -114,9 +114,6 @@ class Slices(Protocol):
     def extra_instances(self) -> dict[str, Extra]:
         """Read the slices that have more instances than wanted, for the sake of routes."""
 
-    def member_to_restart(self) -> str:
-        """Name a member after whose restart extra instances can go. Empty if there is none."""
-
     def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
         """Find (artifact, node) of instances on these members that run, whatever entries say."""
 
@@ -141,6 +138,9 @@ class Rollout(Protocol):
 
     def retire(self, previous: Blueprint | None) -> None:
         """Wait until only the new version answers."""
+
+    def member_to_restart(self) -> str:
+        """Name a member after whose restart extra instances can go. Empty if there is none."""
 
 
 class Restoration(Protocol):

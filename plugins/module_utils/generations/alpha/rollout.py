@@ -75,6 +75,9 @@ class Rollout(PlainRollout):
         self._wait_until_unloaded([*self.plan.gone, *map(stand_in.copy_of, self.plan.gone)])
         self._guard.repair()
 
+    def member_to_restart(self) -> str:
+        return self._guard.member_to_restart()
+
     def _finish(self) -> list[str]:
         return self._guard.finish()
 

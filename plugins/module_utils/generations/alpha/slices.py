@@ -50,9 +50,6 @@ class Slices(PlainSlices):
     def extra_instances(self) -> dict[str, Extra]:
         return RouteGuard(self.session).extras()
 
-    def member_to_restart(self) -> str:
-        return RouteGuard(self.session).member_to_restart()
-
     def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
         return set[tuple[str, str]]().union(*self.session.client.ask_all(self._started_on, views))
 

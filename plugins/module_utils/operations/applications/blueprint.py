@@ -19,7 +19,7 @@ from ...cluster.blueprints import (
     from_data,
     read_for,
 )
-from ...cluster.slice_plan import ALLOWABLE, Outcome, Policy, SlicePlan, progress
+from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..session import Session, common_result
 from ..via_leader import bad_input
 from .jars import Jars, provide_jars, unlisted_members
@@ -103,15 +103,15 @@ def change_slices(
         with rollout.guarding_routes():
             carry_out_or_roll_back(session, rollout, plan, always=params["rollback_on_failure"])
     except AetherError as error:
-        outcome = rollout.outcome if rollout else Outcome(plan)
-        remarks = [*remarks, *plan.remarks, *outcome.remarks]
+        rollout = rollout or session.slices.rollout(plan)
+        remarks = [*remarks, *plan.remarks, *rollout.outcome.remarks]
         rolled_back = error.data.get("rolled_back")
-        error.data["result"] = blueprint_result(session, outcome, remarks, "", rolled_back)
+        error.data["result"] = blueprint_result(session, rollout, remarks, "", rolled_back)
         raise
     outcome = rollout.outcome
     lingering = still_unloading(session.entries.lingering)
     remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
-    return blueprint_result(session, outcome, remarks, verdict(params, session, outcome.plan))
+    return blueprint_result(session, rollout, remarks, verdict(params, session, outcome.plan))
 
 
 def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:

@@ -14,6 +14,7 @@ from ...basics.errors import Data
 from ...cluster.blueprints import Slice
 from ...cluster.report import short
 from ...cluster.slice_plan import Outcome, SlicePlan, as_shown
+from ..generation import Rollout
 from ..session import Session, common_result
 from .deployment import Deployment
 from .messages import change_lines, continued
@@ -21,12 +22,13 @@ from .messages import change_lines, continued
 
 def blueprint_result(
     session: Session,
-    outcome: Outcome,
+    rollout: Rollout,
     remarks: Sequence[str],
     head: str = "",
     rolled_back: bool | None = None,
 ) -> Data:
     """``head``: the first sentence. A failure has none."""
+    outcome = rollout.outcome
     plan = outcome.plan
     message = reduce(continued, remarks, head).strip()
     result = _result(session, outcome, remarks, message, is_predicted=bool(head))
@@ -46,7 +48,7 @@ def blueprint_result(
         },
         "true_after": true_after if plan.changes and outcome.waited.met else None,
         "rolled_back": rolled_back,
-        "restart": "" if only_grows else session.slices.member_to_restart(),
+        "restart": "" if only_grows else rollout.member_to_restart(),
     }
 
 

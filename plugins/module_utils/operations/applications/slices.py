@@ -78,9 +78,6 @@ class PlainSlices:
     def extra_instances(self) -> dict[str, Extra]:
         return {}
 
-    def member_to_restart(self) -> str:
-        return ""
-
     def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
         return set()
 
@@ -129,6 +126,9 @@ class PlainRollout:
 
     def retire(self, previous: Blueprint | None) -> None:
         self._wait_until_unloaded(self.plan.gone)
+
+    def member_to_restart(self) -> str:
+        return ""
 
     def _finish(self) -> list[str]:
         check_routes(self.session)
