@@ -81,10 +81,11 @@ def read_elements(data: bytes) -> list[Element]:
         if length >= LONG:
             start += length - LONG
             length = int.from_bytes(data[2:start], "big")
-        if len(data) < start + length:
+        end = start + length
+        if len(data) < end:
             raise ValueError("an element is cut off")
-        elements.append(Element(tag, data[start : start + length]))
-        data = data[start + length :]
+        elements.append(Element(tag, data[start:end]))
+        data = data[end:]
     return elements
 
 
