@@ -8,6 +8,9 @@ minor_changes:
     Before a maintenance, a refresh or download of updates ends after an hour.
   - preflight - tests the keepers' port between the hosts, and warns if it is blocked or taken. For
     blocked ports it prints the ``firewall-cmd`` line.
+  - >-
+    ``requirements.txt`` has no upper bounds, and no longer names cryptography or tomli. The plays
+    still refuse httpx 1 on the controller.
 bugfixes:
   - status - says whose TLS certificates are valid. It showed the days of the plays' own certificate
     above members whose certificates had expired.

@@ -48,9 +48,9 @@ def test_no_line_of_the_plugins_is_longer_than_160_columns():
 
 
 def test_requirements_have_floors():
-    """And an upper bound only where a comment says why."""
+    """And no upper bounds, which certification forbids."""
     lines = [text.partition(";")[0].strip() for text in (ROOT / "requirements.txt").read_text(encoding="utf-8").splitlines() if not text.startswith("#")]
-    assert lines and all(re.fullmatch(r"[a-z0-9-]+>=[0-9.]+(,<[0-9]+)?", text) and not text.startswith("ansible") for text in lines), lines
+    assert lines and all(re.fullmatch(r"[a-z0-9-]+>=[0-9.]+", text) and not text.startswith("ansible") for text in lines), lines
 
 
 def test_no_path_of_one_machine_is_in_the_tree():
