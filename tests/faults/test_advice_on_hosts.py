@@ -55,13 +55,14 @@ def urgent_start_without_keepers(lab):
 @case("not_ours")
 def installed_by_hand(lab):
     import by_hand
+    from lab import slice_jar
     from test_keeper import REMOVE
 
     for host in THREE:
         lab.pool.exec(host, "sh", "-c", REMOVE)
     lab.empty()
     for host in THREE:
-        by_hand.install(lab, host, THREE, {})
+        by_hand.install(lab, host, THREE, {"a/b/1/b-1.jar": slice_jar()})
     by_hand.start(lab, THREE)
     lab.variables.update(aether_keeper=False, aether_jar="")
     yield "n1, n2, n3: the collection has not written"

@@ -53,7 +53,7 @@ QUESTIONS = (
         "Do nodes come back by themselves?",
         "is frozen|run out of a heap|needs a second start",
         "Five members with keepers. A JVM that SIGSTOP has frozen must serve again within 3\n"
-        "minutes. Polls and an upload fill a small heap; `deploy` must have warned, and the\n"
+        "minutes. An upload fills the small heaps at once; `deploy` must have warned, and the\n"
         "seconds count from the last exit. Writes force the second start, and `status` must then\n"
         "be clean. Afterwards, every route must answer, and no request or message may be lost.",
     ),

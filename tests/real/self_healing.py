@@ -27,8 +27,7 @@ SERVES_WITHIN = 180  # seconds
 AFTERWARDS = 5  # seconds for which the client goes on
 UNDER_WAY = 1  # seconds; a fault also meets the requests that have just been sent
 SMALL_HEAP = "96m"
-SAMPLES = 7200  # that a node keeps of its own metrics
-UPLOAD, UPLOADS = 30 * 2**20, 4  # bytes, and tries for each member
+UPLOAD, UPLOADS = 50 * 2**20, 4  # bytes, and tries for each member
 RETURNS_WITHIN = 300  # seconds after the last member has run out
 OUT_OF_HEAP = "Terminating due to java.lang.OutOfMemoryError"
 MARK = {"logger": "real.heap", "level": "WARN"}  # a part of the state that no blueprint has
@@ -63,7 +62,7 @@ def second_start(cluster: Cluster) -> None:
 
 
 def heap_runs_out(cluster: Cluster) -> None:
-    """a new cluster with a small heap, which all members fill; it serves again with its state"""
+    """a new cluster with a small heap, of which all members run out; it serves again with its state"""
     what = f"no play: all members run out of a heap of {SMALL_HEAP}; until all serve again"
     with small_heap(cluster), serving(cluster, MEMBERS):
         deployed = [result for result in cluster.lab.results if result.name == "deploy"][-1]
@@ -71,7 +70,7 @@ def heap_runs_out(cluster: Cluster) -> None:
         slices = set(counts(cluster))
         with measured(cluster, what) as run:
             run.linger = AFTERWARDS
-            if "aether_heap" not in deployed.text:
+            if "[small_heap]" not in deployed.text:
                 run.faults.append("deploy had not warned")
             cluster.lab.wait(lambda: all_have_saved_mark(cluster), "the keepers to save")
             with outage(run):
@@ -188,36 +187,30 @@ def all_have_saved_mark(cluster: Cluster) -> bool:
 
 
 def fill_heaps(cluster: Cluster) -> None:
-    """Fill every member's history of metrics by polls, and the rest of its heap by an upload.
+    """Upload a JAR to all members at once. Each needs its size twice (docs/product.md 6).
 
-    Both stay on the heap (docs/product.md 6). Traffic alone would need most of an hour.
+    The history of metrics would need most of an hour for that.
     """
     lab, hosts = cluster.lab, list(cluster.members.values())
-    since, jar = f"--since=@{time.time():.0f}", random.randbytes(UPLOAD)
-
-    def poll(host: str) -> None:
-        with contextlib.suppress(OSError, HTTPException):
-            for _poll in range(SAMPLES):
-                lab.request("GET", host, "/api/health")
+    jar = random.randbytes(UPLOAD)
+    since = f"--since=@{int(time.time())}"
 
     def runs_out(host: str) -> bool:
-        for version in range(UPLOADS):
-            with contextlib.suppress(OSError, HTTPException):
-                lab.request(
-                    "PUT",
-                    host,
-                    f"/repository/real/{host}/{version}.0.0/{host}-{version}.0.0.jar",
-                    jar,
-                )
+        for attempt in range(UPLOADS):
+            path = f"/repository/org/example/filler/1.0.{attempt}/filler-1.0.{attempt}.jar"
+            try:
+                answer = lab.request("PUT", host, path, jar)
+            except (OSError, HTTPException) as error:
+                answer = repr(error)
             time.sleep(1)
             journal = lab.pool.exec(host, "journalctl", "--unit=aether", "--output=cat", since)
             if OUT_OF_HEAP in journal.stdout:
                 print(f"    {time.strftime('%T')} {host} has run out of heap", flush=True)
                 return True
+            print(f"    {host} still runs after an upload: {answer}", flush=True)
         return False
 
     with ThreadPoolExecutor(len(hosts)) as workers:
-        list(workers.map(poll, hosts))
         left = [host for host, is_full in zip(hosts, workers.map(runs_out, hosts)) if not is_full]
     if left:
         raise ScenarioFailed(f"{', '.join(left)} did not exit for lack of heap")
