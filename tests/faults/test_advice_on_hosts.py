@@ -56,10 +56,9 @@ def urgent_start_without_keepers(lab):
 def installed_by_hand(lab):
     import by_hand
     from lab import slice_jar
-    from test_keeper import REMOVE
 
     for host in THREE:
-        lab.pool.exec(host, "sh", "-c", REMOVE)
+        lab.pool.exec(host, "systemctl", "disable", "--now", "aether-keeper", check=False)
     lab.empty()
     for host in THREE:
         by_hand.install(lab, host, THREE, {"a/b/1/b-1.jar": slice_jar()})

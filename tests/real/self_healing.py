@@ -62,7 +62,7 @@ def second_start(cluster: Cluster) -> None:
 
 
 def heap_runs_out(cluster: Cluster) -> None:
-    """a new cluster with a small heap, of which all members run out; it serves again with its state"""
+    """all members of a new cluster run out of a small heap; it serves again with its state"""
     what = f"no play: all members run out of a heap of {SMALL_HEAP}; until all serve again"
     with small_heap(cluster), serving(cluster, MEMBERS):
         deployed = [result for result in cluster.lab.results if result.name == "deploy"][-1]
