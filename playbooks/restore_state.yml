@@ -44,6 +44,8 @@
       pragmatica.aether.aether_state:
         path: "{{ aether__given_path or aether__on_hosts.path }}"
         max_instances: "{{ aether__max_instances | default(0) }}"
+      environment:
+        PYTHONPATH: /opt/{{ aether_keeper_service_name | default('aether-keeper') }}  # reads TOML before Python 3.11
       # On a host only root can read it. Without a host it is on the controller, where become has no effect.
       become: "{{ aether__state_host | length > 0 }}"
       delegate_to: "{{ aether__state_host or omit }}"

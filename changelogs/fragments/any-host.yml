@@ -1,8 +1,8 @@
 minor_changes:
   - Keepers need only the host's Python, 3.9 or newer, also with TLS. They need no package and no
     internet access. ``aether_keeper_packages`` has no effect any more.
-  - Modules that run on a host need httpx only with ``use_proxy``, and never cryptography or tomli.
-  - monitoring - the exporter needs only prometheus_client, so the packages of Debian 12 and Ubuntu
+  - Modules that run on a host need httpx only with ``use_proxy``, and never cryptography.
+  - monitoring - the exporter needs no httpx, and takes an older cryptography, so the packages of Debian 12 and Ubuntu
     24.04 are enough.
   - A play announces its wait for a package, and ends it after ``aether_package_timeout`` (600 s).
     Before a maintenance, a refresh or download of updates ends after an hour.

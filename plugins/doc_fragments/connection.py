@@ -77,6 +77,13 @@ options:
       - Without O(api_key), a node of 1.0.0-rc4 that demands a key gets the admin key that follows from the secret.
       - If not given, the environment variable E(AETHER_CLUSTER_SECRET) is used, then the variable C(aether_cluster_secret).
     type: str
+  minted_certificates:
+    description:
+      - The certificates that follow from O(cluster_secret), for a host without the Python library cryptography.
+      - Do not set it. A task does so when it sends the module to a host.
+      - If not given, the environment variable E(AETHER_MINTED_CERTIFICATES) is used.
+    type: str
+    version_added: 0.8.0
   validate_certs:
     description:
       - Whether HTTPS endpoints must prove their identity.

@@ -90,6 +90,12 @@ options:
           - A file without any line is removed.
         type: bool
         default: false
+      random_variable:
+        description:
+          - In a file of environment variables, one whose value is new each time, such as a
+            certificate. That value alone is no reason to write the file.
+        type: str
+        version_added: 0.8.0
       directory:
         description: Whether this is a directory. It has no content.
         type: bool
@@ -318,7 +324,7 @@ LOCK = {
 FILES = {
     **FILE,
     "archive": {"no_log": True},  # too long for a log
-    **options(directory=False),
+    **options(directory=False, random_variable=str),
 }
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {

@@ -27,6 +27,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.api.client import missing_httpx
 from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
+from ..module_utils.api.minting import for_a_host
 from ..module_utils.api.redaction import scrubbed
 from ..module_utils.api.request_log import VERBOSITY, showing_requests
 from ..module_utils.api.routing import OUT_OF_REACH, taking
@@ -82,6 +83,9 @@ class OperationAction(ActionBase):
 
     def run_on_host(self, host: RemoteHost, arguments: Data) -> Data:
         """Run the module on a host instead of the controller."""
+        secret = arguments.get("cluster_secret")
+        if secret and any("https:" in url for url in as_list(arguments.get("endpoints") or [])):
+            arguments = {**arguments, "minted_certificates": for_a_host(str(secret))}
         return host.run_task(self, f"pragmatica.aether.{module_of(self._task)}", arguments)
 
     def finished(self, outcome: Data, arguments: Data, inventory: Inventory) -> Data:

@@ -10,9 +10,14 @@ import json
 import re
 import subprocess
 import sys
+from base64 import b64decode
+from io import BytesIO
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
     as_note,
     note_of,
@@ -21,7 +26,6 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_f
     keeper_files,
 )
 from keeper_hosts import SHOP, TOML
-from programs import lay_out
 from simnode.testing import SimCluster, free_ports
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tools"))
@@ -43,35 +47,39 @@ def cluster():
 
 
 def install(folder, interpreter, cluster):
-    """Write the keeper's files below the folder, and return the command of its unit."""
+    """Write the keeper's files below the folder, and return its command and environment."""
     variables = {
         "aether_cluster_name": "shop",
         "aether_keeper_listen": "127.0.0.1",
         "aether_keeper_port": free_ports()[1],
         "aether_keeper_python": interpreter,
+        "aether_keeper_api_key": KEY,
+        "aether_cluster_secret": SECRET,
+        "aether_tls": True,
     }
     members = [{"id": n, "endpoint": e} for n, e in zip(cluster.ids, cluster.endpoint_list())]
-    files = {Path(f["path"]).name: f.get("content") for f in keeper_files(variables, members, "n1")}
+    archive, *others = keeper_files(variables, members, "n1")
+    files = {Path(file["path"]).name: text_of(file) for file in others}
     config = json.loads(files["keeper.json"])
     for name in ("folder", "jars", "jar", "maintenance", "lock", "node_run", "start_environment"):
         config[name] = str(folder / name)
     for name in ("folder", "etc"):
         (folder / name).mkdir()
     (folder / "etc/keeper.json").write_text(json.dumps(config))
-    program = lay_out(folder / "opt", "aether_keeper", "aether_keeper.py")
+    ZipFile(BytesIO(b64decode(archive["archive"]))).extractall(folder / "opt")
+    program = folder / "opt/aether_keeper.py"
     *command, _program, _config = re.findall("ExecStart=(.*)", files["aether-keeper.service"])[
         0
     ].split()
-    return [*command, program, folder / "etc/keeper.json"]
+    return [*command, program, folder / "etc/keeper.json"], read_environment(files["secrets.env"])
 
 
 @pytest.mark.parametrize("version", ["3.9", "present"])
 def test_it_saves_a_whole_blueprint_over_tls_with_a_key(cluster, tmp_path, version):
-    command = install(
+    command, environment = install(
         tmp_path, sys.executable if version == "present" else python(version), cluster
     )
     assert "-S" in command, "it would see the libraries of this machine"
-    environment = {"AETHER_API_KEY": KEY, "AETHER_CLUSTER_SECRET": SECRET}
 
     def is_saved():
         assert keeper.poll() is None, "the keeper has ended"

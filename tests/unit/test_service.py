@@ -92,6 +92,18 @@ def names(answer):
     return [os.path.basename(path) for path in answer["changed_files"]]
 
 
+def test_a_random_value_alone_is_no_reason_to_write(machine):
+    def changes(content):
+        files = [machine.file("env", content, random_variable="CERTIFICATE")]
+        return bool(names(machine.run(files=files)[0]))
+
+    assert changes("SECRET=a\n")
+    assert changes("SECRET=a\nCERTIFICATE=1\n")
+    assert not changes("SECRET=a\nCERTIFICATE=2\n")
+    assert changes("SECRET=b\nCERTIFICATE=3\n")
+    assert machine.read("env") == "SECRET=b\nCERTIFICATE=3\n"
+
+
 def test_a_unit_of_others_is_overwritten_only_on_request(machine):
     (machine.folder / "unit").write_text("by hand\n", encoding="utf-8")
     ours = "# Managed by the collection pragmatica.aether.\n"

@@ -15,7 +15,7 @@ import time
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting, p256
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import of_certificates
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
@@ -110,8 +110,8 @@ def test_the_key_of_the_authority_is_that_of_the_product():
 
     extracted = hmac.new(b"aether-ca-seed", SECRET.encode(), hashlib.sha256).digest()
     expanded = hmac.new(extracted, b"aether-ca-key-v1\x01", hashlib.sha256).digest()
-    scalar = int.from_bytes(expanded, "big") % (p256.ORDER - 1) + 1
-    assert minting.authority_key(SECRET) == scalar
+    scalar = int.from_bytes(expanded, "big") % (minting.ORDER - 1) + 1
+    assert minting.authority_key(SECRET).private_numbers().private_value == scalar
     assert x509.load_pem_x509_certificate(minting.certificates(SECRET)[0]).subject.rfc4514_string() == "CN=Aether Cluster CA"
 
 
@@ -181,6 +181,15 @@ def test_the_wrong_scheme_either_way(node, plain):
 def test_the_words_of_the_product_itself(recording, part):
     said = json.loads((RECORDINGS / (recording + ".json")).read_text())["response"]["error"]
     assert part in tls_trouble(Endpoint("https://10.0.0.1:8080"), said, 1.0, False)
+
+
+def test_without_the_library_it_takes_certificates_from_the_controller(node, monkeypatch):
+    minted = minting.for_a_host(SECRET)
+    monkeypatch.setattr(minting, "x509", None)
+    url = "https://127.0.0.1:%d" % node
+    assert ask(url, cluster_secret=SECRET, minted_certificates=minted) == 200
+    with pytest.raises(AetherError, match="needs the Python library cryptography"):
+        ask(url, cluster_secret=SECRET)
 
 
 def test_nothing_of_it_is_left_anywhere(node, tmp_path, monkeypatch):

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keys that follow from the cluster's secret (docs/product.md 7, docs/product-rc4.md 7)."""
+"""The ADMIN key that follows from the cluster's secret (docs/product-rc4.md 7)."""
 
 from __future__ import annotations
 
@@ -12,11 +12,7 @@ import hmac
 SALT, INFO = b"aether-ca-seed", b"aether-bootstrap-admin-key-v1"
 
 
-def derive(secret: str, info: bytes) -> bytes:
-    """Return one block of HKDF-SHA256."""
-    return hmac.digest(hmac.digest(SALT, secret.encode(), "sha256"), info + b"\x01", "sha256")
-
-
 def admin_key(secret: str) -> str:
-    """Return the key with the role ADMIN."""
-    return "aeth_" + base64.urlsafe_b64encode(derive(secret, INFO)).decode().rstrip("=")
+    """One block of HKDF-SHA256. Hosts without TLS lack the library cryptography."""
+    block = hmac.digest(hmac.digest(SALT, secret.encode(), "sha256"), INFO + b"\x01", "sha256")
+    return "aeth_" + base64.urlsafe_b64encode(block).decode().rstrip("=")

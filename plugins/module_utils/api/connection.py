@@ -15,6 +15,7 @@ CONNECTION_SPEC: Data = {
     "members": {"type": "list", "elements": "str", "aliases": ["voters"]},
     "api_key": {"type": "str", "no_log": True},
     "cluster_secret": {"type": "str", "no_log": True},
+    "minted_certificates": {"type": "str", "no_log": True},
     "client_key": {"type": "path", "no_log": False},
     **options("path", ca_path=str, client_cert=str),
     **options(endpoints=list, retired=list, api=("auto", "v1", "runbook", "rc4")),
@@ -30,4 +31,5 @@ def environment_names(option: str) -> list[str]:
 
 def secrets_from_environment() -> Data:
     """For a service: systemd fills its environment from a file that only root reads."""
-    return {n: os.environ.get(environment_names(n)[0]) for n in ("api_key", "cluster_secret")}
+    names = ("api_key", "cluster_secret", "minted_certificates")
+    return {name: os.environ.get(environment_names(name)[0]) for name in names}

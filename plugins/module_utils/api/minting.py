@@ -5,119 +5,103 @@
 """Makes client certificates from the cluster's secret, and tells when certificate files expire.
 
 Every node derives the same certificate authority from the secret (docs/product.md 7), and so does
-this module. Its client certificates are valid for an hour, the longest time that a task may run.
-None of this is written to a disk, and it needs no library, because keepers use it.
+this module. A task's client certificate is valid for an hour, the longest time that it may run, and
+is not written to a disk. A host may lack the library, so it gets certificates from the controller.
 """
 
 from __future__ import annotations
 
+import base64
 import datetime
-import hashlib
 import os
-import secrets
+import re
 import ssl
 import tempfile
 import time
 from collections.abc import Iterable
+from typing import Any
 
-from ..basics.errors import Data
+from ..basics.errors import AetherError, Data
 from ..basics.times import utc
-from . import der, p256
-from .admin_key import derive
 
-INFO = b"aether-ca-key-v1"  # docs/product.md 7
+try:
+    from cryptography import x509
+    from cryptography.hazmat.primitives import hashes, serialization
+    from cryptography.hazmat.primitives.asymmetric import ec
+    from cryptography.hazmat.primitives.kdf.hkdf import HKDF
+except ImportError:
+    x509 = None  # type: ignore[assignment]
+
+# docs/product.md 7: HKDF-SHA256 of the secret, as a number below the order of P-256.
+SALT, INFO, LENGTH = b"aether-ca-seed", b"aether-ca-key-v1", 32
+ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551
 AUTHORITY = "Aether Cluster CA"
 LIFE = datetime.timedelta(hours=1)
+KEEPERS_LIFE = datetime.timedelta(days=36500)  # it is kept beside the secret, and ends with that
 CLOCKS = datetime.timedelta(minutes=5)  # tolerance for nodes whose clock is behind
 AUTHORITY_KEY = "ca.key"  # in the folder of a private authority
 # A certificate file is due for renewal so many seconds before it expires, or in the last third of
 # its validity if that is shorter.
 SOON = 30 * 86400
-
-# The names of RFC 5280, 5480 and 5758.
-ECDSA_WITH_SHA256 = der.sequence(der.oid("1.2.840.10045.4.3.2"))
-KEY_ON_P256 = der.sequence(der.oid("1.2.840.10045.2.1"), der.oid("1.2.840.10045.3.1.7"))
-COMMON_NAME, CLIENT_AUTH = "2.5.4.3", "1.3.6.1.5.5.7.3.2"
-BASIC_CONSTRAINTS, KEY_USAGE, EXTENDED_KEY_USAGE = "2.5.29.19", "2.5.29.15", "2.5.29.37"
-SUBJECT_KEY_IDENTIFIER, AUTHORITY_KEY_IDENTIFIER = "2.5.29.14", "2.5.29.35"
-DIGITAL_SIGNATURE, KEY_CERT_AND_CRL_SIGN = der.bits(b"\x80", unused=7), der.bits(b"\x06", unused=1)
-VERSION_3 = der.element(der.EXPLICIT, der.integer(2))
+CERTIFICATE = re.compile(rb"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", re.S)
 
 
-def authority_key(secret: str) -> int:
+def authority_key(secret: str) -> ec.EllipticCurvePrivateKey:
     """The private key of the authority that the nodes derive from this secret."""
-    return int.from_bytes(derive(secret, INFO), "big") % (p256.ORDER - 1) + 1
+    derived = HKDF(hashes.SHA256(), LENGTH, SALT, INFO).derive(secret.encode())
+    return ec.derive_private_key(int.from_bytes(derived, "big") % (ORDER - 1) + 1, ec.SECP256R1())
 
 
-def certificates(secret: str) -> tuple[bytes, bytes]:
+def certificates(secret: str, life: datetime.timedelta = LIFE) -> tuple[bytes, bytes]:
     """As PEM: the authority, and a client certificate with its key."""
-    signer = authority_key(secret)
-    signer_public = p256.public_key(signer)
-    signed_by = _extension(
-        AUTHORITY_KEY_IDENTIFIER, der.sequence(der.element(der.IMPLICIT, _key_id(signer_public)))
+    signer, key = authority_key(secret), ec.generate_private_key(ec.SECP256R1())
+    chain = _signed("pragmatica.aether", key.public_key(), signer, life, signs=False)
+    chain += key.private_bytes(
+        serialization.Encoding.PEM,
+        serialization.PrivateFormat.PKCS8,
+        serialization.NoEncryption(),
     )
-    of_authority = [
-        _extension(BASIC_CONSTRAINTS, der.sequence(der.TRUE), is_critical=True),
-        _extension(KEY_USAGE, KEY_CERT_AND_CRL_SIGN, is_critical=True),
-        signed_by,
-    ]
-    of_client = [
-        _extension(BASIC_CONSTRAINTS, der.sequence(), is_critical=True),
-        _extension(KEY_USAGE, DIGITAL_SIGNATURE, is_critical=True),
-        _extension(EXTENDED_KEY_USAGE, der.sequence(der.oid(CLIENT_AUTH))),
-        signed_by,
-    ]
-    key = p256.new_key()
-    public = p256.public_key(key)
-    client = _signed("pragmatica.aether", public, of_client, signer)
-    return _signed(AUTHORITY, signer_public, of_authority, signer), client + _key_file(key, public)
+    return _signed(AUTHORITY, signer.public_key(), signer, life, signs=True), chain
 
 
-def _signed(name: str, public: bytes, extensions: list[bytes], signer: int) -> bytes:
+def for_a_host(secret: str, life: datetime.timedelta = LIFE) -> str:
+    """Make the value of the option ``minted_certificates``."""
+    return " ".join(base64.b64encode(part).decode() for part in certificates(secret, life))
+
+
+def _signed(
+    name: str, key: Any, signer: ec.EllipticCurvePrivateKey, life: datetime.timedelta, signs: bool
+) -> bytes:
+    subject, issuer = (
+        x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, text)])
+        for text in (name, AUTHORITY)
+    )
     now = datetime.datetime.now(datetime.timezone.utc)
-    own_id = _extension(SUBJECT_KEY_IDENTIFIER, der.element(der.OCTETS, _key_id(public)))
-    content = der.sequence(
-        VERSION_3,
-        der.integer(secrets.randbits(128) + 1),
-        ECDSA_WITH_SHA256,
-        _name(AUTHORITY),
-        der.sequence(der.moment(now - CLOCKS), der.moment(now + LIFE)),
-        _name(name),
-        der.sequence(KEY_ON_P256, der.bits(public)),
-        der.element(der.EXPLICIT + 3, der.sequence(*extensions, own_id)),
+    builder = x509.CertificateBuilder(
+        issuer, subject, key, x509.random_serial_number(), now - CLOCKS, now + life
     )
-    signature = der.sequence(*map(der.integer, p256.sign(signer, content)))
-    return der.pem("CERTIFICATE", der.sequence(content, ECDSA_WITH_SHA256, der.bits(signature)))
+    extensions = [
+        x509.BasicConstraints(signs, None),
+        x509.KeyUsage(not signs, False, False, False, False, signs, signs, False, False),
+        x509.SubjectKeyIdentifier.from_public_key(key),
+        x509.AuthorityKeyIdentifier.from_issuer_public_key(signer.public_key()),
+    ]
+    if not signs:
+        extensions.append(x509.ExtendedKeyUsage([x509.oid.ExtendedKeyUsageOID.CLIENT_AUTH]))
+    for number, extension in enumerate(extensions):
+        builder = builder.add_extension(extension, critical=number < 2)
+    return builder.sign(signer, hashes.SHA256()).public_bytes(serialization.Encoding.PEM)
 
 
-def _name(common_name: str) -> bytes:
-    attribute = der.sequence(der.oid(COMMON_NAME), der.element(der.TEXT, common_name.encode()))
-    return der.sequence(der.element(der.SET, attribute))
+def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
+    """A TLS context that trusts only nodes with this secret, and has a client certificate for them.
 
-
-def _extension(name: str, value: bytes, is_critical: bool = False) -> bytes:
-    critical = der.TRUE if is_critical else b""
-    return der.sequence(der.oid(name), critical, der.element(der.OCTETS, value))
-
-
-def _key_id(public: bytes) -> bytes:
-    return hashlib.sha1(public, usedforsecurity=False).digest()
-
-
-def _key_file(key: int, public: bytes) -> bytes:
-    """Encode a private key as PKCS #8 (RFC 5208 and 5915)."""
-    pair = der.sequence(
-        der.integer(1),
-        der.element(der.OCTETS, key.to_bytes(p256.SIZE, "big")),
-        der.element(der.EXPLICIT + 1, der.bits(public)),
-    )
-    info = der.sequence(der.integer(0), KEY_ON_P256, der.element(der.OCTETS, pair))
-    return der.pem("PRIVATE KEY", info)
-
-
-def client_context(secret: str) -> ssl.SSLContext:
-    """A TLS context that trusts only nodes with this secret, and has a certificate for them."""
-    authority, chain = certificates(secret)
+    ``minted``: from ``for_a_host``. Without it, raises AetherError if the library is missing.
+    """
+    if x509 is None and not minted:
+        text = "Option 'cluster_secret' needs the Python library cryptography where the task runs."
+        raise AetherError("bad_input", text)
+    authority, chain = map(base64.b64decode, minted.split()) if minted else certificates(secret)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=authority.decode())
     # The library only reads files, so this uses one in memory, where the system has that.
@@ -172,19 +156,20 @@ def times_of(path: str) -> tuple[float, float] | None:
     """
     try:
         with open(path, "rb") as file:
-            periods = [_validity(found) for found in der.read_pem("CERTIFICATE", file.read())]
+            texts = CERTIFICATE.findall(file.read()) if x509 else []
+        periods = [_validity(x509.load_pem_x509_certificate(text)) for text in texts]
     except (OSError, ValueError):
         return None
     if not periods:
         return None
-    return max(begin for begin, _end in periods), min(end for _begin, end in periods)
+    begins, ends = zip(*periods)
+    return max(begins).timestamp(), min(ends).timestamp()
 
 
-def _validity(certificate: bytes) -> tuple[float, float]:
-    """Read when a certificate is valid (RFC 5280, 4.1). Raises ValueError."""
-    [whole] = der.read_elements(certificate)
-    content, _algorithm, _signature = der.read_elements(whole.content)
-    fields = [field for field in der.read_elements(content.content) if field.tag != der.EXPLICIT]
-    _serial, _algorithm, _issuer, validity = fields[:4]  # without the optional version
-    begin, end = map(der.read_moment, der.read_elements(validity.content))
-    return begin.timestamp(), end.timestamp()
+def _validity(certificate: Any) -> tuple[datetime.datetime, datetime.datetime]:
+    """Before cryptography 42, as on Debian 12 and Ubuntu 24.04, the times have no zone."""
+    if hasattr(certificate, "not_valid_after_utc"):
+        return certificate.not_valid_before_utc, certificate.not_valid_after_utc
+    begin = certificate.not_valid_before.replace(tzinfo=datetime.timezone.utc)
+    end = certificate.not_valid_after.replace(tzinfo=datetime.timezone.utc)
+    return begin, end

@@ -55,6 +55,7 @@ def tls_context(
     client_key: str | None = None,
     cluster_secret: str | None = None,
     validate_certs: bool = True,
+    minted_certificates: str | None = None,
 ) -> ssl.SSLContext:
     """The authority for HTTPS endpoints, and our own certificate."""
     if cluster_secret and (ca_path or client_cert or client_key):
@@ -64,7 +65,7 @@ def tls_context(
         raise AetherError("bad_input", text)
     try:
         if cluster_secret:
-            context = minting.client_context(cluster_secret)
+            context = minting.client_context(cluster_secret, minted_certificates)
         else:
             context = ssl.create_default_context(cafile=ca_path)
         if not validate_certs:

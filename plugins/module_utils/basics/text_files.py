@@ -7,15 +7,17 @@
 from __future__ import annotations
 
 import codecs
-import sys
 
 from .errors import AetherError
 
-if sys.version_info >= (3, 11):
-    import tomllib
-else:
-    from . import toml_reader as tomllib
-toml = tomllib
+try:
+    import tomllib  # since Python 3.11
+except ImportError:
+    try:
+        import tomli as tomllib  # a keeper has the controller's tomllib under this name
+    except (ImportError, SyntaxError):
+        tomllib = None
+toml = tomllib  # None without either
 
 MARK = "\ufeff"  # of the byte order
 

@@ -100,6 +100,9 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
     ``instances``: of a slice that names none. More than one is written into the text, so that
     whoever reads that later finds the same.
     """
+    if toml is None:
+        why = "this Python has no TOML reader. Install the library 'tomli'."
+        return None, ["The blueprint cannot be read: " + why], []
     text = normalized(plain(text))
     text = _with_instances(text, instances) if instances > 1 else text
     try:
@@ -195,5 +198,5 @@ def read_for(
     text: str, floor: Callable[[], Floor]
 ) -> tuple[Blueprint | None, list[str], list[str]]:
     """As ``from_toml``. The cluster is asked for its ``floor`` only if the result depends on it."""
-    is_complete = _with_instances(plain(text), 1) == plain(text)
+    is_complete = toml is None or _with_instances(plain(text), 1) == plain(text)
     return from_toml(text, 1 if is_complete else floor().instances)

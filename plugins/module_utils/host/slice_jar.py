@@ -163,7 +163,7 @@ def _resources(manifest: str, code: bytes) -> Iterator[Resource]:
 def _sections(text: str) -> frozenset[str]:
     """None of a file that is no TOML: the node ignores it."""
     try:
-        return sections_of(dict(values(toml.loads(text))))
+        return sections_of(dict(values(toml.loads(text) if toml else {})))
     except (ValueError, RecursionError):
         return frozenset()
 

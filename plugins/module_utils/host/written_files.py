@@ -12,6 +12,7 @@ import io
 import json
 import os
 import pwd
+import re
 import shutil
 import stat
 import zipfile
@@ -75,6 +76,10 @@ def _former(path: str) -> File | None:
     found = os.stat(path)
     content = Path(path).read_bytes().decode("utf-8", "surrogateescape")  # any bytes stay
     return {"content": content, "mode": found.st_mode & 0o7777, "owner": [*found[4:6]]}
+
+
+def _without_value(text: str, variable: str | None) -> str:
+    return re.sub(f"(?m)^({re.escape(variable)}=).*", r"\1", text) if variable else text
 
 
 def _has_owners(file: File) -> bool:
@@ -242,7 +247,9 @@ class WrittenFiles:
             if not content:
                 self.replace(path, None)
                 return
-        if old != content or not os.path.exists(path):
+        random = file.get("random_variable")
+        differs = _without_value(old, random) != _without_value(content, random)
+        if differs or not os.path.exists(path):
             if self.module._diff and secret is None:
                 before, after = without_credentials(old), without_credentials(content)
                 header = {"before_header": path, "after_header": path}

@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import os
 import re
+import tomllib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from importlib.util import resolve_name
 from pathlib import Path, PurePosixPath
@@ -16,6 +17,7 @@ from typing import Any
 
 from ansible.plugins.loader import lookup_loader
 
+from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.maintenance import MARK
 from ...module_utils.host.state_folder import unit_lines
@@ -35,6 +37,7 @@ KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
 EXPORTER = ROOT / "roles" / "aether_monitoring" / "files" / "aether_exporter.py"
 IMPORT = re.compile(r"^ *from ([\w.]+) import (\([^)]*\)|.*)", re.M)
 JSON: Any = {"indent": 4, "sort_keys": True}
+MINTED = "AETHER_MINTED_CERTIFICATES"
 CERTIFICATES = {"ca_path": "ca.pem", "client_cert": "client.pem", "client_key": "client.key"}
 
 
@@ -61,6 +64,12 @@ def _imported(name: str, text: str) -> Iterator[str]:
         package = resolve_name(module, folder).replace(".", "/")
         yield "%s.py" % package
         yield from ("%s/%s.py" % (package, n) for n in re.findall(r"\w+", names))
+
+
+def toml_reader() -> dict[str, str]:
+    """The controller's tomllib, which is pure Python, for hosts with Python 3.9 or 3.10."""
+    sources = sorted(Path(tomllib.__file__).parent.glob("*.py"))
+    return {f"tomli/{path.name}": path.read_text(encoding="utf-8") for path in sources}
 
 
 def options_of(cluster: Sequence[Member], api: str) -> Data:
@@ -99,8 +108,15 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "port": of("keeper_port"),
         "options": options_of(cluster, of("api")),
     }
+    uses_tls = any("https:" in member["endpoint"] for member in cluster)
     # Without a key of its own, the keeper may need the one that follows from the secret.
     secret = of("cluster_secret") if of("tls") or not of("keeper_api_key") else ""
+    own_secrets = secrets(
+        AETHER_API_KEY=of("keeper_api_key"),
+        AETHER_CLUSTER_SECRET=secret,
+        AETHER_STATE_COPY=" ".join(copy_command.splitlines()),
+        **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret and uses_tls else ""},
+    )
     prepare = "%s -I %s/keeper/make_folder.py" % (of("keeper_python"), program)
     folders = unit_lines(folder, service, prepare)
     if copy.startswith("/"):
@@ -111,16 +127,9 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
     if not any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed):
         folders += "\nInaccessiblePaths=-%s" % plain_value(of("config_dir"), "aether_config_dir")
     return [
-        {"path": program, "archive": pack(program_files(KEEPER))},
+        {"path": program, "archive": pack(program_files(KEEPER) | toml_reader())},
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},
-        secret_file(
-            "/etc/%s/secrets.env" % service,
-            secrets(
-                AETHER_API_KEY=of("keeper_api_key"),
-                AETHER_CLUSTER_SECRET=secret,
-                AETHER_STATE_COPY=" ".join(copy_command.splitlines()),
-            ),
-        ),
+        {**secret_file(f"/etc/{service}/secrets.env", own_secrets), "random_variable": MINTED},
         {"path": UNIT % service, "content": unit(KEEPER_UNIT, variables, folders=folders)},
     ]
 

@@ -18,6 +18,8 @@
         keep_newer: true
       vars:
         aether__options: [aether_restore_timeout, aether_allow_starting]
+      environment:
+        PYTHONPATH: /opt/{{ aether_keeper_service_name }}  # reads TOML before Python 3.11
       become: true
       delegate_to: "{{ aether__on_hosts.host | default(omit) }}"
       register: aether__restored

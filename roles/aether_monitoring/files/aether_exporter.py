@@ -22,32 +22,34 @@ from typing import Any
 from aether.api.connection import secrets_from_environment
 from aether.basics.errors import AetherError
 
-OLDEST_CLIENT = (0, 14)  # of prometheus_client, the only library that the exporter needs
+NEEDED = {"prometheus_client": (0, 14)}
+NEEDED_FOR_TLS = {"cryptography": (3, 1)}
 
 
-def missing() -> str:
-    """Name the library if it is missing or too old."""
-    try:
-        installed = version("prometheus_client")
-    except PackageNotFoundError:
-        installed = "none"
-    if tuple(map(int, re.findall(r"\d+", installed)[:2])) >= OLDEST_CLIENT:
-        return ""
-    major, minor = OLDEST_CLIENT
-    return f"prometheus_client {major}.{minor} or newer (found: {installed})"
+def missing(tls: bool) -> str:
+    """The libraries that are missing or too old."""
+    found = []
+    for name, least in {**NEEDED, **(NEEDED_FOR_TLS if tls else {})}.items():
+        try:
+            known = version(name)
+        except PackageNotFoundError:
+            known = ""
+        if tuple(map(int, re.findall(r"\d+", known)[:2])) < least:
+            found.append("%s %d.%d or newer (found: %s)" % (name, *least, known or "none"))
+    return ", ".join(found)
 
 
 def serve(config: dict[str, Any]) -> str:
     """Answer Prometheus in the background, or return why that is impossible."""
     endpoints, listen, port = config["options"]["endpoints"], config["listen"], config["port"]
     config["options"].update(secrets_from_environment())
-    lacking = missing()
+    lacking = missing(any("https:" in endpoint for endpoint in endpoints))
     if lacking:
         return (
-            "%s lacks the Python library %s. Set aether_monitoring_venv to a folder where pip"
-            " installs it." % (sys.executable, lacking)
+            "%s lacks the Python libraries %s. Set aether_monitoring_venv to a folder where pip"
+            " installs them." % (sys.executable, lacking)
         )
-    # Only now, because these need the library.
+    # Only now, because these need the libraries.
     from exporter.watcher import Watcher
     from prometheus_client import CollectorRegistry, ProcessCollector, start_http_server
 

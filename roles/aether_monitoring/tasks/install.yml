@@ -34,7 +34,7 @@
 
 - name: Install the exporter's libraries in a virtual environment
   ansible.builtin.pip:
-    name: prometheus_client>=0.14
+    name: [prometheus_client>=0.14, cryptography]
     virtualenv: "{{ aether_monitoring_venv }}"
     virtualenv_command: "{{ aether_monitoring_python }} -m venv"
     umask: "0022"  # the exporter's user reads it

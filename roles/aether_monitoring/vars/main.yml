@@ -4,8 +4,8 @@
 ---
 # A host watches the cluster that its own aether_group names. Variables of the members are not visible on a host of another group.
 aether__nodes: "{{ aether_group | default('aether_nodes') }}"
-# With a virtual environment, pip installs the library.
-aether__exporter_packages: [python3-prometheus-client]
+# With a virtual environment, pip installs the libraries.
+aether__exporter_packages: [python3-prometheus-client, python3-cryptography]
 aether__names: "{{ query('ansible.builtin.varnames', '^aether_monitoring_') }}"
 aether__given: "{{ dict(aether__names | zip(query('ansible.builtin.vars', *aether__names))) }}"
 aether__rules: "{{ aether__given | pragmatica.aether.alert_rules }}"

@@ -47,7 +47,7 @@ def has_backup(session: Session) -> bool:
 
 def _files(session: Session, members: Sequence[str]) -> dict[str, Values]:
     """In the order of ``members``, without those whose file this task cannot read."""
-    if session.disks is None:
+    if session.disks is None or toml is None:
         return {}
     asked = [member for member in members if member in session.disks.folders]
     texts, found = session.disks.ask(asked, "configuration").values, dict[str, Values]()

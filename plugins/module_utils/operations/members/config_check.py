@@ -68,7 +68,9 @@ def check(config: Mapping[str, Any], generation: Generation) -> Iterator[str]:
     if not is_node_id(node):
         yield "aether_node_id is %r. Without a valid id, the node would take a random one." % node
     document: Data = {}
-    if config["content"]:
+    if config["content"] and not toml:
+        yield "aether.toml cannot be checked: this Python lacks the library 'tomli'."
+    elif config["content"]:
         try:
             document = toml.loads(config["content"])
         except toml.TOMLDecodeError as error:

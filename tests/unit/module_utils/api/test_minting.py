@@ -2,47 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keys, signatures and certificates are compared with the library cryptography."""
+"""When the certificates of a file are valid."""
 
 from __future__ import annotations
 
 from datetime import datetime, timezone
+from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting, p256
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import minting
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
-from cryptography.hazmat.primitives.asymmetric import ec, utils
-from hypothesis import example, given, settings
-from hypothesis import strategies as st
-
-
-@settings(max_examples=15, deadline=None)
-@given(st.integers(1, p256.ORDER - 1), st.binary())
-@example(1, b"")
-@example(p256.ORDER - 1, b"")
-def test_public_keys_and_signatures(key, message):
-    public = ec.derive_private_key(key, ec.SECP256R1()).public_key()
-    point = serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint
-    assert p256.public_key(key) == public.public_bytes(*point)
-    signature = utils.encode_dss_signature(*p256.sign(key, message))
-    public.verify(signature, message, ec.ECDSA(hashes.SHA256()))
-
-
-def test_no_two_signatures_share_their_nonce():
-    """That would reveal the key."""
-    assert p256.sign(7, b"a")[0] != p256.sign(7, b"a")[0]
-
-
-def test_the_chain_passes_a_strict_reader():
-    authority_file, client_file = minting.certificates("sesame")
-    authority = x509.load_pem_x509_certificate(authority_file)
-    client = x509.load_pem_x509_certificate(client_file)
-    authority.verify_directly_issued_by(authority)
-    client.verify_directly_issued_by(authority)
-    assert serialization.load_pem_private_key(client_file, None).public_key() == client.public_key()
-    named = client.extensions.get_extension_for_class(x509.AuthorityKeyIdentifier).value
-    assert named == x509.AuthorityKeyIdentifier.from_issuer_public_key(authority.public_key())
+from cryptography.hazmat.primitives.asymmetric import ec
 
 
 def new_year(year):
@@ -77,3 +48,13 @@ def test_a_damaged_certificate_has_no_times(tmp_path, content):
     text = f"-----BEGIN CERTIFICATE-----\n{content}\n-----END CERTIFICATE-----\n"
     (tmp_path / "own.pem").write_text(text)
     assert minting.times_of(str(tmp_path / "own.pem")) is None
+
+
+def test_cryptography_41_has_times_without_a_zone(tmp_path, monkeypatch):
+    old = SimpleNamespace(
+        not_valid_before=datetime(2020, 1, 1), not_valid_after=datetime(2030, 1, 1)
+    )
+    monkeypatch.setattr(minting, "x509", SimpleNamespace(load_pem_x509_certificate=lambda _: old))
+    (tmp_path / "own.pem").write_bytes(certificate(2020, 2030))
+    expected = new_year(2020).timestamp(), new_year(2030).timestamp()
+    assert minting.times_of(str(tmp_path / "own.pem")) == expected
