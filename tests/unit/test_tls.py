@@ -161,9 +161,9 @@ def test_a_certificate_that_has_expired(library):
     server.shutdown()
 
 
-def test_a_client_certificate_that_has_expired(node, monkeypatch):
-    monkeypatch.setattr(minting, "LIFE", datetime.timedelta(seconds=-10))
-    found = trouble("https://127.0.0.1:%d" % node, cluster_secret=SECRET, validate_certs=False)
+def test_a_client_certificate_that_has_expired(node):
+    expired = minting.for_a_host(SECRET, datetime.timedelta(seconds=-10))
+    found = trouble("https://127.0.0.1:%d" % node, cluster_secret=SECRET, minted_certificates=expired, validate_certs=False)
     assert found.kind == "tls" and "it refuses the client certificate" in found.text
 
 
@@ -285,8 +285,8 @@ def test_a_certificate_in_a_file_that_is_near_its_end_is_marked():
     due, fine = {"seconds_left": 100000, "renewal": "DUE", "expires_at": "2027-01-01T00:00:00Z"}, {"seconds_left": 100000, "renewal": "BY_HAND", "expires_at": "2027-01-01T00:00:00Z"}
     assert of_certificates([dict(fine, node="n2")]) == []
     of_node, own = of_certificates([dict(due, node="n2"), dict(due, file="own.pem")])
-    assert "of n2 ends in 1.2 days" in of_node.sentence and of_node.play == "rolling_restart"
-    assert "of own.pem ends in" in own.sentence and own.play == "authority"
+    assert "of n2 ends in 1.2 days" in of_node.sentence and of_node.code == "node_certificate"
+    assert "of own.pem ends in" in own.sentence and own.code == "own_certificate"
 
 
 def test_the_certificate_of_a_node_is_shown(cluster):
