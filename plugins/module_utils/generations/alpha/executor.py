@@ -38,7 +38,7 @@ class Executor(executor.Executor):
         self.running = plan.running  # the counts right before the first write of the plan
         self.interim: dict[str, int] = {}  # counts that stand in for the requested ones
         self.applied = plan.blueprint  # as it was sent, with such counts
-        self._has_rollback = has_rollback
+        self._has_rollback = has_rollback and bool(plan.running)
 
     def expect_count(self, artifact: str, count: int) -> None:
         self.expect(replace(self.expected.slices[artifact], instances=count))
@@ -91,7 +91,7 @@ class Executor(executor.Executor):
             NewEvents.from_now(self.session),
             self._counts_before() if tries == 1 else self.session.last.layout.targets,
             tries=tries,
-            has_rollback=self._has_rollback and bool(self.running),
+            has_rollback=self._has_rollback,
             may_start_anew=may_start_anew,
         )
         if tries == 1:
