@@ -106,7 +106,11 @@ def lost_messages(replaced: Sections, has_durable_topics: bool) -> Iterator[str]
 
     A topic drops what is published while it has no subscriber.
     """
-    topics = {f"{section} ({short(a)})" for a in replaced for section in replaced[a]}
+    topics = [
+        f"{', '.join(sorted(sections))} ({short(artifact)})"
+        for artifact, sections in replaced.items()
+        if sections
+    ]
     if topics:
         exception = " Only a durable topic may keep them." if has_durable_topics else ""
         yield (
