@@ -12,9 +12,10 @@ version_added: 0.2.0
 description:
   - Asks every member for its load several times within O(window). Changes nothing.
   - The needed number of nodes is n = ceil(sum of cpu / 0.7), rounded up to odd, at least 3 (with O(profile=development) 1), at most 15.
-  - The advice is to scale out if n is higher than the number of nodes, if heaps are above 80 % on average, if latency rises by more than 20 % within the
+  - The advice is to scale out if n is higher than the number of nodes, if latency rises by more than 20 % within the
     window, or if a slice wants more instances than there are nodes.
-  - It is to size up if there are 15 nodes already, or if hosts are smaller than O(profile).
+  - It is to size up if there are 15 nodes already, if hosts are smaller than O(profile), or if heaps are above 80 % on average.
+  - A heap that is too small for the history of metrics comes before all of that, because more nodes need more of it.
   - It is to scale in if processors are below 30 % on average, every member was measured, and the next smaller odd number of nodes stays below 70 %, and
     at or below 90 % if it loses one.
   - A member without a result in half of the samples or more counts as not measured, and never as idle.
@@ -141,6 +142,15 @@ advice:
     carried: [{nodes: 2, cpu: 1.17}, {nodes: 3, cpu: 0.78}, {nodes: 5, cpu: 0.468}]
     findings: [{code: cpu_high, level: warning, node: null, sentence: "The nodes use 78 % of their processors on average, more than 70 %."}]
     sentence: Scale out, from 3 to 5 nodes.
+history:
+  description:
+    - The estimate of what the history of metrics needs on each member (C(history_mb)), and the part of slices that no longer run (C(previous_mb)).
+    - The smallest heap of a member (C(heap_mb)), whether the history C(fits), and the smallest multiple of 256 MB that holds it (C(fitting_heap)).
+    - Null with 1.0.0-rc4 or O(api=runbook), and if no member in sync tells its heap.
+  returned: when a member was measured
+  type: dict
+  version_added: 0.8.0
+  sample: {history_mb: 430, previous_mb: 0, heap_mb: 512, fits: false, fitting_heap: 768m}
 members:
   description:
     - For each C(node) whether it was C(measured), the number of C(samples), and the number of C(missed) ones with the reason (C(trouble)).

@@ -29,6 +29,7 @@ options:
     description:
       - Compare what runs on the hosts with the inventory, and add the differences to RV(attention).
       - It needs O(hosts). RV(table) names the hosts that were not compared.
+      - Also check that the heap holds the history of metrics.
     type: bool
     default: false
     version_added: 0.5.0

@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-for folder in ("tests/unit", "tests/plays", "tests/sandbox", "tests/sandbox/node", "tests/bench"):  # the last comes first
+for folder in (".dev/collections", "tests/real", "tests/unit", "tests/plays", "tests/sandbox", "tests/sandbox/node", "tests/bench"):  # the last comes first
     sys.path.insert(0, str(ROOT / folder))
 
 import blueprint  # noqa: E402
@@ -22,6 +22,7 @@ import change  # noqa: E402
 import form_anew  # noqa: E402
 import full_restart  # noqa: E402
 import gate  # noqa: E402
+import heap  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
 import save_state  # noqa: E402
@@ -29,7 +30,7 @@ import upgrade  # noqa: E402
 
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
-    "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state,
+    "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
 }
 
 
@@ -54,6 +55,7 @@ def main(argv) -> int:
     parser.add_argument("--json", action="store_true", help="print one JSON object as the last line")
     parser.add_argument("--tls", action="store_true", help="gate: measure it on members with TLS, too")
     parser.add_argument("--rounds", type=int, metavar="N", help="how often to measure; the figures are the medians")
+    heap.add_options(parser)
     options = parser.parse_args(argv)
     if options.rounds is not None and options.rounds < 1:
         parser.error("--rounds must be 1 or more")
@@ -61,8 +63,13 @@ def main(argv) -> int:
         BENCHMARKS[options.name].ROUNDS = options.rounds
     if options.tls and options.name != "gate":
         parser.error("--tls goes with gate")
+    own = {"tls": True} if options.tls else {}
+    if options.name == "heap":
+        if wrong := heap.what_is_wrong(options):
+            parser.error(wrong)
+        own = {"options": options}
     before = conditions()
-    figures = BENCHMARKS[options.name].measure(say, **({"tls": True} if options.tls else {}))
+    figures = BENCHMARKS[options.name].measure(say, **own)
     figures["conditions"] = dict(before, **figures.get("conditions", {}))
     if options.json:
         print(json.dumps(dict(figures, benchmark=options.name)))

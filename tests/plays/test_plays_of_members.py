@@ -58,7 +58,8 @@ def whole(lab, hosts, ids=None):
 def has_the_variables(lab, host):
     unit = lab.pool.exec(host, "cat", "/etc/systemd/system/aether.service").stdout
     repository = "-Dmaven.repo.local=/var/lib/aether/repository"
-    words = ["java -Xmx128m -XX:+UseG1GC", repository, "-Xss512k -Dgreeting=hello -jar"]
+    java = "java -Xmx128m -XX:+UseG1GC -XX:+ExitOnOutOfMemoryError"
+    words = [java, repository, "-Xss512k -Dgreeting=hello -jar"]
     assert " ".join(words) in unit
     assert 'text = "Hello"' in lab.pool.exec(host, "cat", "/etc/aether/aether.toml").stdout
     assert "GREET_PASSWORD" in lab.pool.exec(host, "cat", "/etc/aether/aether.env").stdout

@@ -52,10 +52,10 @@ class Database:
 
 
 @contextlib.contextmanager
-def served(schema: Path, network: str) -> Iterator[Database]:
+def served(schema: Path, network: str, port: int = PORT) -> Iterator[Database]:
     """A database with the tables of ``schema``, for the hosts of ``network``, such as 10.77.10."""
     address = network + ".1"
-    url = "postgresql://%s:%d/shop" % (address, PORT)
+    url = "postgresql://%s:%d/shop" % (address, port)
     section = {"async_url": url, "username": "shop", "password": PASSWORD}
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["chown", USER, folder], check=True)
@@ -65,10 +65,10 @@ def served(schema: Path, network: str) -> Iterator[Database]:
         options = "-k %s -c listen_addresses=%s -p %d -c fsync=off -c max_connections=500" % (
             folder,
             address,
-            PORT,
+            port,
         )
         server = (program("pg_ctl"), "--pgdata", folder, "--wait", "--log", folder + "/log")
-        sql = (program("psql"), "--quiet", "--host", folder, "--port", str(PORT))
+        sql = (program("psql"), "--quiet", "--host", folder, "--port", str(port))
         database = Database({"database": section}, server, options, sql)
         database.start()
         try:

@@ -399,6 +399,12 @@ def more_instances_than_members(april):
     yield
 
 
+@case("small_heap", heap_mb=96)
+def heap_too_small(april):
+    yield
+    april.cluster.defaults["heap_mb"] = 256  # for the nodes that start from now on
+
+
 @case("moving")
 def slow_start(april):
     for name in april.names:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 import tomllib
 from base64 import b64decode
 
@@ -47,11 +48,28 @@ def files(**variables):
     }
 
 
+@pytest.mark.parametrize(
+    ("variables", "flags"),
+    [
+        ({"java_options": ["-XX:+HeapDumpOnOutOfMemoryError"]}, ["+"]),
+        ({"java_options": ["-XX:+ExitOnOutOfMemoryError"]}, ["+"]),
+        ({"java_options": "-Xss1m -XX:-ExitOnOutOfMemoryError"}, ["-"]),
+        ({"extra_env": {"JAVA_TOOL_OPTIONS": "-XX:-ExitOnOutOfMemoryError"}}, []),
+        ({"extra_env": {"JDK_JAVA_OPTIONS": "-Xss1m -XX:+ExitOnOutOfMemoryError"}}, []),
+    ],
+)
+def test_a_node_exits_when_out_of_heap_unless_the_user_has_chosen(variables, flags):
+    unit = files(**variables)["aether.service"]
+    assert re.findall(r"-XX:(.)ExitOnOutOfMemoryError", unit) == flags
+    assert "\nRestart=on-failure\n" in unit
+
+
 def test_a_node_starts_with_the_variables_of_its_host():
     options, environment = ["-Dmotto=100 % of $HOME"], {"MOTTO": 'a "b" \\ c', "CORE_MAX": 0}
     made = files(java_options=options, extra_env=environment, user_group="svc")
     arguments = (
-        "java -Xmx512m -XX:+UseZGC -Dmaven.repo.local=/var/lib/aether/repository"
+        "java -Xmx512m -XX:+UseZGC -XX:+ExitOnOutOfMemoryError"
+        " -Dmaven.repo.local=/var/lib/aether/repository"
         ' "-Dmotto=100 %% of $$HOME" -jar /opt/aether/current/aether-node.jar'
         " --config=/etc/aether/aether.toml --node-id=n1"
         " --port=8090 --management-port=8080 --peers=" + ",".join(ENTRIES)

@@ -6,7 +6,7 @@
 
 The rules are from the runbook ("When to Scale"): scale out if processors are above 70 %, if latency
 rises, or if slices need more nodes. Scale in below 30 %, if the remaining nodes stay below 70 %.
-Add nodes first, then use larger ones.
+Add nodes first, then use larger ones. More nodes free no heap: each keeps the metrics of all.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from dataclasses import replace
 from typing import Any
 
 from ..basics.findings import WARNING, Finding
+from .heap import HeapEstimate
 from .load import THRESHOLDS, Load, is_overloaded
 from .refusals import MOST, SMALLEST
 from .sizing import DEVELOPMENT, HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
@@ -30,6 +31,7 @@ SENTENCES = {
     UP: "Size up: use larger hosts for the %(now)d nodes.",
     HOLD: "Hold: %(now)d nodes.",
 }
+LARGER_HEAP = "Size up: give the %(now)d nodes a larger aether_heap."
 REASONS = (
     Finding("cpu_high", "The nodes use more than 70 % of their processors on average."),
     Finding("heap_high", "The nodes use more than 80 % of their heaps on average."),
@@ -50,6 +52,7 @@ def advise(
     wanted: Mapping[str, int],
     degraded: str,
     sizes: tuple[int, int] = (1, MOST),
+    history: HeapEstimate | None = None,
 ) -> dict[str, Any]:
     """The result ``advice`` of aether_capacity_info. ``loads``: one for every member.
 
@@ -72,7 +75,6 @@ def advise(
     # The number of nodes that each reason asks for.
     wants = {
         "cpu_high": needed,
-        "heap_high": now + (round(heap - 0.8 * count, 9) > 0),
         "few": least,
         "latency": now + (rise > 0),
     }
@@ -80,6 +82,7 @@ def advise(
     is_largest = max(wants.values()) > max(now, most)
     wants["slices"] = max(wanted.values(), default=0)
     holds = {code: nodes > now for code, nodes in wants.items()}
+    holds["heap_high"] = round(heap - 0.8 * count, 9) > 0
     more, fewer = fitting(max(wants.values())), min(now - 1 - now % 2, most)
     can_shrink = (
         not any(holds.values())
@@ -89,10 +92,15 @@ def advise(
         and heap / fewer < 0.8
     )
     findings = [finding for load in loads for finding in _of_member(load, profile, now)]
-    action, nodes = HOLD, fitting(now)
+    findings += history.findings() if history else []
+    # A full heap also keeps the processors busy, so it comes before more nodes.
+    lacks_heap = bool(history and not history.fits) or (holds["heap_high"] and more <= now)
+    action, nodes, sentence = HOLD, fitting(now), ""
     if degraded:
         text = "The cluster is not healthy. Fix this first: %s" % degraded
         findings.insert(0, Finding("degraded", text, level=CRITICAL))
+    elif lacks_heap:
+        action, sentence = UP, LARGER_HEAP
     elif can_shrink:
         action, nodes = IN, fewer
     elif measured and more > now:
@@ -118,7 +126,7 @@ def advise(
         "carried": [{"nodes": k, "cpu": round(cpu, 4)} for k, cpu in carried.items()],
         "formula": formula % (total, needed, least, most, fitting(needed)) if measured else "",
         "findings": [f.as_data("code", "level", "node", "sentence") for f in findings],
-        "sentence": SENTENCES[action] % {"now": now, "nodes": nodes},
+        "sentence": (sentence or SENTENCES[action]) % {"now": now, "nodes": nodes},
     }
 
 

@@ -67,6 +67,7 @@ class Manifest(NamedTuple):
     ``needs_values``: not all of its own values of the configuration are optional.
     ``libraries``: that it needs, and does not contain. ``sections``: of its resources.toml.
     ``subscriptions``: to topics. ``consumers``: of streams. ``publishes``: sections of topics.
+    ``request_types``: how many different ones its methods take.
     """
 
     artifact: str
@@ -81,6 +82,13 @@ class Manifest(NamedTuple):
     consumers: tuple[Handler, ...] = ()
     scheduled_tasks: tuple[Handler, ...] = ()
     publishes: tuple[str, ...] = ()
+    request_types: int = 0
+
+    @property
+    def methods(self) -> int:
+        """Return how many it has at least. A manifest does not list those that only slices call."""
+        handlers = (*self.subscriptions, *self.consumers, *self.scheduled_tasks)
+        return max(self.request_types, len(self.routes) + len(handlers))
 
 
 class MemberSettings(NamedTuple):

@@ -90,6 +90,7 @@ REMEDIES = {
     "downgraded": DEPLOY,
     "lowered": Remedy(SITE),
     "unreadable_drain": BY_HAND,
+    "small_heap": Remedy(RESTART),
     # Routes and topics
     "lost_routes": Remedy(SITE, on_rc4=FULL_RESTART),
     "unread_routes": BY_HAND,

@@ -39,6 +39,7 @@ INTERCEPTOR = re.compile(rb"org/pragmatica/aether/resource/interceptor/(\w+Inter
 # What differs in each build, as a file and as lines of a manifest.
 BUILD = re.compile(r"META-INF/(MANIFEST\.MF|maven/.*)")
 BUILT_AT = re.compile(r"(?m)^(#|generated\.timestamp=).*$")
+REQUEST_TYPES = re.compile(r"(?m)^request\.classes=(.+)$")
 # What a slice does by itself.
 OWN_WORK = re.compile(
     r"(?m)^(reactive|pg\.notifications|scheduled\.tasks|(stream|topic)\.subscriptions)\.count=[^0]"
@@ -138,6 +139,7 @@ def read_slice(jar: Jar) -> Manifest:
             consumers=_handlers(text, "stream.subscription", "stream"),
             scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
             publishes=tuple(e["config"] for e in _entries(text, "publish.topic") if "config" in e),
+            request_types=sum(len(line.split(",")) for line in REQUEST_TYPES.findall(text)),
         )
 
 

@@ -34,6 +34,7 @@ CAUSES = {
     "UnsupportedClassVersionError": "Java is too old for this Aether. Install a newer one, or set"
     " aether_java to it.",
     "Unable to access jarfile": "The JAR is missing. Install Aether again.",
+    "OutOfMemoryError": "Raise aether_heap.",
     "Failed to start node": "Correct what this error names, or use another Aether version.",
     "Exception in thread": "Correct what this error names, or use another Aether version.",
     "Error: ": "Correct what this error names, or use another Aether version.",

@@ -215,7 +215,8 @@ GROUPS = {
             "aether_heap_usage_ratio > $aether_monitoring_heap_warning",
             "{{ $labels.node }} of {{ $labels.cluster }} uses {{ $value | humanizePercentage }}"
             " of its heap",
-            "Memory pressure: give the nodes more heap, or add nodes.",
+            "Memory pressure: raise aether_heap, and restart the members. The play capacity"
+            " estimates how much they need.",
         ),
         (
             "AetherLatencyRising",

@@ -13,9 +13,11 @@ from __future__ import annotations
 
 import json
 from abc import ABC, abstractmethod
+from collections.abc import Sequence
 from typing import Any, Callable
 
 from ...basics.errors import Data
+from ...cluster.heap import Samples
 from ...cluster.model import Instance, View
 from ..client import Answer, Client, Endpoint, EndpointTrouble, Write
 from ..minting import by_hand
@@ -130,6 +132,10 @@ class Api(Applications, Blueprints, Repository, Settings, ABC):
         """Of all nodes."""
         found = read(client, endpoint, self.METRICS).inner("load").each()
         return [{**_load(node, v), "heap_used": v.number("heap.used")} for node, v in found]
+
+    def samples(self, client: Client, endpoint: Endpoint, members: Sequence[str]) -> Samples | None:
+        """Read the latest metrics of these members. None if no long history of them is kept."""
+        return None
 
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:
         """``active`` and ``history``. For a dialect that has them in ``TELLS``."""

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from typing import Any
 
 from ...cluster.migrations import FAILED, Schema
@@ -75,6 +76,12 @@ class Applications(Events):
     def holding_schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """As ``schemas``, but without a request where no migration holds slices."""
         return self.schemas(client, endpoint) if self.HOLDS_SLICES else {}
+
+    def entry_points(self, client: Client, endpoint: Endpoint) -> dict[str, int]:
+        """Count the routes and subscriptions of each slice that the member has loaded."""
+        entries = read(client, endpoint, self.TOPOLOGY).objects("nodes", MOST_ROUTES)
+        called = [entry for entry in entries if entry.text("type") in ("ENDPOINT", "TOPIC_SUB")]
+        return Counter(entry.artifact("sliceArtifact") for entry in called)
 
     def schemas(self, client: Client, endpoint: Endpoint) -> dict[str, Schema]:
         """Section of a database -> its last migration. Raises EndpointTrouble."""

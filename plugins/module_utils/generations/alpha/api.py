@@ -7,6 +7,9 @@
 from __future__ import annotations
 
 import contextlib
+import re
+from collections import Counter
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from ...api.client import Answer, Client, Endpoint, EndpointTrouble, Write
@@ -14,6 +17,7 @@ from ...api.management.api import Api, peers_in
 from ...api.management.repository import folder_of
 from ...api.reading import (
     ARTIFACT,
+    LARGEST,
     MOST,
     MOST_NODES,
     NODE,
@@ -24,12 +28,14 @@ from ...api.reading import (
 from ...basics.errors import Data
 from ...basics.times import seconds_of
 from ...cluster.failures import BEGUN, STARTED
+from ...cluster.heap import MEGABYTE, Samples
 from ...cluster.model import View
 from ...cluster.routes import RouteTable
 from .topic_override import override_in, without_override
 
 LONGEST_NAME = 3000  # characters; a request line may have 4096
 OVERRIDE_SET, OVERRIDE_REMOVED = "set", "remove"
+CALLS_OF_A_METHOD = re.compile(r"inv\|([^|]+)\|[^|]+\|count")  # the group is its artifact
 
 
 class Step(NamedTuple):
@@ -183,6 +189,20 @@ class V1(Api):
                 client.read(asked, "/repository/info/" + folder_of(name), retries=0)
 
         client.ask_all(ask, [endpoint] * 30)
+
+    def samples(self, client: Client, endpoint: Endpoint, members: Sequence[str]) -> Samples:
+        """Read the latest sample of each member, as this one has it."""
+        load = read(client, endpoint, self.METRICS).inner("load")
+        served: dict[str, list[int]] = {}
+        heaps = []
+        for sample in map(load.inner, members):
+            matches = filter(None, map(CALLS_OF_A_METHOD.fullmatch, sample.plain))
+            for artifact, methods in Counter(match[1] for match in matches).items():
+                served.setdefault(artifact, []).append(methods)
+            heap = sample.number("heap.max")
+            if heap and 0 < heap < LARGEST:  # a JVM answers -1 for unknown values
+                heaps.append(round(heap / MEGABYTE))
+        return Samples(served, min(heaps, default=0))
 
     def alerts(self, client: Client, endpoint: Endpoint) -> Data:
         """Each has its own path, because the path for both returns JSON inside strings."""

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -16,7 +17,7 @@ from ...cluster.plan import Step
 from ...cluster.rollback import RollbackStep
 from ...host.config_rules import authority_key, key_file_findings, port_findings, secret_findings
 from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
-from ...host.node import Membership, Setup, tls_files
+from ...host.node import EXIT_WHEN_OUT_OF_HEAP, Membership, Setup, tls_files
 from ...host.startup import Facts
 from .startup import check_start
 
@@ -45,7 +46,7 @@ EnvironmentFile=-{aether_config_dir}/secrets.env
 ExecStartPre=-{python} -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
 /run/{aether_service_name}.soon{members}
 EnvironmentFile=-/run/{aether_service_name}/start.env
-ExecStart={java} -Xmx{aether_heap} -XX:+{gc} \
+ExecStart={java} -Xmx{aether_heap} -XX:+{gc}{when_out_of_heap} \
 -Dmaven.repo.local={aether_data_dir}/repository{java_options} \
 -jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
 ExecStartPost=-/bin/sh -c ': > .running'
@@ -60,6 +61,7 @@ RestartSec={restart_sec}
 SyslogIdentifier={aether_service_name}
 LimitNOFILE=65536
 """
+JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 CERTIFICATES = """\
 [tls]
 ca_path = "{0}/ca.pem"
@@ -89,7 +91,11 @@ class Node:
         return list(step.entries)
 
     def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
-        return {}
+        """A JVM that is out of heap hangs, unless it exits. The user's own choice stays."""
+        in_environment = [setup["extra_env"].get(name, "") for name in JAVA_VARIABLES]
+        own_options = " ".join(map(str, [*setup["java_options"], *in_environment]))
+        has_chosen = re.search(r"-XX:[+-]ExitOnOutOfMemoryError", own_options)
+        return {"when_out_of_heap": "" if has_chosen else f" {EXIT_WHEN_OUT_OF_HEAP}"}
 
     def port_arguments(self, setup: Setup) -> list[str]:
         ports = setup["cluster_port"], setup["management_port"]

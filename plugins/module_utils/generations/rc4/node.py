@@ -103,7 +103,7 @@ CAUSES = {
     "reason=QUORUM_LOSS": "It had no majority for too long, and has halted. Run site.",
     "reason=COMMANDED": "The cluster has drained it. " + FRESH,
     "Node did not stop within": FRESH,
-    "OutOfMemoryError": "Raise aether_heap.",
+    "OutOfMemoryError": startup.CAUSES["OutOfMemoryError"],
     "FATAL": "Correct what this error names.",
     **startup.CAUSES,
 }

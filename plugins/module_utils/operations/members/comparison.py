@@ -16,6 +16,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...host.belonging import peers_of
+from ...host.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.running import NOT_OURS
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
@@ -227,6 +228,12 @@ def not_applied(host: Host) -> Iterator[str]:
     runs = [word for word in state.command[1:] if not OF_PROCESS.fullmatch(word)]
     words = [word for word in wanted.arguments or runs if not OF_PROCESS.fullmatch(word)]
     extra, absent = [w for w in runs if w not in words], [w for w in words if w not in runs]
+    if EXIT_WHEN_OUT_OF_HEAP in absent:  # the units of 0.7.0 and earlier lack it
+        absent.remove(EXIT_WHEN_OUT_OF_HEAP)
+        yield (
+            "the node hangs when it is out of heap. When a play restarts it, it gets a unit with"
+            f" {EXIT_WHEN_OUT_OF_HEAP}, and then comes back by itself."
+        )
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."
         yield text % (" ".join(extra) or "nothing", " ".join(absent) or "nothing")

@@ -17,12 +17,14 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import WARNING, Finding
 from ...basics.options import options
 from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
+from ...cluster.heap import HeapEstimate
 from ...cluster.host import Host, read_hosts
 from ...cluster.load import Load, Machine, in_window
 from ...cluster.look import Look
 from ...cluster.refusals import MOST
 from ...cluster.report import columns
 from ...cluster.sizing import PROFILES
+from ..heap import estimate_heap
 from ..session import Session, common_result
 
 PROFILE_SPEC = {"choices": list(PROFILES)}
@@ -47,8 +49,10 @@ def run(params: Options, session: Session) -> Data:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
     look = session.look()
     loads = measure(session, look, look.ids, machines_of(read_hosts(params["hosts"])), window)
-    advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES)
-    result = common_result(session, look, **told(advice, loads))
+    history = estimate_heap(session)
+    advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES, history)
+    result = common_result(session, look, **told(advice, loads, history))
+    result["history"] = history.as_data() if history else None
     if advice["cpu"] is None:
         troubles = ["%s: %s" % (load.node, load.trouble) for load in loads]
         why = " ".join(once_each(troubles, look.ids))
@@ -66,15 +70,23 @@ def run(params: Options, session: Session) -> Data:
 
 
 def advice_for(
-    look: Look, loads: Sequence[Load], profile: str | None, sizes: tuple[int, int] = (1, MOST)
+    look: Look,
+    loads: Sequence[Load],
+    profile: str | None,
+    sizes: tuple[int, int] = (1, MOST),
+    history: HeapEstimate | None = None,
 ) -> Data:
-    return advise(loads, profile or "", look.layout.targets, look.why_not("majority"), sizes)
+    degraded = look.why_not("majority")
+    return advise(loads, profile or "", look.layout.targets, degraded, sizes, history)
 
 
-def told(advice: Mapping[str, Any], loads: Sequence[Load]) -> Data:
+def told(
+    advice: Mapping[str, Any], loads: Sequence[Load], history: HeapEstimate | None = None
+) -> Data:
     """The part of the result that aether_capacity_info and aether_plan_info share."""
     table = [*columns([HEAD, *map(_row, loads)]), "", advice["sentence"], advice["formula"]]
     table += [LIMITS_OF_MORE] if advice["action"] == OUT else []
+    table += [history.sentence()] if history and history.fits else []  # else it is a finding
     causes = by_cause(Finding(**finding) for finding in advice["findings"])
     table += ["- %s: %s" % (cause.level, cause.sentence) for cause in causes]
     return {

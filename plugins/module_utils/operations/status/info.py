@@ -31,6 +31,7 @@ from ...cluster.slice_table import imbalance, slice_table
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
+from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
 from ..members.quorum_check import holds
@@ -166,6 +167,12 @@ def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
     return [ToFix("lowered", sentence) for sentence in sentences]
 
 
+def _small_heap(session: Session, look: Look) -> list[ToFix]:
+    """Without a majority, no member may restart."""
+    history = estimate_heap(session) if look.holds("majority") else None
+    return [ToFix(f.code, f.sentence) for f in history.findings()] if history else []
+
+
 def _result(
     params: Options,
     session: Session,
@@ -210,6 +217,7 @@ def _result(
     to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     to_fix += _lowered(session, hosts)
+    to_fix += _small_heap(session, look) if params["compare"] else []
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so

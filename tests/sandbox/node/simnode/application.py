@@ -15,6 +15,7 @@ import asyncio
 import json
 import re
 import zipfile
+from collections import Counter
 from typing import Any, NamedTuple
 
 from .calls import Calls
@@ -43,6 +44,15 @@ class Route(NamedTuple):
 class Application:
     def __init__(self, node):
         self.node, self.calls = node, Calls(node)
+        self.served: Counter[tuple[str, str]] = Counter()  # by artifact and method
+
+    def metrics(self) -> dict[str, float]:
+        """Six values for each method that this process has ever served."""
+        values = {}
+        for (artifact, method), count in self.served.items():
+            own = dict(count=count, success=count, failure=0, totalNs=0, p50ns=0, p95ns=0)
+            values.update({f"inv|{artifact}|{method}|{name}": float(own[name]) for name in own})
+        return values
 
     def _called_by(self, artifact: str) -> list[str]:
         """The wanted version of each slice that it calls."""
@@ -78,6 +88,8 @@ class Application:
             return _problem(404, "Not Found", f"No route found for {request.method} {request.path}")
         if self.node.leaving:
             return _problem(500, "Internal Server Error", "Local router not found")
+        if route.artifact in self.node.duties.slices.loaded():
+            self.served[route.artifact, re.sub(r"\W", "", route.method.lower() + route.path)] += 1
         for called in self._called_by(route.artifact):
             if not await self.calls.succeeds(called):
                 return _problem(500, "Internal Server Error", "Target node departed")

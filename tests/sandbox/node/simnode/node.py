@@ -121,7 +121,9 @@ class Node:
     def load(self) -> Dict[str, float]:
         switches = self.switches
         cpu = min(1.0, os.getloadavg()[0] / (os.cpu_count() or 1)) if switches.cpu is None else switches.cpu
-        return {"cpu.usage": cpu, "heap.used": switches.heap * 2**28, "heap.max": float(2**28), "heap.usage": switches.heap, "mgmt.port": float(self.settings.management_port)}
+        heap = float(switches.heap_mb * 2**20)
+        own = {"cpu.usage": cpu, "heap.used": switches.heap * heap, "heap.max": heap, "heap.usage": switches.heap, "mgmt.port": float(self.settings.management_port)}
+        return {**own, **self.application.metrics()}
 
     def request_latency(self) -> float:
         """Milliseconds, as it says itself; of real time, for what is measured is a window of real seconds."""

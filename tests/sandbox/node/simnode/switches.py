@@ -76,6 +76,7 @@ class Switches:
     node_list: str = "id"  # runbook: the node list holds objects with this key, or "strings"
     cpu: Optional[float] = None  # the cpu.usage that it tells; None: as the product, the host's load average of one minute by processors, at most 1
     heap: float = 0.25
+    heap_mb: int = 256
     requests: float = 0.0  # a second, as it says itself
     request_latency: float = 0.0  # milliseconds, as it says itself; not how long it really takes to answer (latency)
     request_latency_rise: float = 0.0  # milliseconds by which that grows every second, from when it is set
