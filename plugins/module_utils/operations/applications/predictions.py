@@ -19,6 +19,7 @@ from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
 from ...cluster.slice_plan import SlicePlan
 from ...host.slice_jar import UnfitJar, read_slice
+from ..heap import heap_warnings
 from .jars import Jars
 
 # Refusals that only predict what the product does with an application. ``allow`` lifts them.
@@ -74,6 +75,7 @@ def predict(
     version = NewVersion(previous, set(plan.wanted) - set(plan.gone), manifests)
     active = [manifest for artifact, manifest in manifests.items() if seen.active(artifact)]
     findings = [*version.lost_routes(), *rules.unfit_slices(new.values(), active)]
+    findings += heap_warnings(jars.session, new.values(), plan.counts, plan.gone)
     remarks = list(version.differences())
     if has_clients:
         replaced = [manifests[a] for a in previous if a in plan.leaving and a in manifests]

@@ -61,8 +61,10 @@ def shop(tmp_path):
         yield Shop(cluster, tmp_path)
 
 
-def test_status_and_capacity_name_the_heap_before_any_request(shop):
-    shop.deploy("1.0.0", methods=10)
+def test_all_three_name_the_heap_before_any_request(shop):
+    warning = "Set aether_heap: 512m in the inventory, and run rolling_restart. [small_heap]"
+    assert warning in shop.deploy("1.0.0", methods=10, check_mode=True)
+    assert warning in shop.deploy("1.0.0", methods=10)
     (entry,) = shop.attention()
     assert "heap of 256 MB. Set aether_heap: 512m in the inventory" in entry["sentence"]
     assert entry["play"] == "rolling_restart"
@@ -78,10 +80,10 @@ def test_status_and_capacity_name_the_heap_before_any_request(shop):
 
 
 def test_a_previous_version_counts_with_what_it_has_served(shop):
-    shop.deploy("1.0.0", methods=5)
+    assert "heap" not in shop.deploy("1.0.0", methods=5)
     shop.call(methods=4)
     assert shop.attention() == []
-    shop.deploy("2.0.0", methods=5)
+    assert "it frees the 80 MB of previous versions." in shop.deploy("2.0.0", methods=5)
     (entry,) = shop.attention()
     assert entry["sentence"].endswith("it frees the 80 MB of previous versions.")
 
