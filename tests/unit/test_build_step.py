@@ -13,6 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step import (
     build_rest_of_step,
     build_step,
@@ -68,6 +69,12 @@ def test_each_setting_adds_its_part_to_a_plain_step(variables, field):
 def test_a_dry_run_and_a_full_restart_keep_no_traffic():
     assert built({**GRACEFUL, "aether_pause": "5", "ansible_check_mode": True}).is_plain
     assert built({**BOTH, "aether__reboots": True}, "form", anew=True).is_plain
+
+
+@pytest.mark.parametrize(("members", "is_purged"), [(THREE, False), (("n1", "n3"), True)])
+def test_a_member_that_stops_for_a_repair_is_not_purged(members, is_purged):
+    step = built({}, "stop", members=members)
+    assert NodeFiles({"aether_purge": True}, step).service()["purge"] is is_purged
 
 
 def test_a_step_knows_the_hosts_that_the_play_has_lost():

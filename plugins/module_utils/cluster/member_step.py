@@ -49,6 +49,7 @@ class MemberStep(Step):
     group: str = "aether"  # of its user, unless the inventory names one
     repositories: tuple[str, ...] | None = None  # None: its files stay as they are
     adoption: Mapping[str, Any] = field(default_factory=dict)  # a node installed by hand
+    stays_member: bool = False  # then a stop is a repair, which must not purge its files
     wanted: Mapping[str, Any] = field(default_factory=dict)  # its start is compared with this
 
     # Checks before the stop

@@ -79,7 +79,8 @@ class NodeFiles:
             more = {"seconds": self["lock_seconds"], "path": self["lock_path"]}
             found["lock"] = {**self.step.lock, **more}
         if self.step.action == "stop":
-            return {**found, "enabled": False, "absent": [], "purge": self["purge"]}
+            purge = self["purge"] and not self.step.stays_member
+            return {**found, "enabled": False, "absent": [], "purge": purge}
         fence = self.unit_path + ".d/replaced.conf"
         found.update(enabled=self.kind.RETURNS, files=self.files(), absent=[fence])
         return taking_over(found, self.step.adoption) if self.step.adoption else found

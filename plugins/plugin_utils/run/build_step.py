@@ -54,6 +54,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         group=run.own.state.default_group,
         repositories=tuple(adoption.get("repositories", _repositories(run))),
         adoption=adoption,
+        stays_member=planned.node in plan.members,
         lock=lock.on(run.host) if lock else {},
         lost=_lost_hosts(variables),
         has_jars=planned.drain and stops_soon and _has_just_found_jars(run),
@@ -93,7 +94,7 @@ def build_step_of_old_host(run: RunState, variables: Variables) -> MemberStep:
     planned = Step(node, "stop", peers=running, host=run.host, drain=True, running=running)
     if any(successors):  # such a drain ends the process, so it follows the reservation
         planned = replace(planned, drain=False, successor=successors[0])
-    return build_step(run, planned, variables)
+    return replace(build_step(run, planned, variables), stays_member=False)
 
 
 def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None:
