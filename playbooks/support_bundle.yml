@@ -39,7 +39,9 @@
     - name: Collect journal, configuration and measurements
       pragmatica.aether.aether_support_info:
         node_id: "{{ aether_node_id | default(inventory_hostname) }}"
-        other_services: "{{ aether_keeper_service_name | default('aether-keeper') }}"
+        other_services: "{{ aether_keeper_service_name | default(aether__keeper) }}"
+      vars:
+        aether__keeper: aether-{{ 'green-' if aether_instance | default('') == 'green' else '' }}keeper
       timeout: 12
       ignore_unreachable: true
       ignore_errors: true

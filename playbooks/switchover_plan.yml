@@ -36,6 +36,22 @@
     aether_group: "{{ aether_to | default('aether_nodes') }}"
     aether__new_hosts: true
 
+- name: Find out which clusters are monitored
+  hosts: "{{ (groups | default({})).get('aether_monitoring', []) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  tasks:
+    - name: Read the configuration of the exporter
+      ansible.builtin.slurp:
+        src: "{{ aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/exporter.json"
+      timeout: 5  # a monitoring host that hangs must not delay a rollback
+      ignore_errors: true
+      ignore_unreachable: true
+      failed_when: false  # it may not be installed yet
+      register: aether__exporter_config
+
 - name: Lock the target
   hosts: "{{ aether_to | default([]) }}"
   strategy: linear

@@ -25,7 +25,7 @@ from ..plugin_utils.run.build_step import (
     build_step_of_old_host,
 )
 from ..plugin_utils.run.steps_left import steps_left
-from ..plugin_utils.run_state import RunState
+from ..plugin_utils.run_state import HostResults, RunState
 
 
 class ActionModule(ActionBase):
@@ -56,7 +56,7 @@ class ActionModule(ActionBase):
             raise AnsibleActionFail(with_code(message, "bad_input"))
         step = build_step(run, planned, variables)
         is_postponed = step.waits and steps_left(run.hostvars, run.host, step.play)
-        if not is_postponed:
+        if not (is_postponed or HostResults(variables).stage):  # a switchover has its own steps
             verb = "maintain" if step.reboot else step.hook_action
             self._say(f"Starting step {step.number} of {step.count}: {verb} {step.node}")
         return step

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 from ..module_utils.basics.errors import Data
@@ -13,10 +14,20 @@ from ..module_utils.cluster.member_step import MemberStep
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.render.node_files import NodeFiles
+from ..plugin_utils.run_state import HostResults
+
+STEP_NUMBER = re.compile(r"^Step \d+ of \d+: ")
 
 
 class ActionModule(OperationAction):
+    _is_in_switchover = False
+
+    def as_shown(self, line: str) -> str:
+        """The steps of a switchover have numbers of their own."""
+        return STEP_NUMBER.sub("", line) if self._is_in_switchover else line
+
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
+        self._is_in_switchover = bool(HostResults(inventory.here).stage)
         if "service" in arguments or not isinstance(arguments.get("step"), dict):
             return arguments
         step = MemberStep.from_data(arguments["step"])

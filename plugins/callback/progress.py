@@ -13,6 +13,7 @@ description:
   - Shows what plays say with C(ansible.builtin.debug) and C(ansible.builtin.assert), and what
     fails. On a terminal the last line names the play, and a task that takes longer than a second,
     with its host. Long lines are broken between words there.
+  - The headings of a switchover are the steps of its plan, each with the side that has the traffic.
   - Everything that Ansible's default output has goes to the log file, if C(log_path) in
     C(ansible.cfg) names one. With C(-v) it goes to the screen instead.
   - Set C(stdout_callback=pragmatica.aether.progress) in C(ansible.cfg) to use it.
@@ -40,6 +41,7 @@ from ..plugin_utils.plain import plain
 from ..plugin_utils.report.failure_reasons import reason
 from ..plugin_utils.report.task_results import module_of, name_of
 from ..plugin_utils.report.terminal import fitted
+from ..plugin_utils.switchover.following import Steps
 
 try:
     from rich.console import Console
@@ -104,6 +106,7 @@ class CallbackModule(Default):
         self._heading = self._shown_heading = self._task = ""
         self._ignored: Any = None  # the last host that may be unreachable
         self._end = "Done"
+        self._steps = Steps()
         self._live = None
         if Live is not None and sys.stdout.isatty() and is_brief:
             self._live = Live(
@@ -133,12 +136,13 @@ class CallbackModule(Default):
 
     def v2_playbook_on_play_start(self, play: Any) -> None:
         super().v2_playbook_on_play_start(play)
-        self._heading = play.get_name().strip()
+        self._steps.begin_play(play)
+        self._heading = self._steps.heading or play.get_name().strip()
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         super().v2_playbook_on_task_start(task, is_conditional)
         self._task, self._task_began = name_of(task), time.monotonic()
-        if module_of(task) in TELLING:
+        if self._steps.stage or module_of(task) in TELLING:
             self._show([])  # what it waits for belongs below the name of its play
         if self._live:
             # A question of the task pause stands in the last line.
@@ -159,6 +163,7 @@ class CallbackModule(Default):
     def v2_runner_on_ok(self, result: Any) -> None:
         super().v2_runner_on_ok(result)
         task, _host, said = parts_of(result)
+        self._steps.end_task(task, said)
         if not task.loop and (module_of(task) == "debug" or task.args.get("success_msg")):
             self._show(said.get("msg") or [])
 
@@ -170,8 +175,9 @@ class CallbackModule(Default):
 
     def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
         why = reason(parts_of(result)[2])  # the default output removes what the items said
+        is_repetition = why[-1].endswith("[not_switched]")  # of what a step has shown
         super().v2_runner_on_failed(result, ignore_errors)
-        if not ignore_errors:
+        if not (ignore_errors or is_repetition):
             self._fail(result, "failed", why)
 
     def v2_runner_on_unreachable(self, result: Any) -> None:

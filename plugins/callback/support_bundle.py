@@ -13,6 +13,7 @@ description:
   - A play cannot do that itself. At the first failed host Ansible ends the whole run, and with it
     each later play and task. So this starts the play C(pragmatica.aether.support_bundle) with the
     inventory, the variables and the passwords' files of the run that stopped.
+  - After a switchover, the bundle is of the side on which it has failed.
   - If a run has asked for passwords, it says how to gather one by hand.
   - Set the variable C(aether_bundle) to V(false) to go without.
   - Set C(callbacks_enabled=pragmatica.aether.support_bundle) in C(ansible.cfg) to use it. It works
@@ -32,8 +33,10 @@ from ansible import constants as C
 from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from ..plugin_utils.inventory.cluster_group import GROUP
 from ..plugin_utils.report.failure_reasons import reason
 from ..plugin_utils.report.task_results import CHANGING, TaskResults, module_of, name_of
+from ..plugin_utils.run_state import HostResults
 
 PLAY = "pragmatica.aether.support_bundle"
 BY_HAND = "To gather a support bundle, run the same command with %s instead of its playbook." % PLAY
@@ -49,6 +52,7 @@ class CallbackModule(TaskResults):
         super().__init__()
         self._changes = self._wanted = False
         self._shown: list[Any] = []  # what the run said to people
+        self._side = ""  # the group on which a switchover has failed
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         self._changes |= module_of(task) in CHANGING
@@ -59,6 +63,8 @@ class CallbackModule(TaskResults):
             variables, template = self.variables(host=host)
             wanted = boolean(template(variables.get("aether_bundle", True)), strict=False)
             self._wanted = wanted and self._changes and not context.CLIARGS.get("check")
+            if HostResults(variables).stage:
+                self._side = str(template(variables.get("aether_group") or GROUP))
         elif module_of(task) == "debug" and said.get("msg"):
             self._shown += said["msg"] if isinstance(said["msg"], list) else [said["msg"]]
 
@@ -67,21 +73,26 @@ class CallbackModule(TaskResults):
             # On stderr, so that callbacks which print JSON on stdout stay valid.
             text = "\nGathering a support bundle. To go without: -e aether_bundle=false"
             self._display.display(text, stderr=True)
-            self._display.display(gather(self._shown), stderr=True)
+            self._display.display(gather(self._shown, self._side), stderr=True)
 
 
-def gather(stopped: list[Any]) -> str:
-    """Run the play. Returns what to do if that does not work. ``stopped``: what the run said."""
+def gather(stopped: list[Any], side: str = "") -> str:
+    """Run the play. Returns what to do if that does not work.
+
+    ``stopped``: what the run said. ``side``: the group, if the command does not name it.
+    """
     given = context.CLIARGS
+    by_hand = f"{BY_HAND} Add -e aether_group={side}." if side else BY_HAND
     if any(map(given.get, PROMPTS)) or any("prompt" in i for i in given.get("vault_ids") or ()):
-        return BY_HAND
+        return by_hand
     left_out = r"-v+|--verbose|" + "|".join(map(re.escape, given["args"]))
     options = [word for word in sys.argv[1:] if not re.fullmatch(left_out, word)]
+    group = {"aether_group": side} if side else {}
     settings = {"ANSIBLE_STDOUT_CALLBACK": "pragmatica.aether.progress", "ANSIBLE_NOCOLOR": "1"}
     with tempfile.NamedTemporaryFile("w", dir=C.DEFAULT_LOCAL_TMP, encoding="utf-8") as file:
         file.write("\n".join(map(str, stopped)))
         file.flush()
-        variables = json.dumps({"aether__stopped": file.name})
+        variables = json.dumps({"aether__stopped": file.name, **group})
         command = [sys.executable, sys.argv[0], *options, "--limit=all", "--tags=all"]
         try:
             subprocess.run(
@@ -95,4 +106,4 @@ def gather(stopped: list[Any]) -> str:
             )
             return ""
         except (OSError, subprocess.SubprocessError):
-            return "That failed. " + BY_HAND
+            return "That failed. " + by_hand

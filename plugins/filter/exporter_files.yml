@@ -30,6 +30,15 @@ DOCUMENTATION:
       description: The texts of the files that C(aether_monitoring_ca_path), C(_client_cert) and C(_client_key) name, without those that are empty. By default
         it reads them.
       type: list
+    other_sides:
+      description: The inventory groups of further clusters to watch.
+      type: list
+      elements: str
+      version_added: 0.8.0
+    host:
+      description: The name of the monitoring host.
+      type: str
+      version_added: 0.8.0
 EXAMPLES: |
   files: "{{ aether__settings | pragmatica.aether.exporter_files(hostvars, groups, 'aether_nodes') }}"
 RETURN:

@@ -20,12 +20,13 @@ from ..plugin_utils.hosts.newest_state import newest_state
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
-from ..plugin_utils.inventory.cluster_group import watching
+from ..plugin_utils.inventory.monitoring import watched_groups, watching
 from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
 from ..plugin_utils.legacy.filters import machines, node_service, preflight_hosts, retired
 from ..plugin_utils.render.alert_rules import alert_rules
+from ..plugin_utils.render.exporter_files import exporter_files
 from ..plugin_utils.render.node_files import node_secrets
-from ..plugin_utils.render.program_files import exporter_files, keeper_files
+from ..plugin_utils.render.program_files import keeper_files
 from ..plugin_utils.run.earlier_results import results_of
 from ..plugin_utils.run.locking import lock_verdict
 from ..plugin_utils.run.once_per_task import once_per_task
@@ -112,6 +113,7 @@ FILTERS: tuple[Callable[..., Any], ...] = (
     unchecked,
     uninstall_plan,
     uses_facts,
+    once_per_task(watched_groups),
     watching,
     way_back,
     without_credentials,

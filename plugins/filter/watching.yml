@@ -8,6 +8,7 @@ DOCUMENTATION:
   short_description: Part of play monitoring - the monitoring hosts of one cluster
   description:
     - Leaves out the hosts whose own C(aether_group) names another cluster. With C(-e), that variable has the same value on every host.
+    - A monitoring host that watches both sides of a blue-green pair counts for both.
   positional: hostvars, group
   options:
     _input:

@@ -103,7 +103,7 @@ parts:
       C(changes) anything.
     - The node also has its C(node_id), its C(peers), whether it is C(active), and the C(foreign)
       files that keep it from being removed. The keeper has the name of its C(cluster). The
-      exporter has the C(endpoints) that it asks.
+      exporter has the C(endpoints) that it asks, and its C(sides) if it watches a blue-green pair.
   returned: always
   type: dict
   sample:

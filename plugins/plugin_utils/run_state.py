@@ -245,6 +245,16 @@ class HostResults:
         return self._result("aether__switchover")
 
     @property
+    def stage(self) -> str:
+        """Only the variables of a play or a task have it, and only within a switchover."""
+        return str(self._variables.get("aether__stage") or "")
+
+    @property
+    def exporter_config(self) -> str:
+        """That of a monitoring host, in Base64."""
+        return str(self._result("aether__exporter_config").get("content") or "")
+
+    @property
     def passed_stages(self) -> Sequence[str]:
         return self._variables.get("aether__passed") or []
 

@@ -10,13 +10,13 @@ Those of the causes that need no host are seen in tests/ecosystem/test_alert_rul
 from __future__ import annotations
 
 import contextlib
-import json
 import time
 
 import pytest
+from alerting import WATCHER, clears, fires, firing, quiet, said
 from lab import Lab
 
-THREE, WATCHER = ["n1", "n2", "n3"], "m1"
+THREE = ["n1", "n2", "n3"]
 SECRET = "sesame-of-the-cluster-4711"
 SERVICE, CONFIG = "aether-monitoring", "/etc/aether-monitoring"
 INTERVAL, TIMEOUT, WAIT = 4, 2, 3
@@ -45,30 +45,6 @@ def lab(tmp_path_factory):
         setup(made)
         quiet(made)
         yield made
-
-
-def said(lab, *words):
-    return lab.pool.exec(WATCHER, *words).stdout
-
-
-def firing(lab):
-    """(alert, node) of all that fire, as Prometheus says."""
-    found = json.loads(said(lab, "curl", "-sf", "http://127.0.0.1:9090/api/v1/alerts"))["data"]["alerts"]
-    return {(a["labels"]["alertname"], a["labels"].get("node", "")) for a in found if a["state"] == "firing"}
-
-
-def fires(lab, *alerts):
-    lab.wait(lambda: set(alerts) <= firing(lab), "%s to fire" % (alerts,), seconds=90)
-
-
-def clears(lab, *alerts):
-    lab.wait(lambda: not set(alerts) & firing(lab), "%s to clear" % (alerts,), seconds=120)
-
-
-def quiet(lab):
-    """Nothing fires but that the nodes are idle, in a cluster that Prometheus has seen."""
-    seen = "http://127.0.0.1:9090/api/v1/query?query=aether_cluster_complete==1"
-    lab.wait(lambda: json.loads(said(lab, "curl", "-sfg", seen))["data"]["result"] and not firing(lab), "Prometheus to see a cluster that is well", seconds=120)
 
 
 def restarted(lab, host):

@@ -173,7 +173,7 @@ def test_the_traffic_returns_from_a_target_that_turns_bad(pair):
 @pytest.mark.parametrize(
     "line",
     [
-        "Step 1 of 3",
+        "g1 runs.",
         "TASK [Restore the state and wait",
         "TASK [Compare the source",
         "TASK [Wait until the load balancer uses",

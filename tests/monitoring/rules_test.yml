@@ -308,6 +308,14 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherNobodyAnswers",alertstate="firing"})', eval_time: 25s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherNobodyAnswers",alertstate="firing"})', eval_time: 30s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: The traffic is on a side that the exporter does not know
+    interval: 15s
+    input_series:
+      - {series: 'aether_side_unwatched{cluster="shop",side="green"}', values: '1+0x8'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherTrafficNotWatched",alertstate="firing"})', eval_time: 55s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherTrafficNotWatched",alertstate="firing"})', eval_time: 60s, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: What a person reads
     interval: 15s
     input_series:

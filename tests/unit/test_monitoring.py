@@ -188,6 +188,9 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_member_ended",
         "aether_cluster_halted",
         "aether_cluster_stopped",
+        "aether_side_has_traffic",
+        "aether_side_healthy_members",
+        "aether_side_unwatched",
     }
 
 
@@ -255,7 +258,9 @@ def test_a_cluster_that_a_switchover_has_stopped_is_no_outage(exporter, three, m
         told = run(info, three, keeper_port=server.server_port)
         server.shutdown()
     assert {name for name in numbers.names() if "exporter" not in name} == {
-        "aether_cluster_stopped"
+        "aether_cluster_stopped",
+        "aether_side_has_traffic",
+        "aether_side_healthy_members",
     }
     assert numbers("aether_exporter_failures_total") == 0
     assert told["attention"] == []
@@ -407,10 +412,11 @@ def test_certificates_and_the_connection_made_anew(exporter, monkeypatch):
             numbers("aether_certificate_renewal", node="n1", state="HEALTHY") == 1
             and numbers("aether_certificate_renewal", node="n3", state="FAILED") == 1
         )
-        first = watcher.session
-        monkeypatch.setattr(exporter.watcher, "RENEWAL", 0.0)
+        first = watcher.sides[""].session
+        monkeypatch.setattr(exporter.side, "RENEWAL", 0.0)
         assert (
-            scrape(exporter, watcher)("aether_cluster_quorum") == 1 and watcher.session is not first
+            scrape(exporter, watcher)("aether_cluster_quorum") == 1
+            and watcher.sides[""].session is not first
         )
         assert SECRET not in numbers.text
 
@@ -561,14 +567,9 @@ def test_a_member_that_says_what_no_aether_says_is_told_as_such(exporter, three)
 
 def test_it_never_writes(exporter, three):
     """The client itself would refuse, as in check mode."""
-    with pytest.raises(exporter.watcher.AetherError, match="check mode"):
-        watcher = watch(exporter, three)
-        watcher.session.client.write(
-            watcher.session.endpoints[0], "POST", "/api/scale", {}, lambda: False
-        )
-
-
-# --- as systemd runs it ---------------------------------------------------------------------------
+    session = watch(exporter, three).sides[""].session
+    with pytest.raises(exporter.side.AetherError, match="check mode"):
+        session.client.write(session.endpoints[0], "POST", "/api/scale", {}, lambda: False)
 
 
 def configuration(**changed):

@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
     exporter_files,
 )
 
@@ -157,6 +157,10 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
         "port": 9185,
         "keeper_port": 9186,
         "timeout": 4.0,
+        "group": "aether_nodes",
+        "secret_suffix": "",
+        "other_sides": [],
+        "watched_elsewhere": [],
         "options": {
             "endpoints": ["n1=https://198.51.100.11:8080", "n2=https://n2:9080"],
             "members": ["n1", "n2"],

@@ -43,7 +43,7 @@ def text(exporter):
     config = {"cluster": "shop", "timeout": 60.0, "keeper_port": 0}
     options = {"endpoints": ENDPOINTS, "api": "v1"}
     watcher = exporter.watcher.Watcher({**config, "options": options})
-    watcher.session.client._transport = Lacking(3).transport()
+    watcher.sides[""].session.client._transport = Lacking(3).transport()
     registry = CollectorRegistry()
     registry.register(watcher)
     return generate_latest(registry).decode()

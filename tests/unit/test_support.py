@@ -160,7 +160,7 @@ def test_a_play_that_stops_gathers_a_bundle(tmp_path, playbook=PLAYBOOK):
 def test_who_gets_a_bundle(monkeypatch, module, variables, check, gathers):
     """Who changes members, and does not go without one."""
     gathered = []
-    monkeypatch.setattr(callback, "gather", lambda said: gathered.append(said) or "")
+    monkeypatch.setattr(callback, "gather", lambda said, side: gathered.append(said) or "")
     monkeypatch.setattr(context, "CLIARGS", {"check": check})
     plugin = callback.CallbackModule()
     plugin.v2_playbook_on_play_start(events.play(**variables))

@@ -324,6 +324,21 @@ def test_a_monitoring_host_loses_only_an_exporter_of_this_cluster():
     assert (parts["m7"], parts["m8"]) == (["exporter"], [])
 
 
+@pytest.mark.parametrize(
+    ("first", "is_gone", "goes"), [(0, False, False), (1, False, False), (1, True, True)]
+)
+def test_the_exporter_of_a_pair_goes_with_the_last_side(first, is_gone, goes):
+    sides = [
+        {"group": "aether_nodes", "endpoints": ["n1=http://10.0.0.1:8080"], "is_gone": False},
+        {"group": "green", "endpoints": ["g1=http://10.0.0.1:8280"], "is_gone": is_gone},
+    ]
+    monitor = seen("x", endpoints=sides[first]["endpoints"])
+    monitor["parts"]["exporter"]["sides"] = sides
+    plan = planned(m7=monitor)
+    assert plan["parts"]["m7"] == ["exporter"] * goes
+    assert ("  the exporter and its alerts, for green" in plan["summary"]) is not goes
+
+
 def test_names_that_end_with_a_number_stay_whole():
     peers = [*PEERS, "ams-4:10.0.0.4:8090", "ams-5:10.0.0.5:8090", "n1-2:10.0.0.6:8090"]
     assert "aether_confirm_dead=ams-4,ams-5,n1-2." in planned(n1=seen("n1", peers))["msg"]

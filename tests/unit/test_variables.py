@@ -15,12 +15,10 @@ import pytest
 from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import cluster_group
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster_group import (
-    watching,
-)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.java_options import (
     java_options,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.monitoring import watching
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     FACTS,
     TYPES,
@@ -181,6 +179,7 @@ def test_the_command_names_one_cluster_and_each_host_its_own(monkeypatch):
 
     inventory = SimpleNamespace(get_host=lambda host: host)
     hostvars = SimpleNamespace(_variable_manager=Manager(), _inventory=inventory, _loader=None)
+    hostvars.raw_get = lambda host: {}
     monkeypatch.setattr(cluster_group, "given_by_command", lambda: True)
     assert watching(["p5", "s5"], hostvars, "staging") == ["s5"]
     assert watching(["p5", "s5"], hostvars) == ["p5", "s5"]

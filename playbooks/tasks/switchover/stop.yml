@@ -18,3 +18,8 @@
     enabled: false
     report: false
   when: aether__side_facts.found.is_installed | default(false)
+
+- name: Name the members that are stopped
+  ansible.builtin.debug:
+    msg: "Stopped: {{ ansible_play_hosts | reject('in', aether__switchover.unreachable) | join(', ') }}."
+  when: aether__is_first_host

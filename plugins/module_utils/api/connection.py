@@ -29,7 +29,10 @@ def environment_names(option: str) -> list[str]:
     return ["AETHER_" + name.upper() for name in names]
 
 
-def secrets_from_environment() -> Data:
-    """For a service: systemd fills its environment from a file that only root reads."""
+def secrets_from_environment(suffix: str = "") -> Data:
+    """For a service: systemd fills its environment from a file that only root reads.
+
+    ``suffix``: of the variables' names, if the service has the secrets of several clusters.
+    """
     names = ("api_key", "cluster_secret", "minted_certificates")
-    return {name: os.environ.get(environment_names(name)[0]) for name in names}
+    return {name: os.environ.get(environment_names(name)[0] + suffix) for name in names}

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from textwrap import wrap
 from typing import Any
 
 from .look import Look
@@ -15,6 +16,7 @@ from .model import UNASKED, View
 DAY = 86400  # seconds
 WIDTH = 96  # characters of a line, which is indented in a terminal of 100
 NAMES_WIDTH = 32  # characters for names of slices within a line
+LINES_OF_NAMES = 3  # of one member in the table
 VERSION_LINE = "Aether version: %s."
 
 
@@ -29,7 +31,7 @@ def status_table(look: Look) -> list[str]:
     Below it is how many members the cluster can lose.
     """
     ids, slices = look.listed, slices_per_node(look)
-    rows = [["MEMBER", "HEALTHY", "STATE", "LEADER", "SEEN BY", "LIST", "SLICES"]]
+    rows = [["MEMBER", "HEALTHY", "STATE", "LEADER", "SEEN BY", "LIST"]]
     for node, member in look.members.items():
         view = look.view(node) or View("")
         others = [other.peers for other in look.answering if other.id != node]
@@ -42,7 +44,6 @@ def status_table(look: Look) -> list[str]:
                 view.leader or "-",
                 "%d of %d" % (sum(node in peers for peers in others), len(others)),
                 "%d of %d" % (len(view.core_nodes & ids), len(ids)) if view.core_nodes else "-",
-                some([short(artifact) for artifact in slices[node]]) or "-",
             ]
         )
     if any(view.processes for view in look.answering):
@@ -52,7 +53,30 @@ def status_table(look: Look) -> list[str]:
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
     if all(view.has_leader for view in look.answering):
         total += "; leader %s" % (look.leader or "none")
-    return [*columns(rows), "", total]
+    names = [[short(artifact) for artifact in slices[node]] for node in look.members]
+    return [*_with_slices(rows, names), "", total]
+
+
+def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) -> list[str]:
+    """Add the column SLICES to a table. Names that do not fit continue in the next lines."""
+    head = columns([[*row, "SLICES"] for row in rows])[0]
+    width = max(NAMES_WIDTH, WIDTH - head.rindex("SLICES"))
+    table = [[*rows[0], "SLICES"]]
+    for row, own in zip(rows[1:], names):
+        first, *others = _wrapped(own, width)
+        table += [[*row, first], *([*[""] * len(row), line] for line in others)]
+    return columns(table)
+
+
+def _wrapped(names: Sequence[str], width: int) -> list[str]:
+    """Return at most LINES_OF_NAMES lines, which count the names that they leave out."""
+    for shown in range(len(names), 0, -1):
+        more = f" and {len(names) - shown} more" if names[shown:] else ""
+        text = ", ".join(names[:shown]) + more
+        lines = wrap(text, width, break_long_words=False, break_on_hyphens=False)
+        if len(lines) <= LINES_OF_NAMES:
+            return lines
+    return ["-"]
 
 
 def _majority(look: Look) -> str:

@@ -23,6 +23,7 @@ from typing import Any
 from ..basics.errors import Data
 from ..basics.files import read_json
 from .belonging import has_fresh_ids, node_id_of, peers_of
+from .exporter_sides import watched_sides
 from .machine import read_text
 from .notes import COPIES, IN_MEMORY, OLDER, RECORD
 from .ownership import (
@@ -42,8 +43,9 @@ from .shared_jars import Repository, links_to, repositories
 from .unit import FENCE, UNIT, UnitFiles, foreign, is_own, named_in
 
 NEEDRESTART = "/etc/needrestart/conf.d/%s.conf"
-OF_EXPORTER = ("exporter.json", "secrets.env")
-EXPORTER_TLS = ("ca.pem", "client.pem", "client.key")  # ours if they belong to its user
+OF_EXPORTER = ("exporter.json", "secrets.env", "written.json")
+# Ours if they belong to its user.
+EXPORTER_TLS = ("ca.pem", "client.pem", "client.key", "side_*.pem", "side_*.key")
 NO_LOGIN = "/usr/sbin/nologin"
 FIRST_PERSON = 1000  # lower ids of users and groups are those of the system
 
@@ -159,6 +161,8 @@ class Installation:
         program, config = named["install_dir"], named["config_dir"]
         settings = read_json(config + "/exporter.json")
         part.facts = {"endpoints": settings.get("options", {}).get("endpoints", [])}
+        if settings.get("other_sides"):
+            part.facts["sides"] = watched_sides(settings)
         if os.path.exists(UNIT % service) and not part.has_unit:
             return part
         self._add_user(part, named["user"], named["group"], home=program)

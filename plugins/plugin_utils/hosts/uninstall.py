@@ -15,6 +15,7 @@ from ...module_utils.generations.rc4.ids import name_in
 from ...module_utils.host.belonging import names_one_of
 from ...module_utils.host.running import NOT_OURS
 from ..inventory.cluster import Inventory, Member, members_of
+from ..inventory.monitoring import other_side
 from ..inventory.variables import as_list
 from ..run_state import HostResults
 
@@ -45,7 +46,12 @@ def uninstall_plan(
         "parts": parts,
         "members": inventory.hosts,
         "done": done,
-        "summary": [*whole.going(), *whole.staying(play_hosts), (DONE if done else ENDS) % cluster],
+        "summary": [
+            *whole.going(),
+            *whole.staying(play_hosts),
+            *whole.unwatched(other_side(hostvars, groups, group)),
+            (DONE if done else ENDS) % cluster,
+        ],
     }
 
 
@@ -88,11 +94,33 @@ class Cluster:
 
     def parts_on(self, host: str) -> list[str]:
         """Those that belong to this cluster."""
-        look, node = self.looks[host], self.nodes.get(host)
-        own = {"%(address)s:%(management_port)d" % member for member in self.nodes.values()}
-        asked = {endpoint.partition("://")[2] for endpoint in look["exporter"]["endpoints"]}
-        parts = ["exporter"] if asked & own or not asked else []
+        node = self.nodes.get(host)
+        parts = ["exporter"] if self._owns_exporter(host) else []
         return [*parts, "keeper", "node"] if node and not any(self._not_ours(node)) else parts
+
+    def _owns_exporter(self, host: str) -> bool:
+        exporter = self.looks[host]["exporter"]
+        asked = [e for side in exporter.get("sides", [exporter]) for e in side["endpoints"]]
+        return not asked or (self._has_any(asked) and not self._other_sides(host))
+
+    def _other_sides(self, host: str) -> list[str]:
+        """List the other clusters that still need the exporter of a host."""
+        sides = self.looks[host]["exporter"].get("sides", ())
+        return [s["group"] for s in sides if not (s["is_gone"] or self._has_any(s["endpoints"]))]
+
+    def _has_any(self, endpoints: Sequence[str]) -> bool:
+        own = {"%(address)s:%(management_port)d" % member for member in self.nodes.values()}
+        return any(endpoint.partition("://")[2] in own for endpoint in endpoints)
+
+    def unwatched(self, other_side: str) -> Iterator[str]:
+        """Warn if an exporter goes that was set up before the other side of the pair."""
+        for host, look in self.looks.items():
+            is_alone = look["exporter"]["endpoints"] and "sides" not in look["exporter"]
+            if other_side and is_alone and self._owns_exporter(host):
+                yield (
+                    f"Warning: the exporter on {host} does not watch {other_side}. If that cluster"
+                    f" runs, first run the play monitoring with -e aether_group={other_side}."
+                )
 
     def going(self) -> list[str]:
         things = {host: self._of_parts(host, "removes") for host in self.looks}
@@ -105,8 +133,13 @@ class Cluster:
             kinds = ("node", "exporter") if host in self.nodes else ("exporter",)
             others = [part for part in kinds if part not in own and look[part]["changes"]]
             things[host] = self._of_parts(host, "stays")
-            things[host] += ["the %s, which belongs to another cluster" % part for part in others]
+            things[host] += [self._of_another_cluster(host, part) for part in others]
         return _lists("This stays on %s:", things)
+
+    def _of_another_cluster(self, host: str, part: str) -> str:
+        if part == "exporter" and self._other_sides(host):
+            return f"the exporter and its alerts, for {' and '.join(self._other_sides(host))}"
+        return f"the {part}, which belongs to another cluster"
 
     def _of_parts(self, host: str, name: str) -> list[str]:
         return [

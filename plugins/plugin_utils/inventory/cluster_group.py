@@ -10,7 +10,7 @@ of the node, which aether_user_group names now.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping
 from typing import Any
 
 from ansible.errors import AnsibleError
@@ -63,8 +63,3 @@ def cluster_group(value: Any, groups: Groups, host: str = "", has_unix_group: bo
     if has_strangers or is_same or host in default - named:
         raise AnsibleError(with_code(UNCLEAR % name, "unclear_group"))
     return name
-
-
-def watching(hosts: Iterable[str], hostvars: Any, group: str = "") -> list[str]:
-    """``groups.aether_monitoring | watching(hostvars, group)`` -> those that watch this cluster."""
-    return [host for host in hosts if not group or (own_group(hostvars, host) or group) == group]

@@ -18,6 +18,8 @@ from ...module_utils.host.systemd import read_environment
 from ..render.node_files import NodeFiles
 from ..run_state import HostResults
 from .cluster import Inventory
+from .cluster_group import own_group
+from .monitoring import secret_suffix
 from .variables import Variables
 
 
@@ -54,5 +56,10 @@ def _exporter_keys(inventory: Inventory) -> dict[str, str]:
     for result in HostResults(inventory.here).exporter_secrets:
         if "content" in result:
             environment = read_environment(b64decode(result["content"]).decode())
-            found[result["item"]] = environment.get("AETHER_API_KEY", "")
+            host = result["item"]
+            of_side = "AETHER_API_KEY" + secret_suffix(inventory.group)
+            if of_side in environment:
+                found[host] = environment[of_side]
+            elif own_group(inventory.hostvars, host) in (None, inventory.group):
+                found[host] = environment.get("AETHER_API_KEY", "")
     return found

@@ -282,6 +282,15 @@ GROUPS = {
             "All members are down, or the exporter cannot reach them, or they refuse its key or"
             " certificate. Its journal says why.",
         ),
+        (
+            "AetherTrafficNotWatched",
+            "warning",
+            "1m",
+            "aether_side_unwatched == 1",
+            "{{ $labels.side }} has the traffic of {{ $labels.cluster }}, and is not watched",
+            "A switchover has moved the traffic to a cluster that the exporter does not know. Name"
+            " both groups in aether_monitoring_groups, and run the play monitoring.",
+        ),
     ),
 }
 

@@ -2,20 +2,17 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The files of the keeper and of the exporter: their program, configuration, secrets and unit."""
+"""The programs of the keeper and of the exporter, and the other files of the keeper."""
 
 from __future__ import annotations
 
 import json
-import os
 import re
 import tomllib
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from importlib.util import resolve_name
 from pathlib import Path, PurePosixPath
 from typing import Any
-
-from ansible.plugins.loader import lookup_loader
 
 from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
 from ...module_utils.basics.errors import Data
@@ -23,12 +20,10 @@ from ...module_utils.host.maintenance import MARK
 from ...module_utils.host.state_folder import unit_lines
 from ...module_utils.host.systemd import plain_value
 from ...module_utils.host.written_files import pack
-from ..ansible_compat.variables import loader_of
 from ..hosts.disks import jar_folder_of
-from ..inventory.cluster import Inventory, Member, members
-from ..inventory.variables import EMPTY, ROOT, Variables, value_of
+from ..inventory.cluster import Member
+from ..inventory.variables import ROOT, Variables, value_of
 from .node_files import secret_file, secrets
-from .units import EXPORTER as EXPORTER_UNIT
 from .units import KEEPER as KEEPER_UNIT
 from .units import UNIT, unit
 
@@ -38,7 +33,6 @@ EXPORTER = ROOT / "roles" / "aether_monitoring" / "files" / "aether_exporter.py"
 IMPORT = re.compile(r"^ *from ([\w.]+) import (\([^)]*\)|.*)", re.M)
 JSON: Any = {"indent": 4, "sort_keys": True}
 MINTED = "AETHER_MINTED_CERTIFICATES"
-CERTIFICATES = {"ca_path": "ca.pem", "client_cert": "client.pem", "client_key": "client.key"}
 
 
 def program_files(program: Path) -> dict[str, str]:
@@ -132,59 +126,3 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         {**secret_file(f"/etc/{service}/secrets.env", own_secrets), "random_variable": MINTED},
         {"path": UNIT % service, "content": unit(KEEPER_UNIT, variables, folders=folders)},
     ]
-
-
-def exporter_files(
-    variables: Variables,
-    hostvars: Any,
-    groups: Mapping[str, Sequence[str]],
-    group: str,
-    certificates: Sequence[str] | None = None,
-) -> list[Data]:
-    """``group``: that of the cluster. What ``variables`` lack is as for the plays.
-
-    ``certificates``: the texts of aether_monitoring_ca_path, aether_monitoring_client_cert and
-    aether_monitoring_client_key, without those that are not set. By default they are read here.
-    """
-    inventory = Inventory({"hostvars": hostvars, "groups": groups, "aether_group": group})
-    cluster, node = members(hostvars, inventory.hosts), inventory.nodes[0]
-    keeper_port = value_of("aether_keeper_port", node) if value_of("aether_keeper", node) else 0
-    defaults: Data = {"api": "auto", "api_key": os.environ.get("AETHER_API_KEY", "")}
-    defaults.update(inventory.access(), keeper_port=keeper_port)
-
-    def of(name: str) -> Any:
-        value = value_of("aether_monitoring_" + name, variables)
-        return defaults.get(name, value) if value in EMPTY else value
-
-    folder, owner = of("config_dir"), {"owner": of("user"), "group": of("user")}
-    paths = {o: "%s/%s" % (folder, name) if of(o) else "" for o, name in CERTIFICATES.items()}
-    if certificates is None:
-        certificates = texts_of(filter(None, map(of, CERTIFICATES)), hostvars)
-    options = {**options_of(cluster, of("api")), **paths, "retired": inventory.retired()}
-    config = {name: of(name) for name in ("cluster", "listen", "port", "keeper_port", "timeout")}
-    written = filter(None, paths.values())
-    python = of("venv") + "/bin/python" if of("venv") else of("python")
-    text = unit(EXPORTER_UNIT, {**variables, "aether_monitoring_python": python})
-    return [
-        {"path": of("dir"), "archive": pack(program_files(EXPORTER))},
-        {
-            "path": folder + "/exporter.json",
-            "content": json.dumps({**config, "options": options}, **JSON),
-        },
-        {"path": UNIT % of("service_name"), "content": text},
-        secret_file(
-            folder + "/secrets.env",
-            secrets(AETHER_API_KEY=of("api_key"), AETHER_CLUSTER_SECRET=of("cluster_secret")),
-        ),
-        *({**secret_file(path, text), **owner} for path, text in zip(written, certificates)),
-    ]
-
-
-def texts_of(paths: Iterable[str], hostvars: Any) -> list[str]:
-    """Those of files on the controller. Files of ansible-vault are decrypted in memory.
-
-    A path is relative to the working folder, as for the other plays, or to the playbook.
-    """
-    paths = [os.path.realpath(path) if os.path.isfile(path) else path for path in paths]
-    lookup = lookup_loader.get("ansible.builtin.file", loader=loader_of(hostvars))
-    return list(lookup.run(paths, {}, rstrip=False))

@@ -18,7 +18,7 @@ from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
 from ...module_utils.cluster.report import short
-from ...module_utils.cluster.switchover import stages
+from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,
     left_on_rc4,
@@ -45,6 +45,7 @@ from ..plain import plain
 from ..render import generations
 from ..run_state import HostResults
 from .applications import Applications
+from .exporters import why_unwatched
 from .groups import Groups, side_host
 from .running import Switchover
 
@@ -146,9 +147,7 @@ class Planner:
             f"{kind} from {source.group} ({len(source.hosts)} members) to {target.group}"
             f" ({len(target.hosts)} members):"
         ]
-        steps = [stages.WORDS[stage] for stage in self.plan.stages if stage in stages.WORDS]
-        for number, step in enumerate(steps, 1):
-            lines.append(f"{number}. {step.format(source=source.group, target=target.group)}")
+        lines += steps.plan_lines(self.plan.stages, source.group, target.group)
         return [*lines, *self.plan.notes, *self._remarks()]
 
     def _remarks(self) -> Iterator[str]:
@@ -172,6 +171,7 @@ class Planner:
             yield "Set aether_check_path to check the application itself, too."
         if source.unreachable:
             yield f"Unreachable, and left as they are: {', '.join(source.unreachable)}."
+        yield from why_unwatched(self.groups.inventory, source.group, target.group)
         for finding in self._findings:
             yield f"Accepted: {with_code(finding.sentence, finding.code)}"
         for warning in self._predictions[1]:
@@ -185,6 +185,7 @@ class Planner:
             source=source.group,
             target=target.group,
             stages=list(planned),
+            headings=steps.headings(planned, source, target),
             begun_earlier=begun_earlier(source, target),
             notes=self._notes(),
             expected={side.group: asdict(side) for side in self._expected()},

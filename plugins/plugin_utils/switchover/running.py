@@ -13,13 +13,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.cluster.switchover import stages
+from ...module_utils.cluster.switchover import stages, steps
 from ..ansible_compat.variables import raw_variables
 from ..inventory.cluster import Inventory
 from ..inventory.cluster_group import given_by_command
 from ..inventory.controller_files import HOOKS
 from ..plain import plain
 from ..run_state import HostResults
+from .exporters import why_unwatched
 
 REPEATED_IN_COMMANDS = (*HOOKS, "aether_via")
 
@@ -31,6 +32,7 @@ class Switchover:
     source: str
     target: str
     stages: Sequence[str]
+    headings: Mapping[str, str]  # by stage
     begun_earlier: Sequence[str]
     notes: Mapping[str, Data]  # by stage
     expected: Mapping[str, Data]  # by group
@@ -57,9 +59,14 @@ class Run:
         passed = [stage for stage in possible if not self._not_through(stage)]
         self.progress = stages.Progress(self.plan.stages, passed, self.plan.begun_earlier)
 
+    def group_of(self, stage: str) -> str:
+        return self.plan.source if stage in stages.ON_SOURCE else self.plan.target
+
     def hosts_of(self, stage: str) -> list[str]:
-        group = self.plan.source if stage in stages.ON_SOURCE else self.plan.target
-        return list(self._groups[group])
+        return list(self._groups[self.group_of(stage)])
+
+    def title_of(self, stage: str) -> str:
+        return steps.titles(self.plan.stages, self.plan.source, self.plan.target)[stage]
 
     def _not_through(self, stage: str) -> list[str]:
         hosts = self.hosts_of(stage)
@@ -72,15 +79,24 @@ class Run:
             return ""
         problems = dict.fromkeys(p for host in self._results.values() for p in host.stage_problems)
         lost = f"A task on {', '.join(self._not_through(stage))} could not reach its host."
-        advice = "Fix the cause, and run the same command again."
-        return "\n".join([*(problems or [lost]), f"{self._traffic_after_failure()} {advice}"])
+        return "\n".join([*(problems or [lost]), self._traffic_after_failure()])
+
+    def advice(self, inventory: Inventory) -> Iterator[str]:
+        """Say who has the traffic after a failure, and how to continue or cancel."""
+        plan, progress = self.plan, self.progress
+        yield self._traffic_after_failure()
+        yield "To continue, fix the cause and run the same command again."
+        is_undecided = plan.is_paused or stages.OBSERVE in set(plan.stages) - set(progress.passed)
+        if is_undecided and progress.next_stage != stages.BUILD:
+            yield f"To cancel, and stop {plan.target}:"
+            yield _command(inventory, plan.target, plan.source, "aether_rollback")
 
     def _traffic_after_failure(self) -> str:
         source, target, progress = self.plan.source, self.plan.target, self.progress
         if stages.OPEN not in progress.planned and not self.plan.is_paused:
             return f"{target} has the traffic, and {source} may still run."
         if not progress.has_begun(stages.OPEN):
-            return f"{source} keeps the traffic, and {target} runs in standby."
+            return f"{source} keeps the traffic, and {target} gets none."
         if stages.WITHDRAW in progress.passed:
             return f"The traffic has returned to {source}, and {target} runs in standby."
         if progress.next_stage in (stages.COMMIT, stages.STOP):
@@ -106,6 +122,7 @@ class Run:
         if self.plan.unreachable:
             hosts = ", ".join(self.plan.unreachable)
             yield f"Warning: {hosts} could not be reached. Run this again as soon as that is fixed."
+        yield from why_unwatched(inventory, source, target)
         if not self.plan.is_paused:
             yield f"Run the other plays with -e aether_group={target}."
 

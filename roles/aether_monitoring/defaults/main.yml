@@ -11,6 +11,7 @@ aether_monitoring_rules_path: /etc/prometheus/aether_rules.yml
 aether_monitoring_promtool: promtool
 aether_monitoring_interval: 15
 aether_monitoring_cluster: aether
+aether_monitoring_groups: []
 aether_monitoring_port: 9185
 aether_monitoring_service_name: aether-monitoring
 aether_monitoring_user: aether-monitoring

@@ -41,8 +41,11 @@ def missing(tls: bool) -> str:
 
 def serve(config: dict[str, Any]) -> str:
     """Answer Prometheus in the background, or return why that is impossible."""
-    endpoints, listen, port = config["options"]["endpoints"], config["listen"], config["port"]
-    config["options"].update(secrets_from_environment())
+    listen, port = config["listen"], config["port"]
+    endpoints = []
+    for side in (config, *config.get("other_sides", ())):
+        side["options"].update(secrets_from_environment(side.get("secret_suffix", "")))
+        endpoints += side["options"]["endpoints"]
     lacking = missing(any("https:" in endpoint for endpoint in endpoints))
     if lacking:
         return (

@@ -60,6 +60,14 @@ argument_specs:
         type: str
         default: aether
         description: The cluster's name, the label C(cluster) of all metrics.
+      aether_monitoring_groups:
+        type: list
+        elements: str
+        default: []
+        version_added: 0.8.0
+        description: >-
+          The inventory groups of both sides of a blue-green pair. Not needed if their names differ only in C(blue) and C(green), or are
+          C(aether_nodes) and C(green).
       aether_monitoring_listen:
         type: str
         default: 127.0.0.1

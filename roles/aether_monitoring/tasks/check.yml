@@ -9,8 +9,11 @@
       - aether__exporter_files | length > 0
       - aether__rules.wrong | length == 0
     success_msg: >-
-      The exporter asks {{ groups[aether__nodes] | join(', ') }} of {{ aether_monitoring_cluster }} every {{ aether_monitoring_interval }} s.
+      The exporter asks {{ aether__sides | map('extract', groups) | flatten | join(', ') }} of {{ aether_monitoring_cluster }} every
+      {{ aether_monitoring_interval }} s.{{ aether__following if aether__sides | length > 1 else '' }}
     fail_msg: "{{ aether__rules.wrong | join(' ') }} No changes were made. [bad_monitoring]"
+  vars:
+    aether__following: " Alerts follow the traffic between {{ aether__sides | join(' and ') }}."
 
 - name: Read the configuration of Prometheus
   ansible.builtin.slurp:

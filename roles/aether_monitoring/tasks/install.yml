@@ -47,6 +47,18 @@
   # Without pipelining, Ansible would write the secrets to a temporary file on the controller.
   vars: {ansible_pipelining: true, ansible_ssh_pipelining: true}
   block:
+    - name: Keep a copy of each file that was edited on the host
+      pragmatica.aether._aether_edited_files:
+        record: "{{ aether_monitoring_config_dir }}/written.json"
+        files: "{{ aether__exporter_files | rejectattr('archive', 'defined') }}"
+        prometheus_files: "{{ aether__rules.files }}"
+      register: aether__edited
+
+    - name: Name the copies of edited files
+      ansible.builtin.debug:
+        msg: "{{ aether__edited.notes }}"
+      when: aether__edited.notes | length > 0
+
     - name: Compare the files of the exporter
       pragmatica.aether.aether_service:
         service: "{{ aether_monitoring_service_name }}"

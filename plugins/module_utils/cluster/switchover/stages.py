@@ -28,17 +28,6 @@ WITHDRAW = "withdraw"
 
 ON_SOURCE = (COMPARE, CLOSE, STOP, REOPEN)
 OTHER_PLAYS = (FORM, COPY, DEPLOY)  # site, restore_state and deploy; a failure ends the run
-WORDS = {
-    FORM: "Form {target}, empty and in standby.",
-    COPY: "Copy the state of {source} into it.",
-    DEPLOY: "Deploy the new version on {target}.",
-    PROVE: "Check the members and the routes of {target}.",
-    COMPARE: "Check that {source} has not changed since the copy.",
-    OPEN: "Put {target} into the load balancer.",
-    CLOSE: "Take {source} out of the load balancer.",
-    OBSERVE: "Observe {target}. If it turns bad, the traffic returns to {source}.",
-    STOP: "Stop {source}. Its files and saved states stay.",
-}
 
 
 @dataclass(frozen=True)

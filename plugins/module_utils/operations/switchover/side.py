@@ -25,6 +25,8 @@ CHECKS = {
     "admitted": traffic.wait_until_admitted,
     "out": traffic.wait_until_out,
 }
+# Their outcome is a line below the heading of their step.
+SHOWN = ("unchanged", "equal", "fit", "stays_fit", "admitted", "out")
 ARGUMENT_SPEC: Data = {
     "check_headers": {"type": "dict", "no_log": True},
     **options(check=tuple(CHECKS), expected={}, source_state={}, check_path=str),
@@ -36,4 +38,6 @@ ARGUMENT_SPEC: Data = {
 def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``late_change``, ``not_proven``, ``no_balancer``."""
     result = CHECKS[params["check"]](params, session)
+    if params["check"] in SHOWN:
+        session.say(result["msg"])
     return {"changed": bool(session.actions), **result}

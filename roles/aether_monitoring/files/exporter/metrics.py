@@ -54,6 +54,11 @@ BY_LABELS = {
         "aether_exporter_observation_seconds": "Duration of the last look at the cluster",
         "aether_exporter_last_success_timestamp_seconds": "When a member answered last",
     },
+    "side": {
+        "aether_side_has_traffic": "1: this side of a blue-green pair has to serve clients",
+        "aether_side_healthy_members": "Number of its healthy members, also without traffic",
+        "aether_side_unwatched": "1: it has the traffic, and no exporter asks it; else absent",
+    },
     "code node": {
         "aether_cluster_finding": "1 for each finding, with the codes of aether_quorum_check",
     },

@@ -208,6 +208,8 @@ class Duties:
         elif instance["state"] == "FAILED":
             self._began.pop((artifact, host), None)
             self.slices.failing.failed(artifact, instance["reason"])
+            if host == self.node.id:
+                self.node.say("Failed to load slice %s: %s" % (artifact, instance["reason"]))
             text = "Deployment of %s failed on %s after 193ms: %s" % (artifact, host, instance["reason"])
             self.node.event("DEPLOYMENT_FAILED", text, dict(details, durationMs="193", reason=instance["reason"]), "WARNING")
             if instance["reason"] == NO_ENDPOINT:  # the node writes ACTIVE while it cleans up

@@ -1,0 +1,55 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the exceptions of the side of a switchover that has failed, after the last task."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from ansible.errors import AnsibleError
+
+from ...module_utils.host.booting import ask_at_once
+from ...module_utils.host.exceptions import root_causes
+from ..ansible_compat.remote_host import action_for, other_host
+from ..ansible_compat.variables import rendered_in_task
+from ..inventory.cluster import SERVICE_OPTIONS, Inventory
+
+PATIENCE = 20.0  # seconds for all hosts together
+MOST = 3  # exceptions that are shown, of each host and in all
+
+
+def read_exceptions(
+    inventory: Inventory, hosts: Sequence[str], task: Any, play_context: Any
+) -> dict[str, list[str]]:
+    """Return those since each node's last start. A host that cannot be asked has none.
+
+    ``task``, ``play_context``: of the run, to connect as that task did.
+    """
+    action = action_for(task, play_context)
+    variables = {host: rendered_in_task(inventory.hostvars, host, task) for host in hosts}
+    options = {h: inventory.options_of(SERVICE_OPTIONS, inventory.variables_of(h)) for h in hosts}
+
+    def ask(host: str) -> list[str]:
+        try:
+            visit = other_host(action, variables[host])
+            result = visit.run("pragmatica.aether.aether_service", {**options[host], "timeout": 0})
+        except (AnsibleError, OSError):
+            return []
+        return root_causes(result.get("start", {}).get("lines", ()))
+
+    answers = ask_at_once(ask, list(hosts), PATIENCE)
+    return {host: causes or [] for host, causes in zip(hosts, answers)}
+
+
+def exception_lines(exceptions: Mapping[str, Sequence[str]]) -> Iterator[str]:
+    """Name the newest exceptions, each once with its hosts."""
+    hosts = defaultdict(list)
+    for host, causes in exceptions.items():
+        for cause in reversed(causes[-MOST:]):
+            hosts[cause].append(host)
+    for cause in list(hosts)[:MOST]:
+        yield f"In the journal of {', '.join(hosts[cause])}: {cause}"

@@ -1,0 +1,149 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Asks the members and the keepers of one cluster: the only one, or a side of a blue-green pair."""
+
+from __future__ import annotations
+
+import contextvars
+import sys
+import time
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from typing import Any
+
+from aether.api.client import Endpoint, EndpointTrouble
+from aether.api.deadlines import within
+from aether.api.minting import by_hand, times_of
+from aether.basics.errors import AetherError
+from aether.basics.standby import Standby
+from aether.cluster.failures import Event
+from aether.cluster.model import View
+from aether.cluster.routes import MemberRoutes, routing_of
+from aether.cluster.standby import prevailing
+from aether.generations.session import Session
+from aether.operations.routes import with_delivery
+from aether.saving.keepers import ask_keepers
+
+from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_routing
+
+# Seconds until the connection is renewed: a client certificate from the secret is only valid for an
+# hour, and one in a file may have been replaced.
+RENEWAL = 600.0
+
+
+@dataclass(frozen=True)
+class Observation:
+    """The result of one status poll."""
+
+    samples: Samples = field(default_factory=list)
+    note: Standby | None = None  # None if no keeper answers
+    healthy_members: int = 0
+
+    @property
+    def is_answered(self) -> bool:
+        return ("aether_member_up", True) in [sample[:2] for sample in self.samples]
+
+
+class Side:
+    """One cluster.
+
+    ``config``: ``options``, connection options as for the modules; ``keeper_port``, that of the
+    keepers on the members' hosts, 0 without keepers. A poll takes ``timeout`` seconds at most: a
+    member that has not answered all requests by then counts as hanging, and delays no other.
+    """
+
+    def __init__(self, config: Mapping[str, Any], timeout: float):
+        self._timeout = timeout
+        self._keeper_port = config["keeper_port"]
+        times = {"connect_timeout": timeout / 4, "read_timeout": timeout / 2}
+        self._options = {**config["options"], **times}
+        self._leaderless_since: float | None = None
+        self._generation = ""  # of the members that answered last
+        self._logged: dict[str, str] = {}
+        self._connect()
+
+    def _connect(self) -> None:
+        """A connection that cannot write. Raises AetherError for wrong options."""
+        self.session = Session(self._options, check_mode=True)
+        self._born = time.monotonic()
+
+    def observe(self) -> Observation:
+        observation = Observation()
+        try:
+            with within(self._timeout):
+                observation = self._ask()
+        except AetherError as error:
+            self._report({"cluster": error.message})
+        if not observation.is_answered:
+            self._born = -RENEWAL  # the certificates may be old, or the members have another API
+        return observation
+
+    def _ask(self) -> Observation:
+        if time.monotonic() - self._born > RENEWAL:
+            self.session.client.close()
+            self._connect()
+        session, client, dialect = self.session, self.session.client, self.session.dialect
+        samples, troubles = Samples(), {}
+        events: list[Event] = []
+        routes: dict[str, MemberRoutes] = {}
+
+        def ask(endpoint: Endpoint) -> View:
+            """Ask one member for everything."""
+            start, load, certificate = time.monotonic(), {}, {}
+            view: View = dialect.read_view(client, endpoint)
+            trouble = view.trouble
+            if view.answers:
+                try:
+                    load = dialect.read_load(client, endpoint)
+                    certificate = dialect.certificate(client, endpoint)
+                    if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
+                        events.extend(dialect.slice_events(client, endpoint))
+                    if dialect.TOPOLOGY and view.targets:
+                        routes[view.id] = dialect.member_routes(client, endpoint)
+                except EndpointTrouble as error:
+                    trouble = error.trouble
+                samples.extend(of_answer(view, time.monotonic() - start, load, certificate))
+            troubles[view.name or view.endpoint] = trouble.text if trouble else ""
+            return view
+
+        port = self._keeper_port if dialect.SHOWS_STATE else 0
+        with ThreadPoolExecutor(max_workers=1) as pool:
+            in_time = contextvars.copy_context().run  # with the deadline of this thread
+            keepers = pool.submit(in_time, ask_keepers, session.endpoints, port) if port else None
+            look = session.gathered(client.ask_all(ask))
+        self._report(troubles)
+        members, leader = look.members, look.leader
+        samples = [sample for sample in samples if sample[2] in members]
+        samples += of_look(look, events)
+        samples += of_routing(with_delivery(session, routing_of(look, routes, unread={})))
+        if dialect.HAS_LEADER:
+            samples += [("aether_member_leads", node == leader, node) for node in members]
+            since = None if leader else self._leaderless_since or time.time()
+            self._leaderless_since = since
+            samples.append(("aether_cluster_leaderless_since_timestamp_seconds", since))
+        for path in client.own_files:
+            samples += of_certificate(by_hand(times_of(path)), file=path)
+        reports = keepers.result() if keepers else {}
+        note = prevailing(report.standby for report in reports.values()) if reports else None
+        if note and not note.gets_traffic:
+            self._leaderless_since = None
+        if keepers:
+            samples += of_keepers(look.ids, reports)
+        if look.answering:
+            self._generation = session.generation.name
+        known = [report.generation for report in reports.values() if report.generation]
+        advice = session.generation_also_if_down(look, known or [self._generation]).advice
+        ended = advice.ended(look, reports)
+        samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
+        samples.append(("aether_cluster_halted", advice.is_halted(look)))
+        return Observation(samples, note, look.have)
+
+    def _report(self, troubles: Mapping[str, str]) -> None:
+        """Log new errors, and members that answer again."""
+        for name, text in troubles.items():
+            if text != self._logged.get(name, ""):
+                print("%s: %s" % (name, text or "answers."), file=sys.stderr)
+        self._logged = dict(troubles)
