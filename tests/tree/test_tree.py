@@ -30,7 +30,7 @@ def tracked():
 
 LICENCE = ("Copyright: Contributors to the pragmatica.aether project", "GNU General Public License v3.0+", "SPDX-License-Identifier: GPL-3.0-or-later")
 # Texts, for which LICENSE speaks; what was recorded, and what antsibull-changelog keeps.
-WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "changelogs/changelog.yaml", "changelogs/fragments/*")
+WITHOUT_HEADER = ("*.md", "*.rst", "LICENSE", "tests/recordings/*/*", "tests/recordings/*/*/*", "tests/stored/*/*/*", "tests/stored/*/*/*/*", "writes/*.txt", "changelogs/changelog.yaml", "changelogs/fragments/*")
 
 
 def test_every_file_says_its_licence():
@@ -107,7 +107,7 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
             read |= {name for names in lists for name in names}
     # Each option of the connection has a variable of its name (plugin_utils/inventory/cluster.py).
     connection = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
-    read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_retired"}
+    read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_minted_certificates", "aether_retired"}
     # So have the options of the modules that look at hosts.
     read |= {"aether_" + option for option in {**aether_host_info.ARGUMENT_SPEC, **aether_preflight_info.ARGUMENT_SPEC}} & described
     assert (read - not_only_variables - described, described - read) == (set(), set())
