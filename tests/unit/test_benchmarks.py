@@ -14,7 +14,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 # Also in functions, and in the texts of programs that they start.
-IMPORT = re.compile(r"^ *(from (?:ansible_collections|fakes|builders|simnode)\S* import .*)", re.M)
+IMPORT = re.compile(
+    r"^ *(from (?:ansible_collections|fakes|builders|simnode)\S* import (?:\([^)]*\)|.*))", re.M
+)
 
 
 def test_the_benchmarks_find_what_they_import():

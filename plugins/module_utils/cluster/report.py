@@ -74,9 +74,9 @@ def _wrapped(names: Sequence[str], width: int) -> list[str]:
         more = f" and {len(names) - shown} more" if names[shown:] else ""
         text = ", ".join(names[:shown]) + more
         lines = wrap(text, width, break_long_words=False, break_on_hyphens=False)
-        if len(lines) <= LINES_OF_NAMES:
+        if len(lines) <= LINES_OF_NAMES and max(map(len, lines)) <= width:
             return lines
-    return ["-"]
+    return [some(names) or "-"]
 
 
 def _majority(look: Look) -> str:
