@@ -57,11 +57,11 @@
 
     - name: Show the outcome
       ansible.builtin.debug:
-        msg: "{{ aether__of_copy if aether__stage is defined else aether__lines + [''] + aether__restored.table }}"
+        msg: "{{ aether__of_copy if aether__stage is defined else aether__with_table }}"
       vars:
-        aether__lines: "{{ aether__restored.msg.splitlines() }}"
+        aether__with_table: "{{ aether__restored.msg.splitlines() + [''] + aether__restored.table }}"
         # The folder of a switchover is temporary, and its plan has named what is not copied.
-        aether__of_copy: "{{ aether__lines | map('replace', aether__given_path, aether_from) | list }}"
+        aether__of_copy: "{{ aether__restored.msg.splitlines() | map('replace', aether__given_path, aether_from) | list }}"
       run_once: true
 
     - name: Return the cluster's lock

@@ -90,6 +90,11 @@ options:
           - A file without any line is removed.
         type: bool
         default: false
+      force:
+        description: Whether to replace a file that exists with another content.
+        type: bool
+        default: true
+        version_added: 0.8.0
       random_variable:
         description:
           - In a file of environment variables, one whose value is new each time, such as a
@@ -324,7 +329,7 @@ LOCK = {
 FILES = {
     **FILE,
     "archive": {"no_log": True},  # too long for a log
-    **options(directory=False, random_variable=str),
+    **options(directory=False, force=True, random_variable=str),
 }
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {

@@ -58,15 +58,16 @@ def install(folder, interpreter, cluster):
         "aether_tls": True,
     }
     members = [{"id": n, "endpoint": e} for n, e in zip(cluster.ids, cluster.endpoint_list())]
-    archive, *others = keeper_files(variables, members, "n1")
-    files = {Path(file["path"]).name: text_of(file) for file in others}
+    written = keeper_files(variables, members, "n1")
+    files = {Path(file["path"]).name: text_of(file) for file in written}
     config = json.loads(files["keeper.json"])
     for name in ("folder", "jars", "jar", "maintenance", "lock", "node_run", "start_environment"):
         config[name] = str(folder / name)
     for name in ("folder", "etc"):
         (folder / name).mkdir()
     (folder / "etc/keeper.json").write_text(json.dumps(config))
-    ZipFile(BytesIO(b64decode(archive["archive"]))).extractall(folder / "opt")
+    for archive in filter(None, (file.get("archive") for file in written)):
+        ZipFile(BytesIO(b64decode(archive))).extractall(folder / "opt")
     program = folder / "opt/aether_keeper.py"
     *command, _program, _config = re.findall("ExecStart=(.*)", files["aether-keeper.service"])[
         0

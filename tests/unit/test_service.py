@@ -104,6 +104,12 @@ def test_a_random_value_alone_is_no_reason_to_write(machine):
     assert machine.read("env") == "SECRET=b\nCERTIFICATE=3\n"
 
 
+def test_without_force_only_a_missing_file_is_written(machine):
+    for content in ("first", "second"):
+        machine.run(files=[machine.file("library", content, force=False)])
+        assert machine.read("library") == "first"
+
+
 def test_a_unit_of_others_is_overwritten_only_on_request(machine):
     (machine.folder / "unit").write_text("by hand\n", encoding="utf-8")
     ours = "# Managed by the collection pragmatica.aether.\n"

@@ -46,4 +46,5 @@ class Connections(Protocol):
     def send(self, request: Outgoing) -> AbstractContextManager[Incoming]:
         """Raises NoResponse, also while the body is read."""
 
-    def close(self) -> None: ...
+    def close(self) -> None:
+        """Close the idle connections."""

@@ -249,7 +249,7 @@ class WrittenFiles:
                 return
         random = file.get("random_variable")
         differs = _without_value(old, random) != _without_value(content, random)
-        if differs or not os.path.exists(path):
+        if (differs and file.get("force", True)) or not os.path.exists(path):
             if self.module._diff and secret is None:
                 before, after = without_credentials(old), without_credentials(content)
                 header = {"before_header": path, "after_header": path}

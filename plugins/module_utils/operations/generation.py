@@ -95,15 +95,20 @@ class Slices(Protocol):
     are steps inside one, such as those of a rollback: they plan, send, wait, and raise AetherError.
     """
 
-    def rollout(self, plan: SlicePlan) -> Rollout: ...
+    def rollout(self, plan: SlicePlan) -> Rollout:
+        """Prepare a requested change. Nothing is sent yet."""
 
-    def restoration(self, saved: Saved) -> Restoration: ...
+    def restoration(self, saved: Saved) -> Restoration:
+        """Prepare the restore of the slices of a saved state."""
 
-    def apply(self, blueprint: Blueprint, policy: Policy) -> Outcome: ...
+    def apply(self, blueprint: Blueprint, policy: Policy) -> Outcome:
+        """Make the cluster run this blueprint."""
 
-    def scale(self, artifact: str, instances: int, policy: Policy) -> Outcome: ...
+    def scale(self, artifact: str, instances: int, policy: Policy) -> Outcome:
+        """Set the count of one slice."""
 
-    def delete(self, identity: str, policy: Policy) -> Outcome: ...
+    def delete(self, identity: str, policy: Policy) -> Outcome:
+        """Remove a blueprint with its slices."""
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         """Return a running blueprint so that sending it again keeps these scaled counts."""
@@ -134,7 +139,8 @@ class Rollout(Protocol):
     def start_stand_in(self, previous: Blueprint | None, jars: JarStore) -> None:
         """Let a copy of the previous version serve during the change, where that is possible."""
 
-    def stop_stand_in(self, previous: Blueprint | None) -> None: ...
+    def stop_stand_in(self, previous: Blueprint | None) -> None:
+        """Remove that copy, if it runs."""
 
     def retire(self, previous: Blueprint | None) -> None:
         """Wait until only the new version answers."""
@@ -162,9 +168,11 @@ class Restoration(Protocol):
 class JarStore(Protocol):
     """The JARs where the members look for them (applications/jars.py)."""
 
-    def read(self, artifact: str) -> bytes: ...
+    def read(self, artifact: str) -> bytes:
+        """Return the content of a JAR."""
 
-    def store(self, artifact: str, content: bytes) -> None: ...
+    def store(self, artifact: str, content: bytes) -> None:
+        """Put a JAR where every member finds it."""
 
 
 class SliceRules(Protocol):

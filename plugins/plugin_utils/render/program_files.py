@@ -121,7 +121,9 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
     if not any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed):
         folders += "\nInaccessiblePaths=-%s" % plain_value(of("config_dir"), "aether_config_dir")
     return [
-        {"path": program, "archive": pack(program_files(KEEPER) | toml_reader())},
+        {"path": program, "archive": pack(program_files(KEEPER))},
+        # Else controllers with different Pythons would replace it in turn.
+        {"path": program, "archive": pack(toml_reader()), "force": False},
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},
         {**secret_file(f"/etc/{service}/secrets.env", own_secrets), "random_variable": MINTED},
         {"path": UNIT % service, "content": unit(KEEPER_UNIT, variables, folders=folders)},
