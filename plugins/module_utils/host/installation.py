@@ -150,7 +150,14 @@ class Installation:
         part.facts = {name: settings[name] for name in ("cluster", "folder") if name in settings}
         part.jars = settings.get("jars", "")
         if part.has_unit or not os.path.exists(UNIT % service):
-            names = ("aether_keeper.py", "place_jars.py", "keeper", "aether", "tomli", "__pycache__")
+            names = (
+                "aether_keeper.py",
+                "place_jars.py",
+                "keeper",
+                "aether",
+                "tomli",
+                "__pycache__",
+            )
             part.files += self.take(part, program, inside(program, *names))
             part.files += self.take(part, config, inside(config, "secrets.env", "keeper.json"))
         return part
