@@ -32,7 +32,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     lost_majority,
-    moves,
     node_change,
     unloading,
 )
@@ -63,7 +62,7 @@ from routed import artifact, blueprint
 from simnode.testing import free_ports
 from simulated_plays import CART, April, Rc4, Rc4WithDisks
 from test_comparison import OLDER, TOML, UNIT, drop_in
-from test_subscriptions import connect, leave_override
+from test_subscriptions import connect, leave_override, unload_unnoticed
 
 ROOT = Path(__file__).resolve().parents[2]
 TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
@@ -470,15 +469,6 @@ def removal_missed(april):
     deploy_subscriber(april, cart=3, mail=3)
     unload_unnoticed(april.cluster)
     yield
-
-
-def unload_unnoticed(cluster):
-    """Then n2 still calls the subscriber on n3."""
-    cluster.set("n1", unloads="mail=n3")
-    cluster.set("n2", misses_removals=1)
-    with connect(cluster) as writing:
-        writing.observe()
-        moves.Moves(writing).set_count(artifact("mail"), 2)
 
 
 @case("misdirected", **TOPICS)

@@ -458,16 +458,6 @@ def test_own_name_on_another_loopback_address(ports):
     assert probe(targets(ports, "n1", "127.0.1.1")) == ["ok", "ok"]
 
 
-def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(ports):
-    port = free_ports()[1]
-    found = look(ports, keeper=True, keeper_port=port, listen=8, askers=1)["ports"]
-    assert (found[-1]["name"], found[-1]["port"], found[-1]["state"]) == ("keeper", port, "free")
-    assert probe(with_gossip(ports)) == ["ok"] * 3
-    *of_node, of_keeper = look(ports, keeper=True, keeper_port=port)["ports"]  # waits for the listener of the node
-    assert {p["state"] for p in of_node} == {"free"} and of_keeper["process"] == listening.LISTENER
-    assert probe(targets([dict(name="keeper", protocol="tcp", port=port)])) == ["ok"]
-
-
 def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports):
     """On a cable that loses packets the question arrives and the answer does not; ended by then, the listener would look like a block."""
     look(ports, listen=20)

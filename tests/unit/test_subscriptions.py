@@ -106,6 +106,15 @@ def leave_override(cluster, member):
         unloading._set(writing, member, unloading._plan(writing, member, [ORDERS]))
 
 
+def unload_unnoticed(cluster):
+    """Unload the subscriber on n3, with its subscription kept. n2 misses that."""
+    cluster.set("n1", unloads="mail=n3")
+    cluster.set("n2", misses_removals=1)
+    with connect(cluster) as writing:
+        writing.observe()
+        moves.Moves(writing).set_count(artifact("mail"), 2)
+
+
 def keeper_of(cluster, member, is_locked=False):
     host = SimpleNamespace(
         me=member, restarts=False, connect=partial(connect, cluster, watches=True)

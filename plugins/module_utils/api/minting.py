@@ -101,7 +101,10 @@ def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
     if x509 is None and not minted:
         text = "Option 'cluster_secret' needs the Python library cryptography where the task runs."
         raise AetherError("bad_input", text)
-    authority, chain = map(base64.b64decode, minted.split()) if minted else certificates(secret)
+    if minted:
+        authority, chain = map(base64.b64decode, minted.split())
+    else:
+        authority, chain = certificates(secret)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=authority.decode())
     # The library only reads files, so this uses one in memory, where the system has that.

@@ -37,6 +37,9 @@ class Lasting:
         self._since = (self._since or now) if is_so else 0.0
         return bool(is_so) and now - self._since >= seconds
 
+    def reset(self) -> None:
+        self._since = 0.0
+
     @property
     def seconds(self) -> float:
         """For how long it is so. 0 if it was not at the last look."""

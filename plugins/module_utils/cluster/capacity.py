@@ -95,12 +95,15 @@ def advise(
     findings += history.findings() if history else []
     # A full heap also keeps the processors busy, so it comes before more nodes.
     lacks_heap = bool(history and not history.fits) or (holds["heap_high"] and more <= now)
-    action, nodes, sentence = HOLD, fitting(now), ""
+    action = HOLD
+    nodes = fitting(now)
+    sentence = ""
     if degraded:
         text = "The cluster is not healthy. Fix this first: %s" % degraded
         findings.insert(0, Finding("degraded", text, level=CRITICAL))
     elif lacks_heap:
-        action, sentence = UP, LARGER_HEAP
+        action = UP
+        sentence = LARGER_HEAP
     elif can_shrink:
         action, nodes = IN, fewer
     elif measured and more > now:

@@ -30,15 +30,13 @@ class Delivery:
         called = {call.artifact for call in self.stale_calls}
         return called.union(self.unsubscribed, *self.misdirected.values())
 
-    def stuck_callers(self) -> dict[str, str]:
-        """Find the members that call a node on which nothing can start -> a sentence."""
-        stuck = [call for call in sorted(self.stale_calls) if not call.is_on_duty]
-        return {call.caller: call.sentence for call in stuck}
-
     def restart_reasons(self) -> dict[str, str]:
         """Find the members whose own restart ends a loss -> a sentence."""
-        publishers = dict(zip(sorted(self.misdirected), self.publisher_problems()))
-        return {**publishers, **self.stuck_callers()}
+        reasons = {member: self._misdirection(member) for member in self.misdirected}
+        for call in sorted(self.stale_calls):
+            if not call.is_on_duty:  # no instance can start on that node
+                reasons[call.caller] = call.sentence
+        return reasons
 
     def problems(self) -> list[str]:
         return [*self.repairable_problems(), *self.publisher_problems(), *self.unknowns()]
@@ -55,11 +53,14 @@ class Delivery:
         return sentences
 
     def publisher_problems(self) -> list[str]:
-        return [
-            f"Lost messages: on {member}, {some(sorted(map(short, artifacts)))} started while a"
-            " topic name was overridden, and publishes to the wrong topic."
-            for member, artifacts in sorted(self.misdirected.items())
-        ]
+        return [self._misdirection(member) for member in sorted(self.misdirected)]
+
+    def _misdirection(self, member: str) -> str:
+        publishers = some(sorted(map(short, self.misdirected[member])))
+        return (
+            f"Lost messages: on {member}, {publishers} started while a topic name was overridden,"
+            " and publishes to the wrong topic."
+        )
 
     def unknowns(self) -> list[str]:
         return [

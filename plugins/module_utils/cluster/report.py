@@ -64,7 +64,9 @@ def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) 
     table = [[*rows[0], "SLICES"]]
     for row, own in zip(rows[1:], names):
         first, *others = _wrapped(own, width)
-        table += [[*row, first], *([*[""] * len(row), line] for line in others)]
+        empty_cells = [""] * len(row)
+        table.append([*row, first])
+        table += [[*empty_cells, line] for line in others]
     return columns(table)
 
 

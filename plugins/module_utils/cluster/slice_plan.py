@@ -188,12 +188,14 @@ def plan_apply(
     dropped = sorted(unmatched.values())
     differences.update({artifact: f"{artifact}: removed" for artifact in dropped})
     must_delete = dropped and STAY not in allowed  # only a deleted blueprint loses slices
+    step: Literal["none", "apply", "replace"] = "apply" if differences else "none"
     if must_delete:
         removed += dropped
         findings.append(_dropping(own, dropped, allowed))
+        step = "replace"
     return replace(
         _placed(seen, blueprint.slices, removed, findings, allowed),
-        step="replace" if must_delete else "apply" if differences else "none",
+        step=step,
         id=blueprint.id,
         blueprint=blueprint,
         differences=differences,

@@ -247,9 +247,10 @@ class WrittenFiles:
             if not content:
                 self.replace(path, None)
                 return
-        random = file.get("random_variable")
-        differs = _without_value(old, random) != _without_value(content, random)
-        if (differs and file.get("force", True)) or not os.path.exists(path):
+        ignored = file.get("random_variable")
+        differs = _without_value(old, ignored) != _without_value(content, ignored)
+        may_replace = file.get("force", True)
+        if (differs and may_replace) or not os.path.exists(path):
             if self.module._diff and secret is None:
                 before, after = without_credentials(old), without_credentials(content)
                 header = {"before_header": path, "after_header": path}

@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import replace
 
 from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
 from ..cluster.routes import Routing, routing_of
+from ..cluster.stale_calls import StaleCall
 from .session import Session
 from .via_leader import ask_members
 
@@ -46,6 +48,15 @@ def confirmed_routing(session: Session, timeout: float = ANNOUNCED_WITHIN) -> Ro
     session.wait(poll, timeout, longest_pause=SOON)
     session.observe()
     return read_routing(session)
+
+
+def confirmed_stale_calls(
+    session: Session, matters: Callable[[StaleCall], bool]
+) -> list[StaleCall]:
+    """Find those that last. No member is asked unless the last look shows one that matters."""
+    if not any(map(matters, session.entries.stale_calls)):
+        return []
+    return list(filter(matters, confirmed_routing(session).delivery.stale_calls))
 
 
 def check_routes(session: Session) -> None:

@@ -70,7 +70,8 @@ def headings(planned: Sequence[str], source: Side, target: Side) -> dict[str, st
     by_title: dict[str, str] = {}
     by_stage = {}
     for stage, title in titles(planned, source.group, target.group).items():
-        serving = [source.group] * source_serves + [target.group] * target_serves
+        sides = [(source.group, source_serves), (target.group, target_serves)]
+        serving = [group for group, serves in sides if serves]
         traffic = " and ".join(serving) or "none"
         by_stage[stage] = by_title.setdefault(title, f"{title} (traffic: {traffic})")
         target_serves = target_serves or stage == OPEN

@@ -21,7 +21,7 @@ from ...cluster.extra_instances import wanted_counts
 from ...cluster.model import Instance
 from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
-from ...operations.routes import confirmed_routing
+from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
 from .intents import intents_of
 from .missing_instances import align_blueprints
@@ -101,20 +101,13 @@ class Eviction:
             has_room = not without_room(self.moves.leaders_view(), self.node)
             if not (has_room and self.guard.empty(self.node, self.timeout)):
                 continue
-            if not self._is_still_called():
+            if not confirmed_stale_calls(self.session, lambda call: call.node == self.node):
                 return
-            # After the stop, these calls would hang until the caller restarts.
+            # A member has missed an unload. After the stop, its calls would hang until it restarts.
             self.moves.activate(self.node)
             self.session.observe()
             self.guard.repair()
         raise AetherError("not_drained", "No other member stays free for its slices.")
-
-    def _is_still_called(self) -> bool:
-        """Whether a member has missed that an instance has left the drained one."""
-        if all(call.node != self.node for call in self.session.entries.stale_calls):
-            return False
-        calls = confirmed_routing(self.session).delivery.stale_calls
-        return any(call.node == self.node for call in calls)
 
     def _allow(self, counts: Mapping[str, int]) -> None:
         """Note how to undo these counts, and lower the minimums that forbid them."""

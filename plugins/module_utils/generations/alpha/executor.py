@@ -11,7 +11,7 @@ rest of the change is made. The guard of routes unloads them afterwards.
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 
 from ...cluster.blueprints import Blueprint, with_counts
@@ -35,7 +35,6 @@ class Executor(executor.Executor):
     def __init__(self, session: Session, plan: SlicePlan, has_rollback: bool = False):
         super().__init__(session, plan)
         self.guard = RouteGuard(session)
-        self.running = plan.running  # the counts right before the first write of the plan
         self.interim: dict[str, int] = {}  # counts that stand in for the requested ones
         self.applied = plan.blueprint  # as it was sent, with such counts
         self._has_rollback = has_rollback and bool(plan.running)
@@ -99,9 +98,6 @@ class Executor(executor.Executor):
         elif self.plan.blueprint:
             self._apply(self.plan.blueprint)
         return watch
-
-    def _counts_before(self) -> Mapping[str, int]:
-        return {} if self.plan.step == "replace" else self.running
 
     def _delete(self, why: str) -> None:
         super()._delete(why)

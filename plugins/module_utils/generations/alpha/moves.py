@@ -199,7 +199,7 @@ class Moves:
             still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
             has_missed = len(counted) > count >= len(counted & still_loaded)
             if missed.has_lasted(has_missed, RECOUNTS_AFTER):
-                missed.has_lasted(False, RECOUNTS_AFTER)
+                missed.reset()
                 self.write(self.session.dialect.scale(artifact, count), why, lambda: True)
             return len(counted | (still_loaded & hosts_before)) <= count, ""
 

@@ -15,6 +15,7 @@ from ...basics.waiting import Lasting
 from ...cluster.delivery import Delivery
 from ...cluster.entries import OLD_AFTER
 from ...cluster.look import Look
+from ...cluster.membership import held_by
 from ...cluster.model import Trouble, View
 from ...cluster.stale_entries import below_minimum, harmful, shown_by_all
 from ...host.booting import is_locked
@@ -70,7 +71,8 @@ class OwnNode:
         """
         if not self._is_silent(session, look):
             return False
-        me, config = self.host.me, self.host.config
+        me = self.host.me
+        config = self.host.config
         if not config.restore or is_locked(config.lock):
             return False
         if not may_stop_hung_nodes(self.host.all_keepers(look).told, look):
@@ -82,7 +84,7 @@ class OwnNode:
         if is_early or (look.quorate and not self.host.may_change(look)):
             self.host.say(f"{me} does not answer. The keeper restarts it if it stays so.")
             return True
-        is_dropped = look.quorate and not any(me in view.peers for view in look.answering)
+        is_dropped = look.quorate and not held_by(look, me)
         why = f"{me} has not answered for {self._silence.seconds:.0f} s."
         self.restart(why, away=0 if is_dropped else NOTICED, kill=True)
         return True
@@ -91,11 +93,12 @@ class OwnNode:
         """Also follows for how long this start of the node has been so."""
         me = self.host.me
         if look.members[me].answers:
-            self._silence = Lasting()
+            self._silence.reset()
             return False
         run = self.host.run_of_node()
         if run != self._silent_run:
-            self._silence, self._silent_run = Lasting(), run
+            self._silence.reset()
+            self._silent_run = run
         port = urlsplit(session.endpoint_of(me).url).port
         return self._silence.has_lasted(run and port and hangs(port), 0.0)
 

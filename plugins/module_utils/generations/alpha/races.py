@@ -76,7 +76,8 @@ class Races:
         begun = {event.artifact: event.at for event in sorted(events) if event.kind == BEGUN}
         failed = [] if faults_in(events) else lasting_failures(events)
         lost = [event for event in failed if event.at >= begun.get(event.artifact, "")]
-        before, self._newest = self._newest, max((event.at for event in events), default="")
+        before = self._newest
+        self._newest = max((event.at for event in events), default="")
         is_calm = self._calm.has_lasted(lost and before == self._newest, CALM_AFTER)
         return lost if self._lost.has_lasted(lost, CALM_WITHIN) or is_calm else []
 

@@ -47,6 +47,7 @@ class Executor:
         self.plan = plan
         self.expected = plan  # with the counts that the members must show for now
         self.outcome = Outcome(plan)
+        self.running = plan.running  # the counts right before the first write of the plan
         self._documents = plan.documents
         self._in_sync = set(session.last.reliable_ids)
         self._has_minimum = Lasting()
@@ -91,7 +92,7 @@ class Executor:
 
     def _counts_before(self) -> Mapping[str, int]:
         """Return the counts that the members show until they have taken the change."""
-        return {} if self.plan.step == "replace" else self.plan.running
+        return {} if self.plan.step == "replace" else self.running
 
     # --- sending
 

@@ -61,7 +61,8 @@ def with_causes(look: Look, hosts: Sequence[Host], reports: Mapping[str, Report]
     def with_cause(view: View) -> View:
         if view.trouble is None or view.trouble.kind not in ("down", "hanging"):
             return view
-        state, trouble = states.get(view.id), view.trouble
+        state = states.get(view.id)
+        trouble = view.trouble
         if state and state.hangs:
             trouble = Trouble("hanging", HANGS)
         elif state and state.active:

@@ -18,7 +18,7 @@ from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ...cluster.stale_entries import members_to_restart
-from ..routes import confirmed_routing
+from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from ..via_leader import accepts_writes
 
@@ -131,9 +131,8 @@ def restarts_for_slices(session: Session) -> list[str]:
 
 def stuck_callers(session: Session) -> set[str]:
     """Find the members that call an instance on a node which has left."""
-    if all(call.is_on_duty for call in session.entries.stale_calls):
-        return set()
-    return set(confirmed_routing(session).delivery.stuck_callers())
+    calls = confirmed_stale_calls(session, lambda call: not call.is_on_duty)
+    return {call.caller for call in calls}
 
 
 def oldest_if_writes_hang(session: Session) -> list[str]:

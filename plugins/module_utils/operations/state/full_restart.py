@@ -70,9 +70,8 @@ def note(session: Session, path: str, phase: str | None, source: str) -> Data:
         raise AetherError("bad_input", "state: noted needs the option 'phase'.")
     # Without a majority nothing can change, and members hide their state.
     if phase == "stopping" and session.look().holds("majority"):
-        found = Gathered.read(
-            session, session.last, source, saved.read(path)
-        ).difference.sentences()
+        gathered = Gathered.read(session, session.last, source, saved.read(path))
+        found = gathered.difference.sentences()
         if found:
             text = (
                 "No node was stopped. The cluster changed after the save: %s. Run the play again."

@@ -173,9 +173,12 @@ def of_slices(
     for artifact, wanted in seen.targets.items():
         old = [note for note in old_entries if " %s " % artifact in note]
         for sentence in unsettled(look, [artifact])[:1]:
-            code, why, room = "moving", "Look again in a minute.", len(seen.on_duty)
+            room = len(seen.on_duty)
+            code = "moving"
+            why = "Look again in a minute."
             if artifact in failed and not failed[artifact].is_race:
-                code, event = "does_not_start", failed[artifact]
+                code = "does_not_start"
+                event = failed[artifact]
                 why = f"It does not start on {event.node} ({event.reason})."
                 why += " Deploy a version that starts."
             elif artifact in given_up(look) or not_activated(look):

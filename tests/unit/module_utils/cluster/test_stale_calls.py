@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import run
 from routed import artifact
-from test_subscriptions import connect, keeper_of, quick, shop, tend  # noqa: F401
+from test_subscriptions import connect, keeper_of, quick, shop, tend, unload_unnoticed  # noqa: F401
 
 
 def losing(cluster):
@@ -29,20 +29,11 @@ def losing(cluster):
     return sorted({member for _call in range(4) for member in cluster.losing("cart", "mail")})
 
 
-def unload_unnoticed(cluster):
-    """Unload the subscriber on n3, with its subscription kept. n2 misses that."""
-    cluster.set("n1", unloads="mail=n3")
-    cluster.set("n2", misses_removals=1)
-    with connect(cluster) as writing:
-        writing.observe()
-        moves.Moves(writing).set_count(artifact("mail"), 2)
-    assert losing(cluster) == ["n2"]
-
-
 @pytest.mark.parametrize("by", ["a play", "a keeper"])
 def test_status_names_the_caller_and_a_start_repairs_it(by):
     with shop(3, {"cart": 3, "mail": 3}, routed="") as cluster:
         unload_unnoticed(cluster)
+        assert losing(cluster) == ["n2"]
         status = run(info, cluster)
         sentence = (
             "Lost messages and calls: n2 still sends some to mail on n3, which no longer runs it."
@@ -61,6 +52,7 @@ def test_status_names_the_caller_and_a_start_repairs_it(by):
 def test_the_caller_restarts_if_nothing_can_start_on_that_node():
     with shop(3, {"cart": 2, "mail": 3}, routed="", unloads="cart=n3") as cluster:
         unload_unnoticed(cluster)
+        assert losing(cluster) == ["n2"]
         cluster.post("n1", "/api/node/drain/n3", {})
         cluster.wait(lambda: "n3" not in cluster.hosts("cart"), "the drain")
 
