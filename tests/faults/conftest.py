@@ -29,8 +29,8 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     config.addinivalue_line(
         "markers",
-        "fault(when, what, play=0, then=-1): a line of the table. play: position of the play that met the fault, or a tuple of several; then: of the one that"
-        " came afterwards, None without",
+        "fault(when, what, play=0, then=-1, api=None): a line of the table. play: position of the play that met the fault, or a tuple of several; then: of the one that"
+        " came afterwards, None without; api: if it is not that of the lab",
     )
     config.stash[ROWS] = Rows()
     config.pluginmanager.register(config.stash[ROWS])
@@ -68,13 +68,12 @@ def pytest_runtest_call(item):
     """The lines of a test are made of the plays between its set-up and its end, once it has passed."""
     from lab import Lab  # its folder, and those it imports from, are known only when pytest is configured
 
-    labs = list({id(value): value for value in item.funcargs.values() if isinstance(value, Lab)}.values())
-    for lab in labs:
+    for lab in Lab.made:
         lab.results, lab.verdicts = [], []
     result = yield
     marks = list(item.iter_markers("fault"))
     if marks:
-        (lab,) = [lab for lab in labs if lab.results]
+        (lab,) = [lab for lab in Lab.made if lab.results]
         item.user_properties += [("fault", faults_table.line(lab, mark)) for mark in marks]
     return result
 

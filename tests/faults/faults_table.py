@@ -11,12 +11,9 @@ import re
 HEAD = """# What goes wrong, and what happens then
 
 Written by `bin/test --all` from its own run (part `faults`): each line is a test on systemd hosts, with its plays' real ends. A run of single tests, `bin/test tests/faults/FILE`, renews the lines of
-those tests. The majority is sampled every 200 ms from outside, by a witness that shares no code with the collection; a dash: that test does not watch it.
+those tests. The majority is sampled every 200 ms from outside, by a witness that shares no code with the collection; a dash: that witness is not used.
 *Afterwards*: the play that ran when the fault was fixed. Where a test provokes several faults one after the other, one play at its end serves them all;
 a dash: the play survived the fault, or the test ends there.
-
-The faults of `switchover`, lost routes and 1.0.0-rc4 have no lines here. Their tests are `test_switchover.py`,
-`test_lost_routes.py` and `test_*rc4*.py` in `tests/faults`.
 
 | while | fault | API | what happened | majority | afterwards |
 |---|---|---|---|---|---|
@@ -35,7 +32,7 @@ def line(lab, mark):
     happened = "; ".join(how(plays[p]) for p in met)
     majority = "-" if not lab.verdicts else "kept" if all(lab.verdicts) else "lost to the fault itself"
     afterwards = how(plays[then], again=True) if then is not None and positions[then] > max(met) else "-"
-    made = (when, what, lab.api, happened, majority, afterwards)
+    made = (when, what, mark.kwargs.get("api", lab.api), happened, majority, afterwards)
     if any("|" in cell for cell in made):
         raise ValueError("a cell of the table of faults may not have a '|': %s" % (made,))
     return made

@@ -113,6 +113,7 @@ def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
             assert not lab.enabled("n1") and lab.play("site").changes == []
 
 
+@pytest.mark.fault("a full restart", "the new cluster does not form: rollback", play=2, api="rc4")
 def test_the_way_back_has_fresh_ids(tmp_path):
     bad = str(sandbox.jar("rc4+never_ready=true"))
     with Rc4Lab("t-back", THREE, tmp_path) as lab, lab.watched() as witness:
@@ -158,6 +159,7 @@ def test_a_play_that_is_killed_goes_on_and_a_majority_is_recovered(tmp_path):
         assert not lab.runs("n4") and lab.is_cluster(THREE)
 
 
+@pytest.mark.fault("the restart of a member", "SIGKILL of the controller", play=(1, 2), api="rc4")
 def test_a_replacement_that_is_killed_goes_on(tmp_path):
     with Rc4Lab("t-killed-3", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
         lab.variables["aether_keeper"] = False

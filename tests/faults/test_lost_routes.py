@@ -31,6 +31,7 @@ def failing(lab):
     return [host for host in THREE if failure(f"{lab.ips[host]}:8070", "GET", "/cart")]
 
 
+@pytest.mark.fault("no play runs", "members lose the routes of a slice", play=1)
 def test_verify_fails_and_site_repairs(lab):
     lab.request("DELETE", "n1", f"/api/blueprint/{artifact('blog')}")
     lab.wait(lambda: failing(lab), "a lost route")
@@ -40,6 +41,7 @@ def test_verify_fails_and_site_repairs(lab):
     assert not failing(lab)
 
 
+@pytest.mark.fault("a scale-down", "it could cost routes; afterwards with aether_graceful")
 def test_only_a_graceful_scaling_restarts_a_member(lab):
     starts = sum(map(lab.starts, THREE))
     text = lab.play("scale_slices", THREE, *TO_TWO, ok=False).text

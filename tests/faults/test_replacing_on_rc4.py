@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import pytest
 from client import failure
 from lab_rc4 import Rc4Lab
 
@@ -14,6 +15,7 @@ NEW_SECRET = {"aether_cluster_secret": "another secret of the cluster"}
 KEY = "0123456789abcdef"
 
 
+@pytest.mark.fault("no play runs", "a host reboots, and its node stays down", play=2, api="rc4")
 def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
     with Rc4Lab("t-seats", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
         lab.variables["aether_keeper"] = False
@@ -62,6 +64,7 @@ def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_
         assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()
 
 
+@pytest.mark.fault("known beforehand", "the cluster secret is new", play=2, then=3, api="rc4")
 def test_a_new_secret_needs_a_full_restart(tmp_path):
     with Rc4Lab("t-secret", THREE, tmp_path, founder_retires=True) as lab:
         lab.play("site")
@@ -74,6 +77,7 @@ def test_a_new_secret_needs_a_full_restart(tmp_path):
         assert lab.is_cluster(THREE) and "Needs attention" not in lab.play("status").text
 
 
+@pytest.mark.fault("the formation", "the management API is open", then=1, api="rc4")
 def test_no_node_stays_with_an_open_management_api(tmp_path):
     with Rc4Lab("t-open", THREE, tmp_path) as lab:
         keys = [{"key": KEY, "name": "ops", "role": "ADMIN"}]

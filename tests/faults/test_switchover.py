@@ -101,6 +101,7 @@ def test_a_dry_run_shows_the_plan_and_changes_nothing(pair):
     assert "aether" not in left.stdout
 
 
+@pytest.mark.fault("a switchover", "the new version has no routes", then=None)
 def test_a_version_without_routes_is_refused_before_the_target_is_built(pair):
     new = version(pair.lab, "1.5.0")
     slice_jar(pair.lab.folder / "cart-1.5.0.jar", "org.example:cart:1.5.0")
@@ -138,6 +139,7 @@ def test_a_change_during_the_pause_is_carried_over_and_a_rollback_undoes_the_ver
     assert (report["change"], report["outcome"]) == ("switchover", "done")
 
 
+@pytest.mark.fault("a switchover", "the new version cannot start: the source keeps the traffic")
 def test_a_version_that_cannot_start_gets_no_traffic(pair):
     active, idle = sides(pair)
     with no_failed_request(pair.servers):
@@ -146,6 +148,7 @@ def test_a_version_that_cannot_start_gets_no_traffic(pair):
     assert pair.ready() == pair.only(active)
 
 
+@pytest.mark.fault("a switchover", "the balancer lacks the target: the source keeps the traffic")
 def test_a_balancer_that_lacks_the_target_keeps_the_source(pair):
     active, idle = sides(pair)
     with no_failed_request(pair.addresses(active)):
@@ -155,6 +158,7 @@ def test_a_balancer_that_lacks_the_target_keeps_the_source(pair):
     assert pair.ready() == pair.only(active)
 
 
+@pytest.mark.fault("a switchover", "the target turns bad: the traffic returns to the source")
 def test_the_traffic_returns_from_a_target_that_turns_bad(pair):
     active, idle = sides(pair)
     port = pair.addresses(idle, MANAGEMENT)[0].partition(":")[2]
@@ -178,7 +182,9 @@ def test_the_traffic_returns_from_a_target_that_turns_bad(pair):
         "TASK [Compare the source",
         "TASK [Wait until the load balancer uses",
         "TASK [Wait until the load balancer has taken",
-        "Observing",
+        pytest.param(
+            "Observing", marks=pytest.mark.fault("a switchover", "SIGKILL of the controller")
+        ),
         "TASK [Stop and disable the node",
     ],
 )

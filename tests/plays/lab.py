@@ -161,6 +161,8 @@ def slice_jar() -> bytes:
 class Lab:
     """A pool of hosts with an inventory. ``time_factor`` other than 1 makes the simulated nodes quicker; ``api``: v1 or runbook; ``secret``: with TLS from it; ``own_ca``: with TLS from a private authority."""
 
+    made: List["Lab"] = []  # all labs of this process, for the table of faults
+
     def __init__(self, name: str, hosts: Sequence[str], folder: Path, time_factor: float = 1.0, api: str = V1, secret: str = "", own_ca: bool = False, online: bool = True, **switches):
         # Each of the processes that run tests side by side has pools of its own, and so has each clone.
         clone = hashlib.sha256(str(ROOT).encode()).hexdigest()[:4]
@@ -181,6 +183,7 @@ class Lab:
         self.write_inventory = as_json  # or another function of inventories.py
         self.results: List[Result] = []
         self.verdicts: List[bool] = []
+        Lab.made.append(self)
         self.ips = {h: self.pool.ip(h) for h in self.hosts}
         self.api = api
         self.playbook = str(Path(sys.executable).with_name("ansible-playbook"))

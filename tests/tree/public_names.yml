@@ -36,21 +36,21 @@ variable:
    aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
    aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
    aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
-   aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
-   aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
-   aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
-   aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
-   aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+   aether_monitoring_drain, aether_monitoring_for, aether_monitoring_groups,
+   aether_monitoring_heap_warning, aether_monitoring_interval, aether_monitoring_keeper_port,
+   aether_monitoring_latency_floor, aether_monitoring_latency_rise, aether_monitoring_leaderless,
+   aether_monitoring_listen, aether_monitoring_packages, aether_monitoring_pip_arguments,
+   aether_monitoring_port, aether_monitoring_prometheus, aether_monitoring_prometheus_package,
    aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
    aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
    aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
    aether_monitoring_venv, aether_monitoring_window, aether_must_have_state, aether_new_nodes,
    aether_node_id, aether_not_yet, aether_observe_seconds, aether_old_host, aether_operation,
-   aether_overrides, aether_pause, aether_preflight_accept, aether_preflight_key_role,
-   aether_preflight_listen, aether_preflight_stop, aether_preflight_wait, aether_profile,
-   aether_prune, aether_purge, aether_read_timeout, aether_ready_timeout, aether_reboot,
-   aether_reboot_timeout, aether_recover, aether_rehearsal_java_options, aether_release,
-   aether_release_file, aether_remove, aether_remove_dead, aether_remove_states,
+   aether_overrides, aether_package_timeout, aether_pause, aether_preflight_accept,
+   aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop, aether_preflight_wait,
+   aether_profile, aether_prune, aether_purge, aether_read_timeout, aether_ready_timeout,
+   aether_reboot, aether_reboot_timeout, aether_recover, aether_rehearsal_java_options,
+   aether_release, aether_release_file, aether_remove, aether_remove_dead, aether_remove_states,
    aether_repeated_replacements, aether_replace, aether_report_dir, aether_repositories,
    aether_restart_hook, aether_restart_sec, aether_restart_token, aether_restore,
    aether_restore_timeout, aether_revert_after, aether_roll_lists, aether_rollback,
@@ -70,7 +70,8 @@ environment:  # with the option that it stands for
   {AETHER_API: api, AETHER_API_KEY: api_key, AETHER_CA_PATH: ca_path,
    AETHER_CLIENT_CERT: client_cert, AETHER_CLIENT_KEY: client_key,
    AETHER_CLUSTER_SECRET: cluster_secret, AETHER_CONNECT_TIMEOUT: connect_timeout,
-   AETHER_ENDPOINTS: endpoints, AETHER_MEMBERS: members, AETHER_READ_TIMEOUT: read_timeout,
+   AETHER_ENDPOINTS: endpoints, AETHER_MEMBERS: members,
+   AETHER_MINTED_CERTIFICATES: minted_certificates, AETHER_READ_TIMEOUT: read_timeout,
    AETHER_RETIRED: retired, AETHER_USE_PROXY: use_proxy, AETHER_VALIDATE_CERTS: validate_certs,
    AETHER_VOTERS: members}
 play:
@@ -90,7 +91,8 @@ defaults_of_role:  # which a play can read after the role
   aether_install:
     [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
      aether_jar_sha256, aether_jar_url, aether_java, aether_java_install, aether_java_package,
-     aether_java_version, aether_keep_releases, aether_service_name, aether_user, aether_user_group]
+     aether_java_version, aether_keep_releases, aether_package_timeout, aether_service_name,
+     aether_user, aether_user_group]
   aether_keeper:
     [aether_keeper, aether_keeper_api_key, aether_keeper_dir, aether_keeper_listen,
      aether_keeper_packages, aether_keeper_port, aether_keeper_python, aether_keeper_service_name,
@@ -104,11 +106,11 @@ defaults_of_role:  # which a play can read after the role
      aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
      aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
      aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
-     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
-     aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
-     aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
-     aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
-     aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_groups,
+     aether_monitoring_heap_warning, aether_monitoring_interval, aether_monitoring_keeper_port,
+     aether_monitoring_latency_floor, aether_monitoring_latency_rise, aether_monitoring_leaderless,
+     aether_monitoring_listen, aether_monitoring_packages, aether_monitoring_pip_arguments,
+     aether_monitoring_port, aether_monitoring_prometheus, aether_monitoring_prometheus_package,
      aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
      aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
      aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
@@ -127,16 +129,17 @@ defaults_of_role:  # which a play can read after the role
      aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
      aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
   aether_reboot:
-    [aether_maintenance_tasks, aether_reboot, aether_reboot_timeout, aether_upgrade_packages]
+    [aether_dnf_releasever, aether_maintenance_tasks, aether_reboot, aether_reboot_timeout,
+     aether_upgrade_packages]
   aether_step:
-    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_delay,
-     aether_before_member, aether_cluster_port, aether_config, aether_config_dir, aether_data_dir,
-     aether_drain, aether_drain_allow, aether_environment, aether_extra_env, aether_gc,
-     aether_graceful, aether_heap, aether_host_config, aether_install_dir, aether_java,
-     aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
-     aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
-     aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
-     aether_user_group]
+    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_checks,
+     aether_balancer_delay, aether_before_member, aether_cluster_port, aether_config,
+     aether_config_dir, aether_data_dir, aether_drain, aether_drain_allow, aether_environment,
+     aether_extra_env, aether_gc, aether_graceful, aether_heap, aether_host_config,
+     aether_install_dir, aether_java, aether_java_options, aether_make_room, aether_management_port,
+     aether_node_id, aether_purge, aether_ready_timeout, aether_repositories, aether_restart_sec,
+     aether_service_name, aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms,
+     aether_user, aether_user_group]
   aether_tls:
     [aether_api_keys, aether_cluster_secret, aether_config_dir, aether_node_id, aether_tls,
      aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase,
@@ -146,7 +149,8 @@ parameters_of_role:
   aether_install:
     [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
      aether_jar_sha256, aether_jar_url, aether_java, aether_java_install, aether_java_package,
-     aether_java_version, aether_keep_releases, aether_service_name, aether_user, aether_user_group]
+     aether_java_version, aether_keep_releases, aether_package_timeout, aether_service_name,
+     aether_user, aether_user_group]
   aether_keeper:
     [aether_keeper, aether_keeper_api_key, aether_keeper_dir, aether_keeper_listen,
      aether_keeper_packages, aether_keeper_port, aether_keeper_python, aether_keeper_service_name,
@@ -160,11 +164,11 @@ parameters_of_role:
      aether_monitoring_client_key, aether_monitoring_cluster, aether_monitoring_cluster_secret,
      aether_monitoring_config_dir, aether_monitoring_config_path, aether_monitoring_cpu_critical,
      aether_monitoring_cpu_low, aether_monitoring_cpu_warning, aether_monitoring_dir,
-     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_heap_warning,
-     aether_monitoring_interval, aether_monitoring_keeper_port, aether_monitoring_latency_floor,
-     aether_monitoring_latency_rise, aether_monitoring_leaderless, aether_monitoring_listen,
-     aether_monitoring_packages, aether_monitoring_pip_arguments, aether_monitoring_port,
-     aether_monitoring_prometheus, aether_monitoring_prometheus_package,
+     aether_monitoring_drain, aether_monitoring_for, aether_monitoring_groups,
+     aether_monitoring_heap_warning, aether_monitoring_interval, aether_monitoring_keeper_port,
+     aether_monitoring_latency_floor, aether_monitoring_latency_rise, aether_monitoring_leaderless,
+     aether_monitoring_listen, aether_monitoring_packages, aether_monitoring_pip_arguments,
+     aether_monitoring_port, aether_monitoring_prometheus, aether_monitoring_prometheus_package,
      aether_monitoring_prometheus_service, aether_monitoring_promtool, aether_monitoring_python,
      aether_monitoring_rules_path, aether_monitoring_runbook_url, aether_monitoring_scrape_path,
      aether_monitoring_service_name, aether_monitoring_timeout, aether_monitoring_user,
@@ -184,16 +188,17 @@ parameters_of_role:
      aether_preflight_key_role, aether_preflight_listen, aether_preflight_stop,
      aether_preflight_wait, aether_profile, aether_service_name, aether_user, aether_user_group]
   aether_reboot:
-    [aether_maintenance_tasks, aether_reboot, aether_reboot_timeout, aether_upgrade_packages]
+    [aether_dnf_releasever, aether_maintenance_tasks, aether_reboot, aether_reboot_timeout,
+     aether_upgrade_packages]
   aether_step:
-    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_delay,
-     aether_before_member, aether_cluster_port, aether_config, aether_config_dir, aether_data_dir,
-     aether_drain, aether_drain_allow, aether_drain_timeout, aether_environment, aether_extra_env,
-     aether_gc, aether_graceful, aether_heap, aether_host_config, aether_install_dir, aether_java,
-     aether_java_options, aether_make_room, aether_management_port, aether_node_id, aether_purge,
-     aether_ready_timeout, aether_repositories, aether_restart_sec, aether_service_name,
-     aether_stop_timeout, aether_sync_attempts, aether_sync_interval_ms, aether_user,
-     aether_user_group]
+    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_checks,
+     aether_balancer_delay, aether_before_member, aether_cluster_port, aether_config,
+     aether_config_dir, aether_data_dir, aether_drain, aether_drain_allow, aether_drain_timeout,
+     aether_environment, aether_extra_env, aether_gc, aether_graceful, aether_heap,
+     aether_host_config, aether_install_dir, aether_java, aether_java_options, aether_make_room,
+     aether_management_port, aether_node_id, aether_purge, aether_ready_timeout,
+     aether_repositories, aether_restart_sec, aether_service_name, aether_stop_timeout,
+     aether_sync_attempts, aether_sync_interval_ms, aether_user, aether_user_group]
   aether_tls:
     [aether_api_keys, aether_cluster_secret, aether_config_dir, aether_node_id, aether_tls,
      aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase,
@@ -213,7 +218,8 @@ filter:
    jar_refusal, keeper_files, lacks_folders, lock_verdict, machines, members, newest_state,
    node_secrets, node_service, note_for_way_back, pauses, plain_value, planned, preflight_hosts,
    results_of, retired, shared_variables, shows_state, starts_at_once, steps_left, switchover_hosts,
-   unchecked, uninstall_plan, uses_facts, watching, way_back, without_credentials, wrong_old_host]
+   unchecked, uninstall_plan, uses_facts, watched_groups, watching, way_back, without_credentials,
+   wrong_old_host]
 refused_filter:
   [disk_lists, elsewhere, former, halted, looked_at, marked, node_configuration, preflight_targets,
    preflight_unanswered, program_files, restarted, service_name, stale, state_folder_lines, typed,
@@ -235,7 +241,9 @@ metric:  # with its labels
    aether_member_leads: [node], aether_member_led: [node], aether_member_lifecycle: [node, state],
    aether_member_lifecycle_since_timestamp_seconds: [node], aether_member_ready: [node],
    aether_member_sound: [node], aether_member_trouble: [node, kind], aether_member_up: [node],
-   aether_request_latency_seconds: [node], aether_slice_active_instances: [artifact],
+   aether_request_latency_seconds: [node], aether_side_has_traffic: [side],
+   aether_side_healthy_members: [side], aether_side_unwatched: [side],
+   aether_slice_active_instances: [artifact], aether_slice_loses_messages: [artifact],
    aether_slice_lost_routes: [artifact, node], aether_slice_routes_at_risk: [artifact],
    aether_slice_wanted_instances: [artifact], aether_state_confirmed_timestamp_seconds: [node],
    aether_state_saved_timestamp_seconds: [node]}
@@ -245,10 +253,10 @@ alert:  # with its severity
    AetherCpuHigh: warning, AetherDrainStuck: warning, AetherExporterDown: critical,
    AetherHeapHigh: warning, AetherLatencyRising: warning, AetherMemberDown: critical,
    AetherMemberEnded: critical, AetherMemberUnsound: warning, AetherMembersDisagree: critical,
-   AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical, AetherNoMargin: warning,
-   AetherNobodyAnswers: critical, AetherQuorumLost: critical, AetherRoutesLost: critical,
-   AetherScaleIn: info, AetherScaleOut: warning, AetherSlicesMissing: warning,
-   AetherStateNotSaved: warning}
+   AetherMessagesLost: critical, AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical,
+   AetherNoMargin: warning, AetherNobodyAnswers: critical, AetherQuorumLost: critical,
+   AetherRoutesLost: critical, AetherScaleIn: info, AetherScaleOut: warning,
+   AetherSlicesMissing: warning, AetherStateNotSaved: warning, AetherTrafficNotWatched: warning}
 default:  # of variables
   {aether_allow_even: false, aether_allow_lost_routes: false, aether_allow_overload: false,
    aether_allow_small: false, aether_allow_standby: false, aether_api: auto,
@@ -284,9 +292,9 @@ default:  # of variables
    aether_monitoring_scrape_path: /etc/prometheus/aether_scrape.yml,
    aether_monitoring_service_name: aether-monitoring, aether_monitoring_timeout: 4,
    aether_monitoring_user: aether-monitoring, aether_monitoring_window: 1800,
-   aether_observe_seconds: 30, aether_preflight_key_role: OPERATOR, aether_preflight_listen: 60,
-   aether_preflight_stop: true, aether_preflight_wait: 3, aether_purge: false,
-   aether_read_timeout: 5, aether_ready_timeout: 60, aether_reboot: always,
+   aether_observe_seconds: 30, aether_package_timeout: 600, aether_preflight_key_role: OPERATOR,
+   aether_preflight_listen: 60, aether_preflight_stop: true, aether_preflight_wait: 3,
+   aether_purge: false, aether_read_timeout: 5, aether_ready_timeout: 60, aether_reboot: always,
    aether_reboot_timeout: 600, aether_recover: false, aether_remove_dead: false,
    aether_repeated_replacements: false, aether_restart_sec: 30, aether_restore: auto,
    aether_restore_timeout: 60, aether_revert_after: 3, aether_rollback: false,
@@ -343,8 +351,9 @@ default_of_option:
   aether_preflight:
     {allow_even: false, key_role: VIEWER, on_errors: fail}
   aether_preflight_info:
-    {askers: 1, cluster_protocol: quic, config_dir: /etc/aether, data_dir: /var/lib/aether,
-     group: aether, install_dir: /opt/aether, java: java, listen: 0, service: aether, user: aether}
+    {api: auto, askers: 1, cluster_protocol: quic, config_dir: /etc/aether,
+     data_dir: /var/lib/aether, group: aether, install_dir: /opt/aether, java: java,
+     keeper_port: 9186, listen: 0, service: aether, user: aether}
   aether_quorum_check:
     {require: majority, stable_for: 0.0, timeout: 0.0}
   aether_reach_info:
@@ -378,21 +387,25 @@ options:  # of modules; in brackets the values that an option may have
   aether_application:
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, members, read_timeout, retired, retry, timeout, use_proxy, validate_certs,
-       version, voters]
+       endpoints, members, minted_certificates, read_timeout, retired, retry, timeout, use_proxy,
+       validate_certs, version, voters]
     api: [auto, rc4, runbook, v1]
   aether_artifact:
     any:
       [allow_starting, api_key, artifact, ca_path, client_cert, client_key, cluster_secret,
-       connect_timeout, endpoints, members, overwrite, read_timeout, retired, src, timeout,
-       use_proxy, validate_certs, voters]
+       connect_timeout, endpoints, members, minted_certificates, overwrite, read_timeout, retired,
+       src, timeout, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_blueprint:
     any:
       [allow_downtime, allow_lost_routes, allow_starting, allow_swap, allow_unplaceable, api_key,
        artifact, ca_path, cli, client_cert, client_key, cluster_secret, connect_timeout, content,
-       endpoints, id, instances, members, prune, read_timeout, retired, rollback_on_failure, slices,
-       src, stable_for, timeout, use_proxy, validate_certs, validate_only, voters]
+       endpoints, id, instances, members, minted_certificates, prune, read_timeout, retired,
+       rollback_on_failure, slices, src, stable_for, timeout, use_proxy, validate_certs,
+       validate_only, voters]
+    allow:
+      [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
+       no_jar, no_routes, no_section, no_subscriber, open_route, scheduled_task, values]
     api: [auto, rc4, runbook, v1]
     state: [absent, present]
   aether_blueprint.slices:
@@ -400,7 +413,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_capacity_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hosts,
-       machines, members, read_timeout, retired, use_proxy, validate_certs, voters, window]
+       machines, members, minted_certificates, read_timeout, retired, use_proxy, validate_certs,
+       voters, window]
     api: [auto, rc4, runbook, v1]
     fail_on: [critical, none, warning]
     profile: [development, large, medium, small]
@@ -410,8 +424,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [api_key, api_keys, app_http_port, ca_path, client_cert, client_key, cluster_port,
        cluster_secret, connect_timeout, content, endpoints, environment, gc, heap, leaving,
-       management_port, members, node_id, own_ca, peers, read_timeout, retired, running_lists,
-       socket, tls, tls_files, tls_key, use_proxy, validate_certs, voters]
+       management_port, members, minted_certificates, node_id, own_ca, peers, read_timeout, retired,
+       running_lists, socket, tls, tls_files, tls_key, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_config_check.api_keys:
     any: [app_roles, key, name, role]
@@ -426,16 +440,17 @@ options:  # of modules; in brackets the values that an option may have
       [allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key, auto_revert,
        ca_path, check_headers, check_path, client_cert, client_key, cluster_secret, connect_timeout,
        endpoints, has_clients, healthy_deadline, jars, members, migration_timeout, min_healthy_time,
-       prune, read_timeout, retired, revert_after, src, stand_in, use_proxy, validate_certs, voters]
+       minted_certificates, prune, read_timeout, retired, revert_after, src, stand_in, use_proxy,
+       validate_certs, voters]
     allow:
       [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
-       no_jar, no_section, no_subscriber, open_route, values]
+       no_jar, no_routes, no_section, no_subscriber, open_route, scheduled_task, values]
     api: [auto, rc4, runbook, v1]
   aether_drain:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hold,
-       intent_path, intents, make_room, members, name, read_timeout, retired, timeout, use_proxy,
-       validate_certs, voters]
+       intent_path, intents, make_room, members, minted_certificates, name, read_timeout, retired,
+       timeout, use_proxy, validate_certs, voters]
     allow: [deployment, lost_routes, majority, no_room, only_instance, unhealthy, unsettled, unsound]
     api: [auto, rc4, runbook, v1]
     state: [active, drained, settled]
@@ -447,8 +462,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
-       endpoints, hosts, keeper_port, members, moved, query, read_timeout, retired, settle_timeout,
-       timeout, use_proxy, validate_certs, voters, wait_for]
+       endpoints, hosts, keeper_port, members, minted_certificates, moved, query, read_timeout,
+       retired, settle_timeout, timeout, use_proxy, validate_certs, voters, wait_for]
     api: [auto, rc4, runbook, v1]
     gather:
       [alerts, all, blueprints, certificate, deployments, events, lifecycle, members, metrics,
@@ -461,9 +476,9 @@ options:  # of modules; in brackets the values that an option may have
   aether_node:
     any:
       [among, api_key, artifacts, attempts, ca_path, check_headers, check_path, client_cert,
-       client_key, cluster_secret, connect_timeout, earlier, endpoints, members, must_have_state,
-       name, peers, read_timeout, retired, service, settle, step, timeout, trial_seconds, use_proxy,
-       validate_certs, voters]
+       client_key, cluster_secret, connect_timeout, earlier, endpoints, members,
+       minted_certificates, must_have_state, name, peers, read_timeout, retired, service, settle,
+       step, timeout, trial_seconds, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
     on_stateless: [fail, report]
     state: [absent, connected, present, restarted, started, stopped]
@@ -471,10 +486,10 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [abandoned, allow_even, allow_large, allow_overload, allow_small, api_key, ca_path,
        client_cert, client_key, cluster_secret, confirmed_dead, connect_timeout, dead, disk_lists,
-       endpoints, former, hosts, keep_lists, leaving, machines, members, phase, purge, read_timeout,
-       recover, remove, remove_dead, removing, repeated_replacements, replace, replacing, restarted,
-       retired, roll_lists, since, stale, state_dir, stopped, to_fence, trial_seconds, use_proxy,
-       validate_certs, voters, window]
+       endpoints, former, hosts, keep_lists, leaving, machines, members, minted_certificates, phase,
+       purge, read_timeout, recover, remove, remove_dead, removing, repeated_replacements, replace,
+       replacing, restarted, retired, roll_lists, since, stale, state_dir, stopped, to_fence,
+       trial_seconds, use_proxy, validate_certs, voters, window]
     api: [auto, rc4, runbook, v1]
     change: [add, adopt, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -486,22 +501,22 @@ options:  # of modules; in brackets the values that an option may have
   aether_preflight:
     any:
       [accept, allow_even, api_key, ca_path, client_cert, client_key, cluster_secret,
-       connect_timeout, endpoints, hosts, leaving, members, read_timeout, retired, use_proxy,
-       validate_certs, voters]
+       connect_timeout, endpoints, hosts, leaving, members, minted_certificates, read_timeout,
+       retired, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
     key_role: [ADMIN, OPERATOR, VIEWER]
     on_errors: [fail, report]
   aether_preflight_info:
     any:
-      [app_http_port, askers, cluster_port, config_dir, data_dir, group, install_dir, java,
-       java_package, java_version, keeper, keeper_python, keeper_service_name, listen,
+      [api, app_http_port, askers, cluster_port, config_dir, data_dir, group, install_dir, java,
+       java_package, java_version, keeper, keeper_port, keeper_python, keeper_service_name, listen,
        management_port, service, state_dir, user]
     cluster_protocol: [quic, tcp]
   aether_quorum_check:
     any:
       [api_key, baseline, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       endpoints, members, read_timeout, retired, settle_timeout, stable_for, timeout, use_proxy,
-       validate_certs, voters, without]
+       endpoints, members, minted_certificates, read_timeout, retired, settle_timeout, stable_for,
+       timeout, use_proxy, validate_certs, voters, without]
     api: [auto, rc4, runbook, v1]
     require: [complete, majority]
   aether_reach_info:
@@ -516,7 +531,7 @@ options:  # of modules; in brackets the values that an option may have
   aether_routes:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints,
-       members, read_timeout, retired, use_proxy, validate_certs]
+       members, minted_certificates, read_timeout, retired, use_proxy, validate_certs]
     api: [auto, rc4, runbook, v1]
   aether_scratch:
     any: [nodes, service, settle, step, timeout]
@@ -531,7 +546,9 @@ options:  # of modules; in brackets the values that an option may have
        settle, snapshot, soon, timeout]
     state: [restarted, started, stopped]
   aether_service.files:
-    any: [archive, content, directory, group, mode, owner, path, secret_content, shared]
+    any:
+      [archive, content, directory, force, group, mode, owner, path, random_variable,
+       secret_content, shared]
   aether_service.identity:
     any: [node_id, peers]
   aether_service.lock:
@@ -541,19 +558,19 @@ options:  # of modules; in brackets the values that an option may have
   aether_settings:
     any:
       [allow_starting, api_key, ca_path, client_cert, client_key, cluster_secret, config,
-       connect_timeout, endpoints, logging, members, node, read_timeout, retired, timeout,
-       use_proxy, validate_certs, voters]
+       connect_timeout, endpoints, logging, members, minted_certificates, node, read_timeout,
+       retired, timeout, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_slice_jars:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints,
-       members, read_timeout, retired, use_proxy, validate_certs, voters]
+       members, minted_certificates, read_timeout, retired, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_start_check:
     any:
       [api_key, banner, ca_path, client_cert, client_key, cluster_port, cluster_secret,
-       connect_timeout, endpoints, keys_configured, members, name, peers, read_timeout, release,
-       retired, start, timeout, tls, use_proxy, validate_certs, voters]
+       connect_timeout, endpoints, keys_configured, members, minted_certificates, name, peers,
+       read_timeout, release, retired, start, timeout, tls, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_start_info:
     any: [cluster_port, management_port, service, settle, timeout]
@@ -561,8 +578,8 @@ options:  # of modules; in brackets the values that an option may have
     any:
       [allow_starting, api_key, blueprint_files, ca_path, client_cert, client_key, cluster,
        cluster_secret, connect_timeout, copy, endpoints, keep_newer, max_instances, members,
-       overrides, overwrite, packed, path, read_timeout, retired, since, source, stable_for,
-       timeout, use_proxy, validate_certs, voters]
+       minted_certificates, overrides, overwrite, packed, path, read_timeout, retired, since,
+       source, stable_for, timeout, use_proxy, validate_certs, voters]
     allow: [artifact, blueprint, counts, dormant, nothing, orphan, override]
     api: [auto, rc4, runbook, v1]
     phase: [formed, restored, saved, stopped, stopping]
@@ -570,14 +587,14 @@ options:  # of modules; in brackets the values that an option may have
   aether_state_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
-       directory, endpoints, hosts, members, path, read_timeout, refuse_newer, refuse_unfit,
-       retired, source, temporary, use_proxy, validate_certs, voters]
+       directory, endpoints, hosts, members, minted_certificates, path, read_timeout, refuse_newer,
+       refuse_unfit, retired, source, temporary, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_support_bundle:
     any:
       [api_key, ca_path, client_cert, client_key, cluster, cluster_secret, connect_timeout,
-       directory, endpoints, hosts, members, read_timeout, remove, replace, retired, stopped,
-       use_proxy, validate_certs, voters]
+       directory, endpoints, hosts, members, minted_certificates, read_timeout, remove, replace,
+       retired, stopped, use_proxy, validate_certs, voters]
     api: [auto, rc4, runbook, v1]
   aether_support_info:
     any:
@@ -586,8 +603,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_threshold:
     any:
       [allow_starting, api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout,
-       critical, endpoints, members, metric, read_timeout, retired, timeout, use_proxy,
-       validate_certs, voters, warning]
+       critical, endpoints, members, metric, minted_certificates, read_timeout, retired, timeout,
+       use_proxy, validate_certs, voters, warning]
     api: [auto, rc4, runbook, v1]
     state: [absent, present]
   aether_uninstall:
@@ -607,7 +624,8 @@ results:
     [actions, api, blueprint, cluster, endpoints, failure, instances, msg, quorum, remarks, restart,
      rolled_back, true_after, waited]
   aether_capacity_info:
-    [actions, advice, api, cluster, endpoints, failure, members, msg, quorum, table, waited]
+    [actions, advice, api, cluster, endpoints, failure, history, members, msg, quorum, table,
+     waited]
   aether_config_check: [failure, findings, msg]
   aether_database_info: [refused, short]
   aether_deploy:
@@ -616,9 +634,9 @@ results:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
     [active, changed_since_start, command, configured_ports, default_group, digests, drop_ins,
-     enabled, fenced, foreign, full_restart, group_exists, has_drains, has_secrets, has_states,
-     jar_releases, java, java_version, last_id, left_behind, machine, maintained_at, makes_group,
-     marker, node_id, obstacles, other_nodes, paths, peers, python, release, releases,
+     enabled, fenced, foreign, full_restart, group_exists, hangs, has_drains, has_secrets,
+     has_states, jar_releases, java, java_version, last_id, left_behind, machine, maintained_at,
+     makes_group, marker, node_id, obstacles, other_nodes, paths, peers, python, release, releases,
      reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
      secret_digest, shared_folders, slice_jars, standby, unfinished_step, user_exists]
   aether_info:

@@ -29,6 +29,8 @@ from fakes import host, run
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from simnode.testing import SimCluster
+from test_applications_on_rc4 import Members
+from test_handlers_on_rc4 import paused
 
 STORED = Path(__file__).resolve().parents[1] / "stored"
 sys.path.insert(0, str(STORED))
@@ -171,6 +173,16 @@ def test_a_deployed_and_scaled_application_of_0_7_0_restores(tmp_path):
         assert shown["blueprints"] == {SHOP: {cart: 1}} and shown["counts"] == {cart: (2, 1)}
         assert shown["overrides"] == saved.read(str(path)).state.overrides != {}
         assert not disks.run(state, cluster, hosts, **options)["changed"]
+
+
+def test_a_paused_task_of_0_8_0_restores(tmp_path):
+    """0.8.0 has saved cart on 1.0.0-rc4, with one of its two scheduled tasks paused."""
+    path = shutil.copytree(STORED / "0.8.0" / "paused_task", tmp_path / "state")
+    assert json.loads((path / "manifest.json").read_text(encoding="utf-8"))["format"] == 3
+    with Members(tmp_path).start_all() as cluster:
+        cluster.task(state, path=str(path), stable_for=0.1)
+        assert cluster.active() == {CART: 3}
+        assert paused(cluster) == ["bill"]
 
 
 def without_place_and_time(folder):
