@@ -47,7 +47,7 @@ def described(name: str, option: Mapping[str, Any]) -> tuple[str, str]:
 def marked(text: Any) -> str:
     """Ansible's markup as Markdown's."""
     text = " ".join(text) if isinstance(text, list) else str(text)
-    text = re.sub(r"\b(?:C|V|O|RV|M|P)\(((?:[^()]|\([^()]*\))*)\)", r"`\1`", text)
+    text = re.sub(r"\b(?:C|V|O|RV|M|P|E)\(((?:[^()]|\([^()]*\))*)\)", r"`\1`", text)
     return " ".join(text.split()).replace("|", "\\|")
 
 

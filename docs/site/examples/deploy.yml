@@ -12,7 +12,7 @@
         timeout: 30
       run_once: true
 
-    - name: Upload the slice to the cluster's repository
+    - name: Put the slice's JAR where the members look for it
       pragmatica.aether.aether_artifact:
         artifact: org.example:cart:1.0.0
         src: cart-1.0.0.jar
