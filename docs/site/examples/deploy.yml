@@ -12,7 +12,7 @@
         timeout: 30
       run_once: true
 
-    - name: Put the slice's JAR where the members look for it
+    - name: Copy the slice's JAR to the members
       pragmatica.aether.aether_artifact:
         artifact: org.example:cart:1.0.0
         src: cart-1.0.0.jar
