@@ -2,29 +2,39 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Runs byhand.sh on the hosts of a lab."""
+"""Runs the bash scripts that the plays are compared with, on the hosts of a lab."""
 
 from __future__ import annotations
 
 import os
 import subprocess
+import time
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Sequence
 
 import hosts as sandbox
+from balancer import program
 from lab import Lab
 
-SCRIPT = Path(__file__).resolve().parent / "byhand.sh"
-# Inventory variables of the plays that are compared with it: both log in as root and need no sudo.
+HERE = Path(__file__).resolve().parent
+# Inventory variables of the plays that are compared with byhand.sh: both sides log in as root.
 LOGIN = {"ansible_become": False}
 
 
-def seconds(lab: Lab, members: Sequence[str], *steps: str) -> float:
-    """How long the script took for these steps; SystemExit with its last words when it failed."""
-    environment = dict(os.environ, KEY=str(sandbox.ssh_key()), JAR=str(lab.jar), **{"IP_" + h: ip for h, ip in lab.ips.items()})
+def script_seconds(lab: Lab, script: str, *arguments: str, user: str = "root") -> float:
+    """Run a script of this folder, and return its seconds. Raises SystemExit if it fails."""
+    program("jq")
+    environment = dict(os.environ, LOGIN=user, KEY=str(sandbox.ssh_key()), JAR=str(lab.jar))
+    environment.update({f"IP_{host}": address for host, address in lab.ips.items()})
+    started = time.monotonic()
     done = subprocess.run(
-        ["bash", str(SCRIPT), ",".join(members), *steps], env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True
+        ["bash", str(HERE / script), *arguments], env=environment, stdin=subprocess.DEVNULL
     )
     if done.returncode:
-        raise SystemExit("bench: the script by hand failed: %s" % (done.stderr or done.stdout)[-1000:])
-    return int(done.stdout.split("milliseconds ")[1]) / 1000
+        raise SystemExit(f"bench: {script} has failed with {done.returncode}; see above.")
+    return time.monotonic() - started
+
+
+def seconds(lab: Lab, members: Sequence[str], *steps: str) -> float:
+    """Return the seconds that byhand.sh needs for these steps."""
+    return script_seconds(lab, "byhand.sh", ",".join(members), *steps)

@@ -16,6 +16,7 @@ from pathlib import Path
 
 import byhand
 from lab import Lab
+from task_times import play_seconds
 
 ROUNDS = 2
 OLD = ["n1", "n2", "n3"]
@@ -25,16 +26,17 @@ ROLL = "restart=n2 restart=n3 restart={0} restart={1} restart=n1"
 SHRINK = "restart=n2 stop={1} restart=n3 restart=n1 stop={0}"
 
 
-def measure(say) -> dict:
+def measure(say, profile: bool = False) -> dict:
     plays, script = [], []
     hosts = OLD + ["n%d" % n for n in range(4, 4 + 4 * ROUNDS)]
     with tempfile.TemporaryDirectory() as folder, Lab("bench-change", hosts, Path(folder)) as lab:
         lab.form(OLD)
         for number in range(ROUNDS):
             new = hosts[3 + 4 * number:][:4]
-            for side, sides, measured in (("the plays", by_plays, plays), ("the script", by_script, script)):
-                say("round %d of %d: %s" % (number + 1, ROUNDS, side))
-                measured.append(sides(lab, new[:2] if side == "the plays" else new[2:]))
+            say(f"round {number + 1} of {ROUNDS}: the plays")
+            plays.append(by_plays(lab, new[:2], profile))
+            say(f"round {number + 1} of {ROUNDS}: the script")
+            script.append(by_script(lab, new[2:]))
     figures = {}
     for what in ("grow", "roll", "shrink"):
         ours, theirs = (statistics.median(m[what] for m in measured) for measured in (plays, script))
@@ -42,12 +44,12 @@ def measure(say) -> dict:
     return dict(figures, conditions={"rounds": ROUNDS, "time_factor": 1.0, "node": "simulated"})
 
 
-def by_plays(lab: Lab, new) -> dict:
+def by_plays(lab: Lab, new, profile: bool) -> dict:
     five = OLD + new
     return {
-        "grow": lab.play("add_node", five, **byhand.LOGIN).seconds,
-        "roll": lab.play("rolling_restart", five, aether_drain="never", **byhand.LOGIN).seconds,
-        "shrink": lab.play("remove_node", five, given={"aether_remove": ",".join(new), "aether_yes": True}, aether_drain="never", **byhand.LOGIN).seconds,
+        "grow": play_seconds(lab, "add_node", five, profile, **byhand.LOGIN),
+        "roll": play_seconds(lab, "rolling_restart", five, profile, aether_drain="never", **byhand.LOGIN),
+        "shrink": play_seconds(lab, "remove_node", five, profile, given={"aether_remove": ",".join(new), "aether_yes": True}, aether_drain="never", **byhand.LOGIN),
     }
 
 

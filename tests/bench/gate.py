@@ -21,6 +21,8 @@ import sys
 import tempfile
 from pathlib import Path
 
+import task_times
+
 ROOT = Path(__file__).resolve().parents[2]
 MEMBERS, ROUNDS, BAR_TLS = 7, 20, 2.0
 BLUEPRINT = ROOT / "tests" / "sandbox" / "blueprint.toml"
@@ -82,17 +84,15 @@ def measure(say, tls: bool = False) -> dict:
         inventory.write_text(json.dumps({"aether_nodes": {"hosts": hosts}, "all": {"hosts": {"localhost": local}}}), encoding="utf-8")
         tasks = [dict(TASKS[name], name=name) for _ in range(ROUNDS) for name in names]
         play.write_text(json.dumps([{"hosts": "aether_nodes", "become": True, "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
-        environment = dict(
-            os.environ, ANSIBLE_CALLBACK_PLUGINS=str(ROOT / "tests" / "bench" / "callback"), ANSIBLE_CALLBACKS_ENABLED="task_seconds", TASK_SECONDS=str(seconds), ANSIBLE_NOCOLOR="1"
-        )
+        environment = dict(os.environ, **task_times.environment(seconds), ANSIBLE_NOCOLOR="1")
         done = subprocess.run(
             [str(Path(sys.executable).with_name("ansible-playbook")), "-i", str(inventory), "-e", json.dumps(given), str(play)],
             cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
         )
         if done.returncode:
             raise SystemExit("bench: the play failed:\n%s" % done.stdout[-3000:])
-        measured = [json.loads(line) for line in seconds.read_text(encoding="utf-8").splitlines()]
-    took = {name: [m["seconds"] for m in measured if m["task"] == name] for name in names}
+        measured = task_times.read_tasks(seconds)
+    took = {name: [task.seconds for task in measured if task.name == name] for name in names}
     assert all(len(found) == ROUNDS for found in took.values()), {name: len(found) for name, found in took.items()}
     ours, theirs = statistics.median(took[GATE]), statistics.median(took[LOOP])
     figures = {"seconds": round(ours, 3), "seconds_slowest": round(max(took[GATE]), 3), "uri_loop_seconds": round(theirs, 3), "ratio": round(theirs / ours, 1)}

@@ -19,9 +19,11 @@ for folder in (".dev/collections", "tests/real", "tests/unit", "tests/plays", "t
 
 import blueprint  # noqa: E402
 import change  # noqa: E402
+import cluster_switchover  # noqa: E402
 import form_anew  # noqa: E402
 import full_restart  # noqa: E402
 import gate  # noqa: E402
+import graceful_restart  # noqa: E402
 import heap  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
@@ -31,7 +33,9 @@ import upgrade  # noqa: E402
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
     "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
+    "graceful-restart": graceful_restart, "switchover": cluster_switchover,
 }
+PROFILED = ("change", "graceful-restart", "switchover")
 
 
 # What measured each change of members alone, and many slices.
@@ -55,6 +59,7 @@ def main(argv) -> int:
     parser.add_argument("--json", action="store_true", help="print one JSON object as the last line")
     parser.add_argument("--tls", action="store_true", help="gate: measure it on members with TLS, too")
     parser.add_argument("--rounds", type=int, metavar="N", help="how often to measure; the figures are the medians")
+    parser.add_argument("--profile", action="store_true", help=f"{', '.join(PROFILED)}: print the seconds of each play by task")
     heap.add_options(parser)
     options = parser.parse_args(argv)
     if options.rounds is not None and options.rounds < 1:
@@ -63,7 +68,9 @@ def main(argv) -> int:
         BENCHMARKS[options.name].ROUNDS = options.rounds
     if options.tls and options.name != "gate":
         parser.error("--tls goes with gate")
-    own = {"tls": True} if options.tls else {}
+    if options.profile and options.name not in PROFILED:
+        parser.error(f"--profile goes with {', '.join(PROFILED)}")
+    own = {name: True for name in ("tls", "profile") if getattr(options, name)}
     if options.name == "heap":
         if wrong := heap.what_is_wrong(options):
             parser.error(wrong)

@@ -2,13 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Appends one JSON line per task to the file TASK_SECONDS names: its name, and seconds from its start to its (last) result."""
+"""Appends a JSON line for each result of a task to a file, which task_times.py reads."""
 
 from __future__ import annotations
 
 import json
 import os
 import time
+from typing import Any
 
 from ansible.plugins.callback import CallbackBase
 
@@ -24,15 +25,24 @@ class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
     CALLBACK_TYPE = "aggregate"
     CALLBACK_NAME = "task_seconds"
-    CALLBACK_NEEDS_ENABLED = True
+    CALLBACK_NEEDS_ENABLED = False  # so that callbacks_enabled of ansible.cfg still counts
 
-    def __init__(self):
-        super().__init__()
-        self.started = 0.0
+    def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
+        self._task = {"name": task.name or task.action, "started": time.monotonic()}
 
-    def v2_playbook_on_task_start(self, task, is_conditional):
-        self.started = time.monotonic()
+    def v2_playbook_on_handler_task_start(self, task: Any) -> None:
+        self.v2_playbook_on_task_start(task, False)
 
-    def v2_runner_on_ok(self, result):
+    def v2_runner_on_ok(self, result: Any) -> None:
+        self._write(skipped=False)
+
+    def v2_runner_on_failed(self, result: Any, ignore_errors: bool = False) -> None:
+        self._write(skipped=False)
+
+    def v2_runner_on_skipped(self, result: Any) -> None:
+        self._write(skipped=True)
+
+    def _write(self, skipped: bool) -> None:
+        line = json.dumps({**self._task, "ended": time.monotonic(), "skipped": skipped})
         with open(os.environ["TASK_SECONDS"], "a", encoding="utf-8") as file:
-            file.write(json.dumps({"task": result.task_name, "seconds": time.monotonic() - self.started}) + "\n")
+            print(line, file=file)
