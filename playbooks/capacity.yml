@@ -24,8 +24,8 @@
     - name: Measure the members
       pragmatica.aether.aether_capacity_info:
         window: "{{ [aether_window_seconds | default(30) | float, 1.0] | min }}"
-      vars:
-        aether__options: [aether_profile, aether_fail_on]
+        profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
+        fail_on: "{{ lookup('pragmatica.aether._variable', 'aether_fail_on') }}"
       run_once: true
       register: aether__capacity
       failed_when: aether__capacity is failed and aether__capacity.failure.kind | default('') != 'capacity'

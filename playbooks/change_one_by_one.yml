@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Part of change_members.yml: changes the hosts that have a step in the plan, in its order.
-# The play stops at the first host that fails or is unreachable.
+# The play stops at the first host that fails or is unreachable. The quorum check is in the task that
+# stops the node, aether_node, so that nothing slow comes between them.
 - name: Change the members, one at a time
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(aether_play | default(1), anew=false) }}"
   strategy: linear
@@ -14,8 +15,9 @@
   # 1, except for a new cluster of 1.0.0-rc4: its nodes wait only 75 s for each other.
   serial: "{{ hostvars | default({}) | pragmatica.aether.starts_at_once }}"
   max_fail_percentage: 0
+  vars: {ansible_pipelining: true}
   tasks:
-    - name: Carry out the host's step
+    - name: Check the quorum, and carry out the host's step
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_step
         rolespec_validate: false  # check_inventory.yml has done that

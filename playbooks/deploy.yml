@@ -15,6 +15,7 @@
   timeout: 0
   gather_facts: false
   vars:
+    ansible_pipelining: true
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     - name: Check that a blueprint is named
@@ -23,17 +24,6 @@
         fail_msg: "No changes were made. Name the blueprint of the new version: -e aether_blueprint=shop.toml [no_blueprint]"
         quiet: true
       run_once: true
-
-    # It would not find the JARs where they are copied to.
-    - name: Refuse a node in standby, or one that the collection has not installed
-      pragmatica.aether.aether_host_info:
-        refuse_foreign: true
-        refuse_standby: "{{ not aether_allow_standby | default(false) | bool }}"
-      become: true
-      any_errors_fatal: true
-      vars:
-        aether__if_reachable: true
-        ansible_pipelining: true
 
     # Nothing can renew it while a task runs, so it lasts for the longest release, and for the way back.
     - name: Take the cluster's lock
@@ -47,6 +37,16 @@
         aether__migration: "{{ aether_migration_timeout | default(600) if aether__blueprint is search('[.]jar$') else 0 }}"
         aether_lock_planning_seconds: "{{ 60 + 5 * (aether__healthy | map('float') | max) + aether__migration | float }}"
 
+    # It would not find the JARs where they are copied to. With the lock, this visit also reads the notes of drains.
+    - name: Refuse a node in standby, or one that the collection has not installed
+      pragmatica.aether.aether_host_info:
+        refuse_foreign: true
+        refuse_standby: "{{ not aether_allow_standby | default(false) | bool }}"
+      become: true
+      any_errors_fatal: true
+      vars: {aether__if_reachable: true}
+      register: aether__before_deploy
+
     - name: Finish or undo an interrupted drain
       pragmatica.aether.aether_drain:
         state: settled
@@ -56,23 +56,21 @@
       pragmatica.aether.aether_deploy:
         src: "{{ aether__blueprint }}"
         has_clients: "{{ aether__has_clients | default(true) }}"
-      vars:
-        aether__options:
-          - aether_jars
-          - aether_check_path
-          - aether_check_headers
-          - aether_min_healthy_time
-          - aether_healthy_deadline
-          - aether_revert_after
-          - aether_auto_revert
-          - aether_stand_in
-          - aether_migration_timeout
-          - aether_prune
-          - aether_allow_downtime
-          - aether_allow_unplaceable
-          - aether_allow_starting
-          - aether_allow_closed_routes
-          - aether_deploy_allow
+        jars: "{{ lookup('pragmatica.aether._variable', 'aether_jars') }}"
+        check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
+        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') }}"
+        min_healthy_time: "{{ lookup('pragmatica.aether._variable', 'aether_min_healthy_time') }}"
+        healthy_deadline: "{{ lookup('pragmatica.aether._variable', 'aether_healthy_deadline') }}"
+        revert_after: "{{ lookup('pragmatica.aether._variable', 'aether_revert_after') }}"
+        auto_revert: "{{ lookup('pragmatica.aether._variable', 'aether_auto_revert') }}"
+        stand_in: "{{ lookup('pragmatica.aether._variable', 'aether_stand_in') }}"
+        migration_timeout: "{{ lookup('pragmatica.aether._variable', 'aether_migration_timeout') }}"
+        prune: "{{ lookup('pragmatica.aether._variable', 'aether_prune') }}"
+        allow_downtime: "{{ lookup('pragmatica.aether._variable', 'aether_allow_downtime') }}"
+        allow_unplaceable: "{{ lookup('pragmatica.aether._variable', 'aether_allow_unplaceable') }}"
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
+        allow_closed_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_closed_routes') }}"
+        allow: "{{ lookup('pragmatica.aether._variable', 'aether_deploy_allow') }}"
       run_once: true
       register: aether__release
       failed_when: aether__release is failed and aether__release.failure is not defined

@@ -53,8 +53,8 @@
         allow_large: true
         allow_overload: true
         key_role: ADMIN
-      vars:
-        aether__options: [aether_remove, aether_remove_dead]
+        remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
+        remove_dead: "{{ lookup('pragmatica.aether._variable', 'aether_remove_dead') }}"
       run_once: true
       when: aether__plan.plan.save and not ansible_check_mode
 
@@ -77,8 +77,7 @@
         state: noted
         phase: stopping
         path: "{{ aether__seen.path }}"
-      vars:
-        aether__options: [aether_state_source]
+        source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
       run_once: true
       register: aether__noted
       when: aether__plan.plan.save and not ansible_check_mode

@@ -32,8 +32,9 @@
       pragmatica.aether.aether_application:
         # An inventory may have a version of something else.
         version: "{{ aether_migration_version | default(version | default(omit)) if aether__baseline else omit }}"
-      vars:
-        aether__options: [aether_migration_retry, aether_migration_baseline, aether_migration_timeout]
+        retry: "{{ lookup('pragmatica.aether._variable', 'aether_migration_retry') }}"
+        baseline: "{{ lookup('pragmatica.aether._variable', 'aether_migration_baseline') }}"
+        timeout: "{{ lookup('pragmatica.aether._variable', 'aether_migration_timeout') }}"
       run_once: true
       register: aether__migrations
 

@@ -15,6 +15,7 @@
   timeout: 0
   gather_facts: false
   vars:
+    ansible_pipelining: true
     aether__given_path: "{{ aether_state_path | default('') }}"
   tasks:
     - name: Look for saved states on the hosts
@@ -44,13 +45,16 @@
       pragmatica.aether.aether_state:
         path: "{{ aether__given_path or aether__on_hosts.path }}"
         max_instances: "{{ aether__max_instances | default(0) }}"
+        overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
+        overwrite: "{{ lookup('pragmatica.aether._variable', 'aether_state_overwrite') }}"
+        timeout: "{{ lookup('pragmatica.aether._variable', 'aether_restore_timeout') }}"
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
       environment:
         PYTHONPATH: /opt/{{ aether_keeper_service_name | default('aether-keeper') }}  # reads TOML before Python 3.11
       # On a host only root can read it. Without a host it is on the controller, where become has no effect.
       become: "{{ aether__state_host | length > 0 }}"
       delegate_to: "{{ aether__state_host or omit }}"
       vars:
-        aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout, aether_allow_starting]
         aether__state_host: "{{ aether_state_host | default('') if aether__given_path else aether__on_hosts.host }}"
       run_once: true
       register: aether__restored

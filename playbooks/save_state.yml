@@ -19,8 +19,11 @@
         state: saved
         path: "{{ aether_state_path | default(aether__new_path, true) }}"
         cluster: "{{ aether__name }}"
+        source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
+        blueprint_files: "{{ lookup('pragmatica.aether._variable', 'aether_blueprint_files') }}"
+        overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
+        allow: "{{ lookup('pragmatica.aether._variable', 'aether_state_allow') }}"
       vars:
-        aether__options: [aether_state_source, aether_blueprint_files, aether_overrides, aether_state_allow]
         aether__directory: "{{ aether_state_dir | default(aether__inventory.job.state_dir | default('~/aether-state')) }}"
         aether__new_path: "{{ aether__directory }}/{{ aether__name }}-{{ now(utc=true, fmt='%Y%m%dT%H%M%SZ') }}"
         aether__name: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"

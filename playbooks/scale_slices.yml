@@ -16,6 +16,7 @@
   timeout: 0
   gather_facts: false
   vars:
+    ansible_pipelining: true
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
     aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
     aether__may_restart: "{{ aether_graceful | default(false) | bool and not (aether__is_scheduled or ansible_check_mode) }}"
@@ -41,8 +42,8 @@
       pragmatica.aether.aether_blueprint:
         src: "{{ aether__blueprint or omit }}"
         validate_only: true
-      vars:
-        aether__options: [aether_artifact, aether_instances]
+        artifact: "{{ lookup('pragmatica.aether._variable', 'aether_artifact') }}"
+        instances: "{{ lookup('pragmatica.aether._variable', 'aether_instances') }}"
       run_once: true
 
     - name: Take the cluster's lock

@@ -55,8 +55,8 @@
         stopped: "{{ aether__stopped | default('') }}"
         connect_timeout: 1
         read_timeout: 2
-      vars:
-        aether__options: [aether_remove, aether_replace]
+        remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
+        replace: "{{ lookup('pragmatica.aether._variable', 'aether_replace') }}"
       run_once: true
       register: aether__bundle
 

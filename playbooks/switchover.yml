@@ -94,6 +94,7 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
+  vars: {ansible_pipelining: true}
   tasks:
     - name: Release the locks of both clusters
       ansible.builtin.import_role:

@@ -59,6 +59,7 @@
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
+  vars: {ansible_pipelining: true}
   tasks: &lock
     - name: Take the cluster's lock
       ansible.builtin.include_role:
@@ -77,6 +78,7 @@
   gather_facts: false
   max_fail_percentage: 0
   vars:
+    ansible_pipelining: true
     aether__only_returns: "{{ aether_rollback | default(false) | bool and aether_keep_source | default(false) | bool }}"
   tasks: *lock
 
@@ -88,6 +90,7 @@
   gather_facts: false
   become: true
   max_fail_percentage: 0
+  vars: {ansible_pipelining: true}
   tasks:
     - name: Inspect the hosts of both clusters
       pragmatica.aether._aether_standby:

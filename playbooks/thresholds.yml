@@ -21,8 +21,7 @@
         warning: "{{ item.warning | default(omit) }}"
         critical: "{{ item.critical | default(omit) }}"
         state: "{{ item.state | default(omit) }}"
-      vars: &allowed
-        aether__options: [aether_allow_starting]
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
       loop: &thresholds "{{ aether_thresholds | default([{'metric': 'cpu.usage'}, {'metric': 'heap.usage'}]) }}"
       run_once: true
       check_mode: true
@@ -34,7 +33,6 @@
 
     - name: Set, change or remove the thresholds
       pragmatica.aether.aether_threshold: *threshold
-      vars: *allowed
       loop: *thresholds
       run_once: true
       register: aether__set

@@ -14,6 +14,7 @@
   timeout: 0
   gather_facts: false
   vars:
+    ansible_pipelining: true
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     - name: Check that an application is named
@@ -33,8 +34,7 @@
       pragmatica.aether.aether_blueprint:
         id: "{{ aether__blueprint.split(':')[:2] | join(':') }}"
         state: absent
-      vars:
-        aether__options: [aether_allow_starting]
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
       run_once: true
       register: aether__removed
 

@@ -4,15 +4,16 @@
 ---
 - name: Wait until the cluster is complete
   pragmatica.aether.aether_quorum_check:
-    require: "{{ aether__earlier.require }}"
+    require: "{{ run_end.require }}"
     timeout: 60
-    settle_timeout: "{{ 30 if aether__earlier.is_planned else 0 }}"  # may start missing instances, which needs the cluster's lock
-    # A member that was removed is still in the inventory.
-    members: "{{ aether__earlier.plan.members or omit }}"
-    retired: "{{ aether__earlier.plan.retired or omit }}"
+    settle_timeout: "{{ run_end.settle_timeout }}"
+    members: "{{ run_end.members or omit }}"
+    retired: "{{ run_end.retired or omit }}"
   run_once: true
   when: not ansible_check_mode
   register: aether__health
+  vars:
+    aether__may_restart: "{{ run_end.is_planned and aether__restarts_left | default(1) > 0 }}"
   failed_when:
     - aether__health.failure is defined
-    - aether__stuck | length == 0 or aether__restarts_left | default(1) == 0
+    - not (aether__may_restart and aether__health.failure.restart | default([]) is truthy)

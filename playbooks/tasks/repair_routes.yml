@@ -4,8 +4,8 @@
 ---
 - name: Repair lost routes, and remove extra instances
   pragmatica.aether.aether_routes:
-    members: "{{ aether__earlier.plan.members or omit }}"
-    retired: "{{ aether__earlier.plan.retired or omit }}"
+    members: "{{ run_end.members or omit }}"
+    retired: "{{ run_end.retired or omit }}"
   run_once: true
   register: aether__routes
 

@@ -4,9 +4,9 @@
 ---
 - name: Announce the restart
   ansible.builtin.debug:
-    msg: "Only a restart helps {{ aether__stuck | join(', ') }}."
+    msg: "Only a restart helps {{ run_end.stuck | join(', ') }}."
   run_once: true
-  when: aether__stuck | length > 0
+  when: run_end.stuck is truthy
 
 - name: Restart the first of them outside the load balancer
   ansible.builtin.include_role:
@@ -14,8 +14,8 @@
     tasks_from: restart.yml
     apply: {become: true}
   when:
-    - aether__restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in aether__stuck[:1]
+    - run_end.restarts_gracefully
+    - aether_node_id | default(inventory_hostname) in run_end.stuck[:1]
 
 - name: Restart the member
   pragmatica.aether.aether_node:
@@ -24,9 +24,12 @@
   become: true
   throttle: 1
   when:
-    - not aether__restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in aether__stuck
+    - not run_end.restarts_gracefully
+    - aether_node_id | default(inventory_hostname) in run_end.stuck
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
-  when: aether__stuck | length > 0
+  when: run_end.stuck is truthy
+
+- name: Find further members that only a restart helps
+  ansible.builtin.import_tasks: run_end.yml

@@ -34,8 +34,10 @@
     path: "{{ aether__seen.path }}"
     keep_newer: "{{ aether__on_hosts | default({}) | length > 0 }}"
     since: "{{ aether__since }}"
-  vars:
-    aether__options: [aether_overrides, aether_state_overwrite, aether_restore_timeout, aether_allow_starting]
+    overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
+    overwrite: "{{ lookup('pragmatica.aether._variable', 'aether_state_overwrite') }}"
+    timeout: "{{ lookup('pragmatica.aether._variable', 'aether_restore_timeout') }}"
+    allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
   run_once: true
   ignore_errors: true
   register: aether__served

@@ -5,20 +5,18 @@
 - name: Scale the slice or apply the blueprint
   pragmatica.aether.aether_blueprint:
     src: "{{ aether__blueprint or omit }}"
-  vars:
-    aether__options:
-      - aether_artifact
-      - aether_instances
-      - aether_prune
-      - aether_allow_downtime
-      - aether_allow_lost_routes
-      - aether_allow_swap
-      - aether_allow_unplaceable
-      - aether_allow_starting
-      - aether_deploy_allow
-      - aether_rollback_on_failure
-      - aether_scale_timeout
-      - aether_cli
+    artifact: "{{ lookup('pragmatica.aether._variable', 'aether_artifact') }}"
+    instances: "{{ lookup('pragmatica.aether._variable', 'aether_instances') }}"
+    prune: "{{ lookup('pragmatica.aether._variable', 'aether_prune') }}"
+    allow_downtime: "{{ lookup('pragmatica.aether._variable', 'aether_allow_downtime') }}"
+    allow_lost_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_lost_routes') }}"
+    allow_swap: "{{ lookup('pragmatica.aether._variable', 'aether_allow_swap') }}"
+    allow_unplaceable: "{{ lookup('pragmatica.aether._variable', 'aether_allow_unplaceable') }}"
+    allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
+    allow: "{{ lookup('pragmatica.aether._variable', 'aether_deploy_allow') }}"
+    rollback_on_failure: "{{ lookup('pragmatica.aether._variable', 'aether_rollback_on_failure') }}"
+    timeout: "{{ lookup('pragmatica.aether._variable', 'aether_scale_timeout') }}"
+    cli: "{{ lookup('pragmatica.aether._variable', 'aether_cli') }}"
   run_once: true
   register: aether__scaled
   failed_when: aether__scaled is failed and aether__scaled.failure is undefined

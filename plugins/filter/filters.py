@@ -13,7 +13,6 @@ from typing import Any
 from ansible.plugins.loader import test_loader
 
 from ..module_utils.api import redaction
-from ..module_utils.generations.session import Session
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.newest_state import newest_state
@@ -28,6 +27,7 @@ from ..plugin_utils.render.exporter_files import exporter_files
 from ..plugin_utils.render.node_files import node_secrets
 from ..plugin_utils.render.program_files import keeper_files
 from ..plugin_utils.run.earlier_results import results_of
+from ..plugin_utils.run.keeper_service import shows_state
 from ..plugin_utils.run.locking import lock_verdict
 from ..plugin_utils.run.once_per_task import once_per_task
 from ..plugin_utils.run.rollback import note_for_way_back, way_back
@@ -71,11 +71,6 @@ def lacks_folders(paths: Mapping[str, str], folders: Sequence[Mapping[str, str]]
     """See lacks_folders.yml."""
     as_seen = "directory {0[owner]}:{0[group]} {0[mode]}"
     return any(paths.get(folder["path"]) != as_seen.format(folder) for folder in folders)
-
-
-def shows_state(apis: Sequence[str]) -> bool:
-    """Whether each of these values of the option ``api`` lets a keeper save the state."""
-    return all(Session.with_api(api).api.SHOWS_STATE for api in apis)
 
 
 def without_credentials(value: Any) -> str:

@@ -29,10 +29,15 @@ options:
     description: With V(in), wait until the balancers that checked the member use it again.
     type: bool
     default: true
+  notes:
+    description: With V(out), what the same visit writes first, as C(_aether_notes) takes it.
+    type: list
+    elements: dict
+    default: []
 attributes:
   diff_mode:
     support: none
-    description: It changes only the maintenance mark.
+    description: It changes only the maintenance mark and the notes.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

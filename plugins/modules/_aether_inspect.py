@@ -23,6 +23,10 @@ options:
       instead_of: {description: Runs to take over from., type: list, elements: str, default: []}
       run: {description: Set by the action plugin., type: str, default: ""}
       owner: {description: Set by the action plugin., type: str, default: ""}
+  keeper:
+    description: The service of a keeper, for RV(running_keeper).
+    type: str
+    default: ""
 attributes:
   check_mode:
     support: full
@@ -48,19 +52,23 @@ lock:
   description: What M(pragmatica.aether.aether_lock) returns. Empty without O(lock).
   returned: success
   type: dict
+running_keeper:
+  description: As C(paths) for the files of O(keeper). Empty unless it is enabled and runs.
+  returned: success
+  type: dict
 """
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options, required
-from ..module_utils.host.inspection import OPTIONS, inspect_host
+from ..module_utils.host.inspection import OPTIONS, inspect_host, running_keeper
 from ..module_utils.host.locking import change_lock
 
 LOCK = {
     **required(doing="str", seconds="float", path="path"),
     **options(instead_of=[], run="", owner=""),
 }
-ARGUMENT_SPEC = {**OPTIONS, "lock": {"type": "dict", "options": LOCK}}
+ARGUMENT_SPEC = {**OPTIONS, **options(keeper=""), "lock": {"type": "dict", "options": LOCK}}
 
 
 def main() -> None:
@@ -68,7 +76,8 @@ def main() -> None:
     request = module.params["lock"]
     # First, so that no other run changes what is found.
     lock = change_lock(module, "taken", **request) if request else {}
-    module.exit_json(changed=False, lock=lock, **vars(inspect_host(module)))
+    keeper = running_keeper(module, module.params["keeper"]) if module.params["keeper"] else {}
+    module.exit_json(changed=False, lock=lock, running_keeper=keeper, **vars(inspect_host(module)))
 
 
 if __name__ == "__main__":

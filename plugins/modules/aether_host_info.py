@@ -250,6 +250,12 @@ has_drains:
   returned: always
   type: bool
   version_added: 0.6.0
+drains:
+  description: The texts of these notes. Any version may change their form.
+  returned: always
+  type: list
+  elements: str
+  version_added: 0.8.0
 standby:
   description: >-
     Where the node stands in a switchover. C(phase) is V(active), V(standby), V(promoted), V(kept)

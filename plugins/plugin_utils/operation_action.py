@@ -125,9 +125,8 @@ class OperationAction(ActionBase):
         if tolerated(module, self._task.args, result.get("failure") or {}):
             del result["failed"], result["failure"]
         spec = {**CONNECTION_SPEC, **operation.ARGUMENT_SPEC}
-        handed = inventory.variable("aether__options") or ()
         place = task_vars.get("role_path") or task_vars.get("playbook_dir") or ""
-        return for_reader(result, module, spec, str(place), handed)
+        return for_reader(result, module, spec, str(place))
 
     def _run_where_it_belongs(
         self, operation: Any, arguments: Data, inventory: Inventory, task_vars: Any
@@ -162,7 +161,7 @@ class OperationAction(ActionBase):
             for variable in reversed(environment_names(option))
             if environment.get(variable)
         }
-        for former, value in {**inventory.named_options(spec), **given}.items():
+        for former, value in given.items():
             option = names.get(former, former)
             is_text = spec.get(option, {}).get("type", "str") in ("str", "path", "raw")
             if value is not None and (value != "" or is_text):  # else a variable that is not set

@@ -35,7 +35,7 @@ NO_PLAN: Result = {
 
 @dataclass(frozen=True)
 class RegisteredPlan:
-    """The result ``plan`` of aether_plan_info, which documents the fields."""
+    """The result ``plan`` of aether_plan_info, which documents the fields. Tasks read only these."""
 
     data: Result  # all of it, for filters that hand it on
     change: str = ""
@@ -44,10 +44,17 @@ class RegisteredPlan:
     at: float = 0.0
     since: str = ""
     members: Sequence[str] = ()
+    new: Sequence[str] = ()
+    retired: Sequence[str] | None = None
+    moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
     everyone: Sequence[str] = ()
     notes: Sequence[str] = ()
     remaining: Sequence[str] = ()
+    summary: Sequence[str] = ()
+    refusals: Sequence[Result] = ()
+    done: bool = False
+    stays_stopped: bool = False
     anew: bool = False
     save: bool = False
     copies_jars: bool = True
@@ -114,6 +121,17 @@ class HostResults:
         return HostState(**fields_in(HostState, self.inspection))
 
     @property
+    def running_keeper(self) -> Mapping[str, str]:
+        """Its files, as host/inspection.py describes them. Empty unless it was found in order."""
+        return self.inspection.get("running_keeper") or {}
+
+    @property
+    def drain_notes(self) -> Sequence[str] | None:
+        """Those that this run has found on the host, with the lock. None if it has not looked."""
+        seen = self._result("aether__before_deploy") or self.inspection
+        return seen.get("drains") if self.lock else None
+
+    @property
     def later_inspection(self) -> Result:
         """That after packages were installed."""
         return self._result("aether__java_now")
@@ -177,6 +195,11 @@ class HostResults:
     # --- the old host of a member that is replaced
 
     @property
+    def old_host_inspection(self) -> Result:
+        """The hosts of the cluster have it."""
+        return self._result("aether__old")
+
+    @property
     def planned_on(self) -> str:
         """A host of the cluster, which has the plan."""
         return str(self._variables.get("aether__planned_on") or "")
@@ -198,6 +221,11 @@ class HostResults:
         return self._variables.get("aether__probes") or []
 
     @property
+    def keeper_inspection(self) -> Result:
+        """That of role aether_keeper, in a run without a plan."""
+        return self._result("aether__keeper_look")
+
+    @property
     def has_keeper_role_run(self) -> bool:
         result = self._variables.get("aether__kept")
         return result is not None and not result.get("skipped")
@@ -205,6 +233,11 @@ class HostResults:
     @property
     def is_keeper_updated(self) -> bool:
         return bool(self._result("aether__kept").get("changed_files"))
+
+    @property
+    def health(self) -> Result:
+        """The last quorum check of the play verify."""
+        return self._result("aether__health")
 
     @property
     def status(self) -> Result:

@@ -2,23 +2,28 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A member's step is built once, in Python, and everything else only reads it (docs/design.md)."""
+"""Steps, plans and the end of a run are built in Python, and YAML only reads them."""
 
 from __future__ import annotations
 
 import re
+from dataclasses import fields
 
+import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
     Graceful,
     MemberStep,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RegisteredPlan
 from test_python import ROOT, run
 
 PYTHON = [*ROOT.glob("plugins/**/*.py"), *ROOT.glob("playbooks/**/*.py")]
 YAML = [*ROOT.glob("roles/*/*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
 # Tasks pass these to their own action. They are no results.
-OF_TASKS = {"aether__if_reachable", "aether__options", "aether__stopped"}
+OF_TASKS = {"aether__if_reachable", "aether__stopped"}
 TYPOS = """
 from dataclasses import replace
 from {plugins}.module_utils.cluster.member_step import MemberStep
@@ -50,16 +55,31 @@ def test_nothing_adds_keys_to_a_step_or_reads_it_untyped():
     assert matches(r"step \| (?:ansible.builtin.)?combine", YAML) == set()
 
 
-def test_the_role_has_at_most_ten_derived_variables():
-    variables = yaml.safe_load((ROOT / "roles/aether_step/vars/main.yml").read_text("utf-8"))
+@pytest.mark.parametrize("role", ["aether_keeper", "aether_plan", "aether_step"])
+def test_the_role_has_at_most_ten_derived_variables(role):
+    variables = yaml.safe_load((ROOT / "roles" / role / "vars/main.yml").read_text("utf-8"))
     assert len(variables) <= 10
 
 
 def test_tasks_read_only_fields_that_a_step_has():
     step = MemberStep("n1", "restart", graceful=Graceful("/mark")).as_data()
-    fields = {*step, *(f"graceful.{name}" for name in step["graceful"])}
+    known = {*step, *(f"graceful.{name}" for name in step["graceful"])}
     read = {field for _file, field in matches(r"(?<![/\w])member_step\.([\w.]+)", YAML)}
-    assert read and read <= fields
+    assert read and read <= known
+
+
+@pytest.mark.parametrize(
+    ("name", "known"),
+    [
+        ("host_plan", {field.name for field in fields(HostPlan)}),
+        ("run_end", {field.name for field in fields(RunEnd)}),
+        ("aether__plan.plan", {"steps", *(field.name for field in fields(RegisteredPlan))}),
+    ],
+    ids=["host_plan", "run_end", "plan"],
+)
+def test_tasks_read_only_fields_that_a_plan_has(name, known):
+    read = {field for _file, field in matches(rf"(?<![/\w.]){name}\.(?!yml)(\w+)", YAML)}
+    assert read and read - known == set()
 
 
 def test_a_misspelled_field_fails_mypy():

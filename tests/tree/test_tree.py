@@ -103,8 +103,6 @@ def test_every_variable_is_described_and_every_description_is_of_one_that_is_rea
         read |= {prefix + name for pair in short for name in pair if name for prefix in ("aether_", "aether_monitoring_")} & described
         if place[0] == "playbooks":
             read |= set(re.findall(r"{{ ([a-z]\w+) \| default\(omit\b", text))
-            lists = [m["aether__options"] for m in mappings(yaml.safe_load(text)) if "aether__options" in m] if path.suffix == ".yml" else []
-            read |= {name for names in lists for name in names}
     # Each option of the connection has a variable of its name (plugin_utils/inventory/cluster.py).
     connection = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
     read |= {"aether_" + option for option in connection} - {"aether_endpoints", "aether_members", "aether_minted_certificates", "aether_retired"}

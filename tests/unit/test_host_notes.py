@@ -116,11 +116,37 @@ def test_the_others_make_up_for_a_damaged_note(controller, tmp_path, text):
     assert controller("two").get("n2")["restore"] == RESTORE
 
 
-def test_inspected_hosts_are_asked_again_once_the_run_has_noted_a_drain(tmp_path):
-    disks, note = LocalDisks(tmp_path, ["n1"]), {"node": "n1"}
-    disks.without_drains = {"n1"}
-    disks.folders["n1"].write_drain(note)
-    first, later = (host_notes.HostNotes(disks, lambda: ["n1"], tmp_path) for _task in range(2))
-    assert first.read() == []
+def test_inspected_hosts_are_not_asked_and_later_tasks_see_what_the_run_has_noted(disks, tmp_path):
+    earlier, note = {"node": "n3"}, {"node": "n1"}
+    disks.drain_notes = {"n1": [json.dumps(earlier)], "n2": [], "n3": []}
+    first, later = (host_notes.HostNotes(disks, lambda: NODES, tmp_path) for _task in range(2))
     first.write(note)
-    assert later.read() == [note]
+    disks.down = set(NODES)
+    assert later.read() == [note, earlier]
+
+
+def test_two_clusters_of_a_run_do_not_share_their_notes(disks, tmp_path):
+    disks.drain_notes = dict.fromkeys(NODES, ())
+    host_notes.HostNotes(disks, lambda: NODES, tmp_path).write({"node": "n1"})
+    disks.cluster = "green"
+    assert host_notes.HostNotes(disks, lambda: NODES, tmp_path).read() == []
+
+
+@pytest.mark.parametrize(
+    ("restore", "hold", "down", "holders"),
+    [
+        ({}, False, set(), ["n2"]),
+        ({}, False, {"n2"}, ["n1", "n3"]),
+        ({}, True, set(), ["n1", "n2", "n3"]),
+        (RESTORE, False, set(), ["n1", "n2", "n3"]),
+    ],
+)
+def test_a_note_goes_to_other_hosts_if_it_matters_without_its_own(
+    controller, disks, restore, hold, down, holders
+):
+    disks.down, one = down, controller("one")
+    assert one.store(one.make("n2", restore, hold))
+    assert controller("two").get("n2")["restore"] == restore
+    controller("two").drop("n2")
+    assert [node for node in NODES if disks.folders[node].read_drains()] == holders
+    assert controller("three").all() == []

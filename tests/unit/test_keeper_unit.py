@@ -9,56 +9,42 @@ from __future__ import annotations
 import json
 import os
 import re
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
+from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import state_folder
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import value_of
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
+    refusing,
+    value_of,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     KEEPER,
     program_files,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.keeper_service import (
+    keeper_service,
+)
 
 ROLE = Path(__file__).resolve().parents[2] / "roles" / "aether_keeper"
-# In a process of its own: Ansible finds filters only if nothing has imported the collection before.
-RENDER = """
-import json, sys
-from ansible.plugins.loader import init_plugin_loader
-init_plugin_loader()
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar
-
-role, cases = sys.argv[1], json.load(sys.stdin)
-loader, known = DataLoader(), {}
-for part in ("defaults", "vars"):
-    known.update(loader.load_from_file("%s/%s/main.yml" % (role, part), trusted_as_template=True))
-hosts = {"n1": {"inventory_hostname": "n1", "ansible_host": "10.0.0.1"}}
-known.update(inventory_hostname="n1", role_path=role, ansible_search_path=[role], hostvars=hosts)
-known.update(groups={"aether_nodes": ["n1"]})
-for case in cases:
-    try:
-        templar = Templar(loader, variables=dict(known, **case))
-        files = templar.template(known["aether__keeper_files"])
-        print(json.dumps({f["path"]: f.get("content") for f in files}))
-    except Exception as error:
-        print(json.dumps(str(error)))
-"""
 EVIL = "/x\nExecStartPre=/bin/sh"
 PLACES = ("aether_keeper_dir", "aether_keeper_service_name", "aether_service_name")
 
 
 def rendered(*cases):
     """For each case: path -> content, or the error."""
-    done = subprocess.run(
-        [sys.executable, "-c", RENDER, str(ROLE)],
-        input=json.dumps(cases),
-        capture_output=True,
-        text=True,
-        check=True,
-    )
-    return [json.loads(line) for line in done.stdout.splitlines()]
+    return [files_of(case) for case in cases]
+
+
+def files_of(variables):
+    host = {"inventory_hostname": "n1", "ansible_host": "10.0.0.1", **variables}
+    cluster = {"hostvars": {"n1": host}, "groups": {"aether_nodes": ["n1"]}}
+    try:
+        files = refusing(keeper_service)(Inventory({**host, **cluster}), False)["files"]
+    except AnsibleError as error:
+        return str(error)
+    return {file["path"]: file.get("content") for file in files}
 
 
 def test_no_value_adds_a_line():
@@ -71,7 +57,7 @@ def test_no_value_adds_a_line():
     assert cluster["/etc/systemd/system/aether-keeper.service"] == unit
     assert json.loads(cluster["/etc/aether-keeper/keeper.json"])["cluster"] == EVIL
     assert len(refused) == len(PLACES)
-    assert all("Refused, nothing was written" in text for text in refused), refused
+    assert all(name in text for name, text in zip(PLACES, refused)), refused
 
 
 @pytest.mark.parametrize("name", ["..", "a/b", "a b", "%i", "$HOME", "-x", 'a"b', "a'b", "a\nb"])

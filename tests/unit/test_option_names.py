@@ -73,23 +73,19 @@ def spec_of(module):
     return {**CONNECTION_SPEC, **operation_of(module).ARGUMENT_SPEC}
 
 
-OPERATIONS = sorted(
-    {
-        module
-        for module, _handed in names.own_tasks()
-        if hasattr(operation_of(module), "ARGUMENT_SPEC")
-    }
-)
+TASK_FILES = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]
+TASKS = "\n".join(path.read_text(encoding="utf-8") for path in TASK_FILES)
+MODULES = set(re.findall(r"pragmatica\.aether\.(_?aether_\w+):", TASKS))
+OPERATIONS = sorted(module for module in MODULES if hasattr(operation_of(module), "ARGUMENT_SPEC"))
 
 
 @pytest.mark.parametrize("module", OPERATIONS)
 def test_in_a_play_each_option_of_a_message_becomes_a_variable(module):
     spec = spec_of(module)
-    handed = [name for task in names.own_tasks() if task[0] == module for name in task[1]]
-    variables, left = names.variables_of(module, spec, handed), set()
+    variables, left = names.variables_of(module), set()
     assert set(variables.values()) <= set(options())
     for text in (text for path in files_of(module) for text in messages_in(path)):
-        shown = names.with_variables(text.replace("%s", "x"), variables)
+        shown = names.with_variables(text.replace("%s", "x"), module, spec)
         for option in set(spec) - OF_THE_PLAY:
             ways = (
                 r"'{0}'|(?<![\w.-]){0}(: (true|false|\[)|=)|\b([Oo]ption|[Ss]et|[Uu]se) {0}[.:,]\B"
@@ -120,8 +116,8 @@ def test_every_variable_that_a_message_sets_exists():
     assert len(named) > 30 and named - set(options()) == set()
 
 
-def read_in(path, module, text, handed=()):
-    return names.for_reader({"msg": text}, module, spec_of(module), str(path), handed)["msg"]
+def read_in(path, module, text):
+    return names.for_reader({"msg": text}, module, spec_of(module), str(path))["msg"]
 
 
 @pytest.mark.parametrize(
@@ -135,8 +131,7 @@ def read_in(path, module, text, handed=()):
     ],
 )
 def test_a_play_names_the_variable_and_a_task_of_the_user_the_option(tmp_path, text, shown):
-    handed = ["aether_check_path", "aether_allow_starting"]
-    in_play = read_in(ROOT / "playbooks", "aether_deploy", text, handed)
+    in_play = read_in(ROOT / "playbooks", "aether_deploy", text)
     assert in_play.startswith(shown or text)
     assert read_in(tmp_path, "aether_deploy", text) == text
 
@@ -163,5 +158,5 @@ def test_tables_and_plans_of_a_play_name_variables_too():
         return {"table": [text], "plan": plan}
 
     spec, place = spec_of("aether_info"), str(ROOT / "playbooks")
-    shown = names.for_reader(result("'ca_path'"), "aether_info", spec, place, [])
+    shown = names.for_reader(result("'ca_path'"), "aether_info", spec, place)
     assert shown == result("aether_ca_path")

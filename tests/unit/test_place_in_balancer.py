@@ -45,7 +45,7 @@ class Keepers:
         return {member: {each.name: each for each in self.seen[member]} for member in members}
 
     def on_host(self, _module, options):
-        self.marks.append(options["state"])
+        self.marks.append("touch" if "text" in options["notes"][-1] else "absent")
         if options["state"] == "touch" and "n2" in self.seen:
             own = self.seen["n2"]
             self.seen["n2"] = [replace(b, passed=False) if b.is_checking else b for b in own]

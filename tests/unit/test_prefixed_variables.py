@@ -6,10 +6,13 @@
 
 from __future__ import annotations
 
+from types import SimpleNamespace
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.action import aether_inventory_check
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.lookup import _variable
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 from test_refused_changes import checked
 
 FORMER = {
@@ -23,8 +26,8 @@ VALUES = {"bool": ("yes", True), "int": ("3", 3), "str": ("shop", "shop")}
 
 
 def option_of(former, **variables):
-    task = {"aether__options": [FORMER[former]], **variables}
-    return Inventory(task).named_options(FORMER)[former]
+    lookup = _variable.LookupModule(templar=SimpleNamespace(template=plain))
+    return lookup.run([FORMER[former]], variables)[0]
 
 
 def test_only_former_names_lack_the_prefix():

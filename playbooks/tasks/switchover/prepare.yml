@@ -6,8 +6,10 @@
   pragmatica.aether.aether_state:
     state: saved
     path: "{{ aether__planned.switchover.state_path }}"
-  vars:
-    aether__options: [aether_state_source, aether_blueprint_files, aether_overrides, aether_state_allow]
+    source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
+    blueprint_files: "{{ lookup('pragmatica.aether._variable', 'aether_blueprint_files') }}"
+    overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
+    allow: "{{ lookup('pragmatica.aether._variable', 'aether_state_allow') }}"
   check_mode: false  # the folder is temporary, and the plan reads the JARs in it
   changed_when: false
   when: inventory_hostname == groups[aether_from][0]

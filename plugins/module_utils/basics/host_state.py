@@ -58,6 +58,7 @@ class HostState:
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left
     has_drains: bool = False
+    drains: Sequence[str] = ()
     has_states: bool = False
     standby: Mapping[str, str] = field(default_factory=dict)
     last_id: str = ""

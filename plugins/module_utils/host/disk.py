@@ -135,7 +135,8 @@ class OwnDisks:
     """As plugin_utils/hosts/disks.py, for disks of this machine."""
 
     is_whole_cluster = False
-    without_drains = frozenset[str]()
+    cluster = ""
+    drain_notes: Mapping[str, list[str]] = {}
     surveys: Mapping[str, Data] = {}
 
     def __init__(self, folders: Mapping[str, Disk]):

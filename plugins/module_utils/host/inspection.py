@@ -11,6 +11,7 @@ import os
 import pwd
 import re
 import stat
+import time
 from collections.abc import Sequence
 from fnmatch import fnmatch
 from glob import glob
@@ -20,9 +21,10 @@ from ..basics.host_state import HostState
 from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
-from .jar_folder import JarFolder
+from .disk import Disk
 from .liveness import hangs
 from .machine import read_text
+from .maintenance import MARK
 from .node_jar import installed
 from .obstacles import NEEDS, OF_NODE, obstacles_of
 from .ownership import RELEASE, known, name_of, shared_folders
@@ -35,6 +37,7 @@ from .unit import FENCE, UNIT, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
+STEADY_AFTER = 10.0  # seconds; a keeper that cannot work ends sooner
 UNNAMED_PORT = 8080  # of a node whose unit names no management port
 OPTIONS = {
     **OF_NODE,
@@ -65,11 +68,36 @@ def described(module: Any, path: str) -> str:
     return line + " " + module.sha256(path) if is_file else line
 
 
+def _drains_on(disk: Disk) -> list[str]:
+    try:
+        return disk.read_drains()
+    except OSError:  # the node's user does not exist yet
+        return []
+
+
 def other_nodes(service: str) -> list[str]:
     """List the services of other clusters' nodes that run on this host."""
     starts = glob("/run/systemd/units/invocation:*.service")
     running = {path.partition(":")[2].removesuffix(".service") for path in starts} - {service}
     return sorted(name for name in running if "Description=Aether node " in read_text(UNIT % name))
+
+
+def running_keeper(module: Any, service: str) -> dict[str, str]:
+    """Describe the files of a keeper that is enabled and runs, so that a play can leave it alone.
+
+    Empty for any other, and while a maintenance mark is left to remove.
+    """
+    try:
+        started = os.lstat(f"/run/systemd/units/invocation:{service}.service").st_mtime
+    except OSError:
+        return {}
+    is_enabled = os.path.exists(f"/etc/systemd/system/multi-user.target.wants/{service}.service")
+    is_marked = os.path.exists(f"{module.params['install_dir']}/{MARK}")
+    if is_marked or not is_enabled or time.time() - started < STEADY_AFTER:
+        return {}
+    program = glob(f"/opt/{service}/**/*.py", recursive=True)
+    paths = [UNIT % service, *glob(f"/etc/{service}/*"), *program]
+    return {path: described(module, path) for path in paths if os.path.lexists(path)}
 
 
 def inspect_host(module: Any) -> HostState:
@@ -91,6 +119,7 @@ def inspect_host(module: Any) -> HostState:
     java, java_version = find_java(module.run_command, given["java"], given["java_version"])
     ports = configured_ports(service)
     is_active = unit["ActiveState"] in ("active", "reloading")
+    disk = Disk(data_dir + "/repository", user, given["state_dir"], data=data_dir)
     return HostState(
         java=java,
         java_version=java_version,
@@ -106,7 +135,7 @@ def inspect_host(module: Any) -> HostState:
         configured_ports=ports,
         releases=names,
         jar_releases=installed(given["install_dir"]),
-        slice_jars=JarFolder(data_dir + "/repository", user, given["state_dir"]).survey(),
+        slice_jars=disk.survey(),
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=is_active,
         hangs=is_active and hangs(ports.get("aether_management_port", UNNAMED_PORT)),
@@ -119,6 +148,7 @@ def inspect_host(module: Any) -> HostState:
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
         has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
+        drains=_drains_on(disk),
         has_states=os.path.exists(given["state_dir"]),
         standby=vars(read_note(given["install_dir"])),
         other_nodes=other_nodes(service),

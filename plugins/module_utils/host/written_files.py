@@ -16,7 +16,7 @@ import re
 import shutil
 import stat
 import zipfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -55,10 +55,10 @@ def pack(files: dict[str, str]) -> str:
     return base64.b64encode(packed.getvalue()).decode("ascii")
 
 
-def unpacked(files: list[File]) -> Iterator[File]:
+def unpacked(files: Iterable[File]) -> Iterator[File]:
     """The files, with those of each archive in its place."""
     for file in files:
-        if not file["archive"]:
+        if not file.get("archive"):
             yield file
             continue
         with zipfile.ZipFile(io.BytesIO(base64.b64decode(file["archive"]))) as archive:

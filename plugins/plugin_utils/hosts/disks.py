@@ -56,6 +56,7 @@ class HostDisks:
 
     def __init__(self, action: Any, inventory: Inventory, is_whole_cluster: bool = True):
         self.is_whole_cluster = is_whole_cluster
+        self.cluster = inventory.group
         self._action, self._inventory = action, inventory
         self._connected: dict[str, RemoteHost] = {}
         self._silent: dict[str, str] = {}  # why a host is not asked again
@@ -79,14 +80,11 @@ class HostDisks:
         }
 
     @cached_property
-    def without_drains(self) -> set[str]:
-        """Nodes whose hosts had no note of a drain when this run inspected them, with the lock."""
-        return {
-            node
-            for node, variables in zip(self._hosts, self._inventory.nodes)
-            if HostResults(variables).lock
-            if not HostResults(variables).inspection.get("has_drains", True)
-        }
+    def drain_notes(self) -> dict[str, list[str]]:
+        """By node, the notes of drains that this run found when it inspected the host."""
+        results = zip(self._hosts, map(HostResults, self._inventory.nodes))
+        found = {node: of_host.drain_notes for node, of_host in results}
+        return {node: list(notes) for node, notes in found.items() if notes is not None}
 
     @cached_property
     def surveys(self) -> dict[str, Any]:

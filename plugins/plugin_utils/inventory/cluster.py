@@ -22,12 +22,10 @@ from ansible.errors import AnsibleError
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.names import is_host, is_node_id
-from ..legacy.names import name_in_use
 from ..plain import plain
-from ..report.option_names import option_of
 from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
-from .variables import HostVariables, of_nodes, options, value_of, wrong_variables
+from .variables import HostVariables, Variables, of_nodes, options, value_of, wrong_variables
 
 Member = Data
 
@@ -56,6 +54,11 @@ OTHER_NAMES = {
 
 def variable_of(option: str) -> str:
     return OTHER_NAMES.get(option, "aether_" + option)
+
+
+def cluster_name(variables: Variables) -> str:
+    """As saved states and confirmations have it."""
+    return str(variables.get("aether_cluster_name") or variables.get("aether_group") or "aether")
 
 
 def needed(change: bool) -> Collection[str]:
@@ -134,16 +137,6 @@ class Inventory:
             if option not in found and name in options() and variables.get(name) is not None:
                 found[option] = variables[name]
         return found
-
-    def named_options(self, spec: Collection[str]) -> Data:
-        """The variables that the task lists in ``aether__options``, as options of its module.
-
-        A variable ends with the name of its option: ``aether_scale_timeout`` is ``timeout``.
-        """
-        return {
-            option_of(name, spec): self.variable(name_in_use(name, self.here))
-            for name in self.variable("aether__options") or ()
-        }
 
     def command(self) -> str:
         """The command for plays of this cluster, without the name of the play."""

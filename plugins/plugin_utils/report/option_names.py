@@ -11,7 +11,7 @@ A message writes an option in one of the forms of OPTION, or it names the variab
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from functools import cache
 from pathlib import Path
 from typing import Any, Callable
@@ -33,35 +33,24 @@ VARIABLE = re.compile(r"(?P<e>-e )?\b(?P<name>aether_\w+)(?:=(?P<value>[^\s,)]*[
 COMMAND = r"\b(%s)(\.yml)?( with)?( -e \S+)* $"
 # Keys of results, at any depth, that the plays show beside the message.
 SHOWN = ("table", "summary", "notes", "sentence", "findings")
-# Options that the plays make of a variable with another name.
+PASSED = re.compile(r"lookup\('pragmatica.aether._variable', '(\w+)'\)")
+# Options that the plays compute from a variable.
 MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},
     "aether_capacity_info": {"window": "aether_window_seconds"},
     "aether_deploy": {"src": "aether_blueprint"},
-    "aether_plan_info": {"confirmed_dead": "aether_confirm_dead"},
+    "aether_plan_info": {"change": "aether_change", "confirmed_dead": "aether_confirm_dead"},
 }
 
 
-def option_of(variable: str, spec: Collection[str]) -> str:
-    """A variable ends with the name of its option: ``aether_scale_timeout`` is ``timeout``."""
-    return max(filter(variable.endswith, spec), key=len)
-
-
-def for_reader(
-    result: Data, module: str, spec: Collection[str], place: str, handed: Iterable[str]
-) -> Data:
-    """The result of a task.
-
-    ``place``: the folder of its role or playbook. ``handed``: its ``aether__options``.
-    """
+def for_reader(result: Data, module: str, spec: Collection[str], place: str) -> Data:
+    """The result of a task. ``place``: the folder of its role or playbook."""
     is_own = any(Path(place).resolve().is_relative_to(ROOT / own) for own in ("playbooks", "roles"))
-
-    variables = variables_of(module, spec, handed) if is_own else {}
 
     def named(text: str) -> str:
         if is_own:
-            return with_variables(text, variables)
-        return with_options(text, module, spec) if "aether_" in text else text
+            return with_variables(text, module, spec)
+        return with_options(text, module) if "aether_" in text else text
 
     found = _in_texts(result, named) if is_own else dict(result)
     if isinstance(result.get("msg"), str):
@@ -81,15 +70,16 @@ def _in_texts(value: Any, named: Callable[[str], str], is_shown: bool = False) -
     return named(value) if is_shown and isinstance(value, str) else value
 
 
-def variables_of(module: str, spec: Collection[str], handed: Iterable[str]) -> dict[str, str]:
-    """Option -> the variable that sets it, for one task of the collection."""
+def variables_of(module: str) -> dict[str, str]:
+    """Option -> the variable that sets it in the plays of the collection."""
     shared = {name: "aether_" + name for name in CONNECTION_SPEC if "aether_" + name in options()}
-    return {**shared, **MADE_OF.get(module, {}), **{option_of(name, spec): name for name in handed}}
+    return {**shared, **passed_to(module)}
 
 
-def with_variables(text: str, variables: Mapping[str, str]) -> str:
+def with_variables(text: str, module: str, spec: Collection[str]) -> str:
     def variable(found: re.Match[str]) -> str:
-        name = variables.get(found["quoted"] or found["set"] or found["bare"])
+        option = found["quoted"] or found["set"] or found["bare"]
+        name = variables_of(module).get(option) if option in spec else None
         if name and found["set"]:
             return "-e %s=%s" % (name, found["true"] or found["entry"])
         return name or found[0]
@@ -97,11 +87,9 @@ def with_variables(text: str, variables: Mapping[str, str]) -> str:
     return OPTION.sub(variable, text)
 
 
-def with_options(text: str, module: str, spec: Collection[str]) -> str:
-    """Only for variables that a task of the collection has to hand on: the module reads others."""
-    handed = [name for task in own_tasks() if task[0] == module for name in task[1]]
-    names = {name: option_of(name, spec) for name in handed}
-    names.update({name: option for option, name in MADE_OF.get(module, {}).items()})
+def with_options(text: str, module: str) -> str:
+    """Only for variables that a task of the collection has to pass: the module reads others."""
+    names = {name: option for option, name in passed_to(module).items()}
     command = re.compile(COMMAND % "|".join(play.stem for play in ROOT.glob("playbooks/*.yml")))
 
     def option(found: re.Match[str]) -> str:
@@ -114,17 +102,23 @@ def with_options(text: str, module: str, spec: Collection[str]) -> str:
 
 
 @cache
-def own_tasks() -> list[tuple[str, list[str]]]:
-    """(module, ``aether__options``) of each task in the plays and roles."""
-    files = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")]
-    return [task for file in files for task in _tasks(yaml_load(file.read_text("utf-8")))]
+def passed_to(module: str) -> dict[str, str]:
+    """Option -> variable, as the tasks of the plays and roles have them."""
+    passed = dict(MADE_OF.get(module, {}))
+    for file in (*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/tasks/*.yml")):
+        text, key = file.read_text("utf-8"), f"pragmatica.aether.{module}"
+        for arguments in _values_of(key, yaml_load(text)) if key in text else ():
+            for option, value in (arguments or {}).items():
+                if found := PASSED.search(str(value)):
+                    passed[option] = found[1]
+    return passed
 
 
-def _tasks(part: Any) -> Iterator[tuple[str, list[str]]]:
-    for name in part if isinstance(part, dict) else ():
-        if str(name).startswith("pragmatica.aether."):
-            yield name.rpartition(".")[2], part.get("vars", {}).get("aether__options", [])
-    for inner in (
-        part.values() if isinstance(part, dict) else part if isinstance(part, list) else ()
-    ):
-        yield from _tasks(inner)
+def _values_of(key: str, part: Any) -> Iterator[Any]:
+    """Those at any depth of a YAML document."""
+    if isinstance(part, dict):
+        if key in part:
+            yield part[key]
+        part = list(part.values())
+    for inner in part if isinstance(part, list) else ():
+        yield from _values_of(key, inner)

@@ -14,9 +14,9 @@ from ..ansible_compat.results import parts_of
 from ..ansible_compat.variables import variables_in_play
 
 BUILDS_A_STEP = "_aether_step"
-# Modules that start or stop nodes.
+# Modules that start or stop nodes and keepers.
 CHANGES_A_MEMBER = "aether_node"
-CHANGING = (CHANGES_A_MEMBER, "aether_service")
+CHANGING = (CHANGES_A_MEMBER, "aether_service", "_aether_keeper")
 
 
 class TaskResults(CallbackBase):

@@ -9,16 +9,15 @@ from __future__ import annotations
 import time
 from typing import Any
 
-from ...module_utils.basics.causes import once_each
 from ...module_utils.basics.errors import Data
 from ..inventory.variables import HostVariables
-from ..report.closing_notes import closing_notes, closing_table
+from ..report.closing_notes import closing_table
 from ..run_state import RunState
 from .build_step import build_step
+from .keeper_service import may_have_keeper, needs_of_keeper
 from .once_per_task import once_per_task
+from .run_end import build_run_end, changes_members, last_notes, left_to_do
 from .steps_left import is_open
-
-WATCH = "Now run pragmatica.aether.monitoring, so that Prometheus watches the right members."
 
 
 @once_per_task
@@ -29,20 +28,16 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
     plan = run.plan
     lock = run.own.lock
     planned = plan.step_of(host, int(play))
-    left = run.steps_left
-    changes_members = plan.change in ("add", "remove", "replace") and bool(plan.steps)
-    to_do = [left["msg"]] if left else []
-    if changes_members and variables.data.get("groups", {}).get("aether_monitoring"):
-        to_do.append(WATCH)
-    members = left["members"] if left else plan.members  # new nodes may be no members yet
+    end = build_run_end(run, variables)
+    notes = [*plan.notes, *left_to_do(run, variables)]
     return {
-        "plan": {**plan.data, "members": list(members), "notes": [*plan.notes, *to_do]},
-        "closing_notes": [*plan.remaining, *to_do, *closing_notes(run, variables)],
-        "closing_table": closing_table(run, variables, is_paused=bool(left)),
-        "unsettled": once_each(run.own.status.get("unsettled", ())),
+        "plan": {**plan.data, "members": end.members, "notes": notes},
+        "closing_notes": last_notes(run, variables),
+        "closing_table": closing_table(run, variables, is_paused=bool(run.steps_left)),
+        "unsettled": end.unsettled,
         "is_planned": run.is_planned,
-        "changes_members": changes_members,
-        "require": "majority" if left else "complete",
+        "changes_members": changes_members(run),
+        "require": end.require,
         "step": build_step(run, planned).as_data() if planned else {},
         "lock": lock.on(host) if lock else {},
         "lock_age": time.time() - lock.at if lock else 0.0,
@@ -52,22 +47,6 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
         "is_in_window": is_open(variables),
         "restart_since": run.own.state.restart_since,
         "has_states": any(run.of(step.host).state.has_states for step in plan.steps),
-        "may_have_keeper": _may_have_keeper(run),
-        "inspected": _inspected(run),
+        "may_have_keeper": may_have_keeper(run),
+        "inspected": needs_of_keeper(run),
     }
-
-
-def _inspected(run: RunState) -> Data:
-    """Return what a keeper needs of its host. An upgrade of packages may have changed Python."""
-    first = run.own.inspection
-    if not first:
-        return {}
-    python = run.own.later_inspection.get("python") or first.get("python", "")
-    return {"python": python, "default_group": first.get("default_group", "")}
-
-
-def _may_have_keeper(run: RunState) -> bool:
-    """A plan looks for one unit, that of the keeper. Its role may have written it since."""
-    if not run.is_planned or "paths" not in run.own.inspection or run.own.has_keeper_role_run:
-        return True
-    return any(path.endswith(".service") for path in run.own.state.paths)

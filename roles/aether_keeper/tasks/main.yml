@@ -10,22 +10,11 @@
   register: aether__keeper_look
   when:
     - aether__earlier.inspected | length == 0
-    - aether__keeper_wanted
+    - aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether.shows_state
 
 - name: Start or stop the keeper
-  pragmatica.aether.aether_service:
-    service: "{{ aether_keeper_service_name }}"
-    state: "{{ 'started' if aether__keeper_wanted else 'stopped' }}"
-    restart_on_change: true  # by itself it would restart later, while the play asks it
-    enabled: "{{ aether__keeper_wanted }}"
-    files: "{{ aether__keeper_files if aether__keeper_wanted else [] }}"
-    absent: "{{ [aether__stale_mark] if aether__keeper_wanted and aether__earlier.is_planned else [] }}"
-    purge: "{{ aether__keeper_leaves }}"
-    management_port: "{{ aether_keeper_port }}"
-    timeout: 20
-    settle: 0
+  pragmatica.aether._aether_keeper:
   register: aether__kept
-  when: aether__keeper_wanted or aether__keeper_leaves or aether__earlier.may_have_keeper
 
 - name: Report a keeper that does not start, or restore the state
   ansible.builtin.include_tasks: after_start.yml

@@ -16,8 +16,8 @@
       pragmatica.aether.aether_state:
         path: "{{ aether__on_hosts.path }}"
         keep_newer: true
-      vars:
-        aether__options: [aether_restore_timeout, aether_allow_starting]
+        timeout: "{{ lookup('pragmatica.aether._variable', 'aether_restore_timeout') }}"
+        allow_starting: "{{ lookup('pragmatica.aether._variable', 'aether_allow_starting') }}"
       environment:
         PYTHONPATH: /opt/{{ aether_keeper_service_name }}  # reads TOML before Python 3.11
       become: true

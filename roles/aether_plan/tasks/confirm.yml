@@ -8,9 +8,9 @@
 
 - name: Confirm the change
   ansible.builtin.import_tasks: ask.yml
-  when: aether__asks
+  when: host_plan.confirmation is truthy
   vars:
-    aether__answer: "{{ aether_remove if aether_change == 'remove' else aether__cluster }}"
+    aether__answer: "{{ host_plan.confirmation }}"
 
 - name: Save the state on the controller and the hosts
   when: aether__plan.plan.save
@@ -21,12 +21,13 @@
         state: saved
         path: "{{ aether__seen.path }}"
         packed: true
-        cluster: "{{ aether__cluster }}"
+        cluster: "{{ host_plan.cluster }}"
         # The hosts have saved the files, too, and the members may not show their blueprints any more.
         blueprint_files: "{{ omit if aether__on_hosts else aether_blueprint_files | default(omit) }}"
         allow: "{{ aether_state_allow | default([]) + (aether__whole_state if aether__on_hosts else []) }}"
+        source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
+        overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
       vars:
-        aether__options: [aether_state_source, aether_overrides]
         aether__whole_state: [blueprint, counts, override, artifact, nothing]
       run_once: true
       register: aether__saved

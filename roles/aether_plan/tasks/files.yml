@@ -12,10 +12,13 @@
     src: "{{ aether__release_folder }}/aether-node.jar"
     dest: "{{ aether__fetched_folder }}/"
     flat: true
+  vars: &folders
+    aether__release_folder: "{{ aether_install_dir }}/releases/{{ host_plan.release }}"
+    aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ host_plan.release }}"
   become: false
-  delegate_to: "{{ aether__copied_release.release_from | default(inventory_hostname) }}"
+  delegate_to: "{{ host_plan.release_from or inventory_hostname }}"
   throttle: 1  # several hosts may fetch the same file
-  when: aether__copied_release | length > 0 and not ansible_check_mode
+  when: host_plan.release_from is truthy and not ansible_check_mode
 
 - name: Copy the release to the host
   ansible.builtin.copy:
@@ -23,7 +26,8 @@
     dest: "{{ aether__release_folder }}/"
     mode: "0644"
     directory_mode: "0755"
-  when: aether__copied_release | length > 0 and not ansible_check_mode
+  vars: *folders
+  when: host_plan.release_from is truthy and not ansible_check_mode
 
 - name: Write the certificates of the node
   ansible.builtin.include_role:

@@ -17,8 +17,5 @@
     groups: aether__replaced
     aether_node_id: "{{ aether_replace }}"
     aether__planned_on: "{{ inventory_hostname }}"
-    aether__present_hosts: "{{ groups[aether__group] | reject('in', aether__new_hosts) | list + [aether_old_host] }}"
-  vars:
-    aether__new_ids: "{{ aether__plan.plan.new + [aether_replace] }}"
-    aether__new_hosts: "{{ aether__members | selectattr('id', 'in', aether__new_ids) | map(attribute='host') | list }}"
+    aether__present_hosts: "{{ groups[aether__group] | reject('in', host_plan.new_hosts) | list + [aether_old_host] }}"
   changed_when: false

@@ -17,27 +17,12 @@
     # Only a refusal needs this, and on busy processors it takes 15 s.
     aether__cpu_seconds: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
 
-- name: Read the nodes that were installed by hand
-  ansible.builtin.include_tasks: adopt.yml
-  when: aether_change == 'adopt'
+- name: Find out what the plan needs
+  ansible.builtin.import_tasks: host_plan.yml
 
-- name: Check the hooks and the maintenance
-  ansible.builtin.include_tasks: own_tasks.yml
-  when: aether__task_files | length > 0 or aether__reboots | default(false)
-
-# The plan refuses to remove a key that one of them uses.
-- name: Read the API keys of the exporters
-  ansible.builtin.slurp:
-    src: "{{ hostvars[item].aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/secrets.env"
-  delegate_to: "{{ item }}"
-  loop: "{{ aether__exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
-  when: item in aether__exporters and aether_api_keys | default([]) is truthy
-  run_once: true
-  register: aether__exporter_secrets
-  no_log: true
-  failed_when: false  # it may not be installed yet
-  ignore_errors: true
-  ignore_unreachable: true
+- name: Check adopted nodes, hooks and exporters
+  ansible.builtin.include_tasks: further_checks.yml
+  when: host_plan.has_further_checks
 
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:
@@ -47,37 +32,38 @@
 
 - name: Prepare a full restart or a replacement
   ansible.builtin.include_tasks:
-    file: "{{ 'replace' if aether__fences else 'state' }}.yml"
-  when: aether__fences or aether_change == 'full_restart'
+    file: "{{ 'replace' if host_plan.fences else 'state' }}.yml"
+  when: host_plan.fences or aether_change == 'full_restart'
 
 - name: Plan the change
   pragmatica.aether.aether_plan_info:
+    change: "{{ aether_change }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
-    confirmed_dead: "{{ aether__gone }}"
-    to_fence: "{{ aether__hands_over or (aether__fences and ansible_check_mode) }}"
+    confirmed_dead: "{{ host_plan.confirmed_dead }}"
+    to_fence: "{{ host_plan.hands_over or (host_plan.fences and ansible_check_mode) }}"
     trial_seconds: "{{ aether_trial_seconds | default(60 if aether_change == 'upgrade' else 0) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
     key_role: "{{ 'ADMIN' if aether_change == 'full_restart' else 'OPERATOR' }}"
     on_refusal: report  # until the new hosts are checked, too
-  vars:
-    aether__options:
-      - aether_change
-      - aether_remove
-      - aether_remove_dead
-      - aether_keep_lists
-      - aether_purge
-      - aether_replace
-      - aether_since
-      - aether_recover
-      - aether_allow_even
-      - aether_allow_small
-      - aether_allow_large
-      - aether_allow_overload
-      - aether_repeated_replacements
-      - aether_profile
+    remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
+    remove_dead: "{{ lookup('pragmatica.aether._variable', 'aether_remove_dead') }}"
+    keep_lists: "{{ lookup('pragmatica.aether._variable', 'aether_keep_lists') }}"
+    purge: "{{ lookup('pragmatica.aether._variable', 'aether_purge') }}"
+    replace: "{{ lookup('pragmatica.aether._variable', 'aether_replace') }}"
+    since: "{{ lookup('pragmatica.aether._variable', 'aether_since') }}"
+    recover: "{{ lookup('pragmatica.aether._variable', 'aether_recover') }}"
+    allow_even: "{{ lookup('pragmatica.aether._variable', 'aether_allow_even') }}"
+    allow_small: "{{ lookup('pragmatica.aether._variable', 'aether_allow_small') }}"
+    allow_large: "{{ lookup('pragmatica.aether._variable', 'aether_allow_large') }}"
+    allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
+    repeated_replacements: "{{ lookup('pragmatica.aether._variable', 'aether_repeated_replacements') }}"
+    profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   run_once: true
   register: aether__plan
+
+- name: Find out what the plan means for the host
+  ansible.builtin.import_tasks: host_plan.yml
 
 - name: Check the new hosts
   ansible.builtin.include_role:
@@ -87,7 +73,7 @@
     aether_preflight_stop: false
     aether_preflight_key_role: VIEWER  # the plan has checked the key already
     aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members) }}"
-  when: aether__has_new_hosts
+  when: host_plan.checks_new_hosts
 
 - name: Show or refuse the plan
   ansible.builtin.assert:
@@ -105,13 +91,11 @@
   pragmatica.aether.aether_database_info:
     config_dir: "{{ aether_config_dir }}"
     on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
-  when:
-    - not aether__has_new_hosts
-    - aether__starts
+  when: host_plan.starts_node and not host_plan.checks_new_hosts
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
-  when: aether__plan.plan.anew or aether__plan.plan.save or (aether__asks and not aether_yes | bool)
+  when: host_plan.saves_or_asks
 
 # On every host: the play changes them one by one, and until its end another run must find the lock on a majority.
 - name: Renew the cluster's lock
@@ -125,15 +109,13 @@
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
     tasks_from: update.yml
-  when:
-    - aether_graceful | default(false) | bool or aether_api_keys | default([]) is truthy
-    - aether__rolls and aether__host.active | default(false)
+  when: host_plan.updates_keeper
 
 - name: Finish the step that an earlier run began
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_step
     tasks_from: finish.yml
-  when: aether__host.unfinished_step | default('') is truthy
+  when: host_plan.finishes_step
 
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:
@@ -142,7 +124,7 @@
 
 # Slow tasks that do not affect a running node are done here, on all hosts at the same time.
 - name: Prepare the hosts on which a node starts
-  when: aether__starts
+  when: host_plan.starts_node
   block:
     - name: Install the release
       ansible.builtin.import_role:
@@ -154,14 +136,14 @@
 
     - name: Take a node over, or copy a release or certificates
       ansible.builtin.include_tasks: files.yml
-      when: aether_change == 'adopt' or aether__needs_files
+      when: host_plan.writes_files
 
 - name: Keep needrestart from restarting the nodes
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
     tasks_from: needrestart.yml
-  when: aether__host.active | default(false) or aether__starts
+  when: host_plan.has_node
 
 - name: Prepare the step of the old host
   ansible.builtin.include_tasks: hand_over.yml
-  when: aether__hands_over
+  when: host_plan.hands_over

@@ -31,6 +31,9 @@
   run_once: true
   register: aether__old
 
+- name: Find out whether the old node gets a step
+  ansible.builtin.import_tasks: host_plan.yml
+
 # With a new id, every other member restarts once. With only two members left, none can restart.
 # Where the host notes its ids, each start has a new one, and nobody else restarts.
 - name: Refuse a new id in a cluster of three
@@ -83,7 +86,7 @@
   run_once: true
   when:
     - aether__old.last_id | default('') | length > 0
-    - not aether__hands_over  # else the plan does it
+    - not host_plan.hands_over  # else the plan does it
 
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
@@ -99,7 +102,7 @@
   when: aether__old.last_id | default('') | length > 0
 
 - name: Stop an old node that gets no step
-  when: not aether__hands_over
+  when: not host_plan.hands_over
   block:
     # The plan would refuse this only when the old node is stopped.
     - name: Check that the members have the JARs of their slices

@@ -6,7 +6,7 @@
 - name: Gather facts for the hooks
   ansible.builtin.setup:
   failed_when: false  # they may need none
-  when: aether__task_files | length > 0
+  when: aether_before_member | default('') is truthy or aether_after_member | default('') is truthy
 
 - name: Stop the old member
   block:

@@ -27,8 +27,10 @@
 - name: Check whether the hosts are ready
   pragmatica.aether.aether_preflight:
     on_errors: report
-  vars:
-    aether__options: [aether_allow_even, aether_leaving, aether_preflight_accept, aether_preflight_key_role]
+    allow_even: "{{ lookup('pragmatica.aether._variable', 'aether_allow_even') }}"
+    leaving: "{{ lookup('pragmatica.aether._variable', 'aether_leaving') }}"
+    accept: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_accept') }}"
+    key_role: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_key_role') }}"
   run_once: true
   register: aether__ready
 

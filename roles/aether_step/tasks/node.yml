@@ -9,6 +9,8 @@
     name: "{{ member_step.node }}"
     state: "{{ aether__node_state }}"
     step: "{{ member_step }}"
-  vars:
-    aether__options: [aether_sync_attempts, aether_check_path, aether_check_headers, aether_ready_timeout]
+    attempts: "{{ lookup('pragmatica.aether._variable', 'aether_sync_attempts') }}"
+    check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
+    check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') }}"
+    timeout: "{{ lookup('pragmatica.aether._variable', 'aether_ready_timeout') }}"
   register: aether__changed

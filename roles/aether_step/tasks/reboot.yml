@@ -17,13 +17,8 @@
       ansible.builtin.import_tasks: change.yml
 
 - name: Note that the maintenance has succeeded
-  ansible.builtin.lineinfile:
-    path: "{{ aether__maintenance_note }}"
-    regexp: ^
-    line: "{{ member_step.built_at }}"
-    create: true
-    mode: "0644"
-  diff: false
+  pragmatica.aether._aether_notes:
+    notes: [{path: "{{ aether__maintenance_note }}", text: "{{ member_step.built_at }}"}]
   when: not ansible_check_mode
 
 - name: Gather the facts of the patched host for aether_after_member

@@ -20,18 +20,9 @@
     wait: "{{ member_step.waits_for_balancer }}"
   when: member_step.graceful is truthy
 
-- name: Remove the note of the unfinished step
-  ansible.builtin.file:
-    path: "{{ aether__step_note }}"
-    state: absent
-  when: member_step.unfinished_at_start is truthy and member_step.unfinished_at_end is falsy
-
-- name: Note what this run cannot finish
-  ansible.builtin.lineinfile:
-    path: "{{ aether__step_note }}"
-    regexp: ^
-    line: "{{ member_step.unfinished_at_end }}"
-    create: true
-    mode: "0644"
-  diff: false
-  when: member_step.unfinished_at_end is truthy
+- name: Remove the note of the unfinished step, except what this run cannot finish
+  pragmatica.aether._aether_notes:
+    notes:
+      - path: "{{ aether__step_note }}"
+        text: "{{ member_step.unfinished_at_end or omit }}"
+  when: member_step.unfinished_at_start is truthy

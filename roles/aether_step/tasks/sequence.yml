@@ -24,14 +24,11 @@
   when: member_step.reboot
 
 - name: Note that the step is unfinished
-  ansible.builtin.lineinfile:
-    path: "{{ aether__step_note }}"
-    regexp: ^
-    line: "{{ member_step.unfinished_at_start }}"
-    create: true
-    mode: "0644"
-  diff: false
-  when: member_step.unfinished_at_start is truthy and not ansible_check_mode
+  pragmatica.aether._aether_notes:
+    notes: "{{ aether__first_notes }}"
+  when:
+    - aether__first_notes is truthy and not ansible_check_mode
+    - not member_step.leaves_balancer  # else that visit writes it
 
 - name: Change the member while out of service
   block:
@@ -40,6 +37,7 @@
         name: "{{ member_step.node }}"
         state: out
         graceful: "{{ member_step.graceful }}"
+        notes: "{{ aether__first_notes }}"
       when: member_step.leaves_balancer
 
     - name: Run the tasks of aether_before_member
@@ -63,8 +61,9 @@
         name: "{{ member_step.node }}"
         members: "{{ member_step.running }}"  # not those that have left already
         hold: false
-      vars:
-        aether__options: [aether_make_room, aether_drain_allow, aether_drain_timeout]
+        make_room: "{{ lookup('pragmatica.aether._variable', 'aether_make_room') }}"
+        allow: "{{ lookup('pragmatica.aether._variable', 'aether_drain_allow') }}"
+        timeout: "{{ lookup('pragmatica.aether._variable', 'aether_drain_timeout') }}"
       register: aether__drained
       failed_when: aether__drained is failed and aether_drain == 'always'
       when: member_step.drains_first

@@ -14,3 +14,5 @@ aether_action: "{{ member_step.hook_action }}"
 aether__restart_note: "{{ aether_data_dir }}/restart-since"
 aether__step_note: "{{ aether_install_dir }}/unfinished-step"
 aether__maintenance_note: "{{ aether_install_dir }}/maintained-at"
+aether__unfinished: {path: "{{ aether__step_note }}", text: "{{ member_step.unfinished_at_start }}"}
+aether__first_notes: "{{ [aether__unfinished] if member_step.unfinished_at_start else [] }}"

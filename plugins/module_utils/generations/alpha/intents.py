@@ -163,7 +163,11 @@ class Intents:
 
     def _tell_hosts(self, note: Intent) -> bool:
         """Whether most of them have it. Even one that has it counts for later runs."""
-        answers = self._hosts.write(note) if self._hosts else []
+        before = self._on_hosts.get(note["node"], {})
+        # The end of a drain that these hosts did not show may be due on any of them.
+        is_unseen_end = note["phase"] == ENDED and before.get("phase", ENDED) == ENDED
+        is_for_own_host = not (is_unseen_end or _outlasts_host(note) or _outlasts_host(before))
+        answers = self._hosts.write(note, is_for_own_host) if self._hosts else []
         if any(answers):
             self._on_hosts[note["node"]] = note
         return 2 * sum(answers) > len(answers)
@@ -234,6 +238,11 @@ def intents_of(session: Session, path: str | None = None, found: Sequence[Data] 
         session.disks, lambda: [v.id for v in session.last.answering], session.folder
     )
     return Intents(path, urls, found, hosts)
+
+
+def _outlasts_host(note: Intent) -> bool:
+    """A note that only puts its node back on duty means nothing once that node's host is lost."""
+    return bool(note.get("restore") or note.get("hold"))
 
 
 def _written(intent: Intent) -> int:

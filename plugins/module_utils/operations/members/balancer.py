@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from pathlib import Path
 from urllib.parse import quote
@@ -24,6 +24,7 @@ from .health_checks import HealthChecks
 ARGUMENT_SPEC = {
     **required(name="str", graceful="dict"),
     **options(state=("out", "in"), wait=True),
+    **options("dict", notes=[]),
 }
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
 
@@ -35,7 +36,7 @@ def run(params: Options, session: Session) -> Data:
         return {"changed": False}
     if params["state"] == "out":
         place.wait_for_other_members()
-        place.leave()
+        place.leave(params["notes"])
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"]:
@@ -76,10 +77,13 @@ class PlaceInBalancer:
                 )
                 raise AetherError("last_in_balancer", message, node=self._member)
 
-    def leave(self) -> None:
-        """Make the health check fail, and wait until the balancers have acted on that."""
+    def leave(self, notes: Sequence[Data]) -> None:
+        """Make the health check fail, and wait until the balancers have acted on that.
+
+        ``notes``: those of _aether_notes that the same visit writes first.
+        """
         before = self._read_own()
-        self._change_mark(state="touch", mode="0644")
+        self._change_mark("", notes)
         if self._settings.delay > 0:
             self._session.say(f"{self._member} leaves the load balancer.")
             time.sleep(self._settings.delay)
@@ -96,7 +100,7 @@ class PlaceInBalancer:
 
     def remove_mark(self) -> bool:
         """Let the health check succeed again. Returns whether the member was marked."""
-        return self._change_mark(state="absent")
+        return self._change_mark(None)
 
     def wait_for_traffic(self) -> None:
         """Wait until the balancers use the member. Raises AetherError (``not_in_balancer``)."""
@@ -149,11 +153,12 @@ class PlaceInBalancer:
         noted = read_json(str(self._note)) if self._note else {}
         return {name: Balancer(**data) for name, data in noted.items()}
 
-    def _change_mark(self, **arguments: str) -> bool:
+    def _change_mark(self, text: str | None, notes: Sequence[Data] = ()) -> bool:
         if self._session.on_host is None:
             raise AetherError("bad_input", "Run this task on the member's host, without async.")
         path = self._settings.mark
-        result = self._session.on_host("ansible.builtin.file", {"path": path, **arguments})
+        mark = {"path": path} if text is None else {"path": path, "text": text}
+        result = self._session.on_host("pragmatica.aether._aether_notes", {"notes": [*notes, mark]})
         if result.get("failed") or result.get("unreachable"):
             message = f"{self._member}: {path} cannot be changed: {result.get('msg')}"
             raise AetherError("not_changed", message, node=self._member)

@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Builds the RunEnd for the play verify."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.plain import plain
+from ..plugin_utils.run.run_end import build_run_end
+from ..plugin_utils.run_state import RunState
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        inventory = Inventory(task_vars, self._templar.template)
+        run = RunState(inventory.hostvars, inventory.here.host)
+        return {"changed": False, "run_end": plain(asdict(build_run_end(run, inventory.here)))}

@@ -1,0 +1,29 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs aether_service for the host's keeper, if that has anything to do."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.module_utils.parsing.convert_bool import boolean
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.variables import refusing
+from ..plugin_utils.run.keeper_service import keeper_service
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        inventory = Inventory(task_vars, self._templar.template)
+        before_change = boolean(self._task.args.get("before_change", False))
+        options = refusing(keeper_service)(inventory, before_change)
+        if options is None:
+            return {"changed": False, "skipped": True, "msg": "The keeper needs no change."}
+        module = "pragmatica.aether.aether_service"
+        return dict(self._execute_module(module, options, task_vars=task_vars))

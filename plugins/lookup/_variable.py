@@ -1,0 +1,50 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _variable
+short_description: Private - a variable of the collection as the option of a module
+version_added: 0.8.0
+description:
+  - Gives the value in the variable's type, also if it is set by a former name. If it is unset or
+    empty, the option is left out. Any version may change this.
+  - Unlike C(default(omit)), it fails for a value that names an undefined variable. So a typing
+    error does not switch a check off.
+options:
+  _terms:
+    description: The name of the variable.
+    required: true
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Deploy
+  pragmatica.aether.aether_deploy:
+    src: shop.toml
+    check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The value.
+  type: raw
+"""
+
+from typing import Any
+
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils.inventory.variables import HostVariables
+from ..plugin_utils.legacy.names import name_in_use
+
+
+class LookupModule(LookupBase):
+    def run(self, terms: Any, variables: Any = None, **options: Any) -> list[Any]:
+        host = str(variables.get("inventory_hostname", ""))
+        here = HostVariables({host: variables}, host, self._templar.template)
+        values = [here.get(name_in_use(str(name), here)) for name in terms]
+        omit = variables.get("omit")  # None since ansible-core 2.19, which has the same effect
+        return [omit if value is None else value for value in values]

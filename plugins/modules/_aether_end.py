@@ -1,0 +1,33 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_end
+short_description: Private - say how the play verify ends a run
+version_added: 0.8.0
+description:
+  - The play C(verify) reads the result. It runs on the controller. Any version may change it.
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Find out how the run ends
+  pragmatica.aether._aether_end:
+"""
+
+RETURN = r"""
+run_end:
+  description: The fields of C(RunEnd) in C(plugin_utils/run/run_end.py).
+  returned: success
+  type: dict
+"""

@@ -1,0 +1,38 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_plan
+short_description: Private - say what role aether_plan does on a host
+version_added: 0.8.0
+description:
+  - Role C(aether_plan) reads the result. It runs on the controller. Any version may change it.
+options:
+  reaches_old_host:
+    description: Whether a later play of this run has the host of C(aether_old_host).
+    type: bool
+    default: false
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Find out what the plan means for the host
+  pragmatica.aether._aether_plan:
+"""
+
+RETURN = r"""
+host_plan:
+  description: The fields of C(HostPlan) in C(plugin_utils/run/host_plan.py).
+  returned: success
+  type: dict
+"""

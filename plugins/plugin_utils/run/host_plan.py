@@ -1,0 +1,122 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What role aether_plan does on one host, before the first member changes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ..inventory.cluster import Inventory, cluster_name, members_of
+from ..inventory.monitoring import MONITORING, watching
+from ..inventory.variables import Variables, value_of
+from ..run_state import HostResults, RegisteredPlan, RunState
+
+
+@dataclass(frozen=True)
+class HostPlan:
+    """The role reads it as ``host_plan``, and builds it again when it knows more."""
+
+    # Once the hosts are inspected
+    cluster: str
+    hook_files: Sequence[str]  # the user's tasks that this change runs
+    exporters: Sequence[str]  # hosts whose exporters may use a key of the members
+    has_further_checks: bool
+    fences: bool  # the member to replace is on aether_old_host
+    confirmed_dead: str
+
+    # Once the old host is inspected
+    hands_over: bool  # the old node gets a step of its own
+
+    # Once the change is planned
+    checks_new_hosts: bool
+    confirmation: str  # what the user must type; empty if the change needs none
+    saves_or_asks: bool
+    updates_keeper: bool
+    finishes_step: bool  # one that an earlier run began
+    starts_node: bool
+    release_from: str  # the member's host with a release that this one lacks
+    release: str
+    writes_files: bool  # those of a node that is adopted, that release, or certificates
+    has_node: bool  # one runs or starts here
+    new_hosts: Sequence[str]  # of new members, and of the successor of one that is replaced
+
+
+def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
+    """``reaches_old_host``: whether a later play of this run has that host."""
+    variables, results = inventory.here, HostResults(inventory.here.data)
+    run = RunState(inventory.hostvars, variables.host)
+    plan, state = run.plan, results.state
+    change, replaced = variables["aether_change"], value_of("aether_replace", variables)
+    cluster = cluster_name(variables)
+    hook_files = _hook_files(variables, results.is_rolling_reboot)
+    has_keys = bool(variables.get("aether_api_keys"))
+    exporters = _exporters(inventory) if has_keys else []
+    runs_own_tasks = bool(hook_files) or results.is_rolling_reboot
+    fences = change == "replace" and bool(variables.get("aether_old_host"))
+    confirmation = _confirmation(plan, variables, cluster)
+    asks = bool(confirmation) and not value_of("aether_yes", variables)
+    needs_keepers = has_keys or value_of("aether_graceful", variables)
+    own_steps = [step for step in plan.steps if step.host == variables.host]
+    starts_node = any(step.action != "stop" for step in own_steps)
+    copying = next((step for step in own_steps if step.release_from), None)
+    return HostPlan(
+        cluster=cluster,
+        hook_files=hook_files,
+        exporters=exporters,
+        has_further_checks=change == "adopt" or runs_own_tasks or bool(exporters),
+        fences=fences,
+        confirmed_dead=replaced if fences else value_of("aether_confirm_dead", variables),
+        hands_over=fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced),
+        checks_new_hosts=bool(plan.new) and not fences,
+        confirmation=confirmation,
+        saves_or_asks=plan.anew or plan.save or asks,
+        updates_keeper=needs_keepers and state.active and _stops_one_at_a_time(plan),
+        finishes_step=bool(state.unfinished_step),
+        starts_node=starts_node,
+        release_from=copying.release_from if copying else "",
+        release=copying.release if copying else "",
+        writes_files=change == "adopt" or bool(copying) or bool(variables.get("aether_tls")),
+        has_node=state.active or starts_node,
+        new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
+    )
+
+
+def _hook_files(variables: Variables, reboots: bool) -> list[str]:
+    names = ["aether_before_member", "aether_after_member"]
+    if reboots:
+        names.append("aether_maintenance_tasks")
+    return [variables[name] for name in names if variables.get(name)]
+
+
+def _exporters(inventory: Inventory) -> list[str]:
+    return watching(inventory.groups.get(MONITORING, ()), inventory.hostvars, inventory.group)
+
+
+def _hosts_of(inventory: Inventory, ids: Sequence[str]) -> list[str]:
+    return [member["host"] for member in members_of(inventory.nodes) if member["id"] in ids]
+
+
+def _old_node_still_serves(inventory: Inventory, run: RunState, replaced: str) -> bool:
+    """It runs, and its successor does not. One with a new id may be on any host."""
+    hosts = _hosts_of(inventory, [replaced]) or inventory.hosts
+    successor_runs = all(run.of(host).inspection.get("active", True) for host in hosts)
+    return bool(run.own.old_host_inspection.get("active")) and not successor_runs
+
+
+def _confirmation(plan: RegisteredPlan, variables: Variables, cluster: str) -> str:
+    if not plan.steps:
+        return ""
+    if variables["aether_change"] == "remove":
+        return str(value_of("aether_remove", variables))
+    # The play site forms anew only where nothing runs.
+    has_downtime = plan.anew and variables["aether_change"] != "start"
+    return cluster if has_downtime else ""
+
+
+def _stops_one_at_a_time(plan: RegisteredPlan) -> bool:
+    """Only of members that the collection has installed."""
+    stops = any(step.action in ("restart", "stop") for step in plan.steps)
+    return stops and not plan.anew and plan.change != "adopt"

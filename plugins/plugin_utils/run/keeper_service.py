@@ -1,0 +1,120 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What role aether_keeper asks of aether_service on one host."""
+
+from __future__ import annotations
+
+import hashlib
+from collections import ChainMap
+from collections.abc import Mapping, Sequence
+
+from ...module_utils.basics.errors import Data
+from ...module_utils.generations.session import Session
+from ...module_utils.host.maintenance import MARK
+from ...module_utils.host.running import text_of
+from ...module_utils.host.written_files import unpacked
+from ..inventory.cluster import Inventory, Member, cluster_name, members_of
+from ..inventory.variables import HostVariables, Variables, options, value_of
+from ..render.program_files import keeper_files
+from ..run_state import HostResults, RunState
+from .run_end import members_at_end
+
+# Seconds until it answers.
+START_TIMEOUT = 20
+UPDATE_TIMEOUT = 10
+
+
+def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
+    """Return the module's options. None if the host needs no visit.
+
+    ``before_change``: the keepers know those that are members now. A host without a keeper gets it
+    at the end.
+    """
+    variables = inventory.here
+    run = RunState(inventory.hostvars, variables.host)
+    members = _members(inventory, run, before_change)
+    own = next((member for member in members if member["host"] == variables.host), None)
+    apis = [variables.get("aether_api") or "auto", run.plan.api]
+    service = value_of("aether_keeper_service_name", variables)
+    if not (own and value_of("aether_keeper", variables) and shows_state(apis)):
+        purge = own is None and bool(variables.get("aether_purge"))  # the saved states stay
+        if before_change or not (purge or may_have_keeper(run)):
+            return None
+        return {"service": service, "state": "stopped", "enabled": False, "purge": purge}
+    if before_change and not may_have_keeper(run):
+        return None
+    files = keeper_files(_settings(variables, run), members, own["id"])
+    if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
+        return None
+    started = {
+        "service": service,
+        "state": "started",
+        "restart_on_change": True,  # by itself it would restart later, while the play needs it
+        "files": files,
+        "management_port": value_of("aether_keeper_port", variables),
+        "settle": 0,
+    }
+    if before_change:
+        return {**started, "timeout": UPDATE_TIMEOUT}
+    # Of a play that has died. A play with a plan has the lock, so no other one uses the mark now.
+    stale_mark = f"{value_of('aether_install_dir', variables)}/{MARK}"
+    absent = [stale_mark] if run.is_planned else []
+    return {**started, "timeout": START_TIMEOUT, "enabled": True, "absent": absent}
+
+
+def has_files(found: Mapping[str, str], files: Sequence[Data]) -> bool:
+    """Whether aether_service would write none. ``found``: by path, as host/inspection.py has it."""
+    return all(_is_found(file, found.get(file["path"], "")) for file in unpacked(files))
+
+
+def _is_found(file: Data, found: str) -> bool:
+    if not file.get("force", True):
+        return bool(found)
+    owner = f"{file.get('owner', 'root')}:{file.get('group', 'root')}"
+    digest = hashlib.sha256(text_of(file).encode()).hexdigest()
+    return found == f"file {owner} {file.get('mode', '0644')} {digest}"
+
+
+def shows_state(apis: Sequence[str]) -> bool:
+    """Whether each of these values of the option ``api`` lets a keeper save the state."""
+    return all(Session.with_api(api).api.SHOWS_STATE for api in apis)
+
+
+def may_have_keeper(run: RunState) -> bool:
+    """A plan looks for one unit, that of the keeper. Its role may have written it since."""
+    if not run.is_planned or "paths" not in run.own.inspection or run.own.has_keeper_role_run:
+        return True
+    return any(path.endswith(".service") for path in run.own.state.paths)
+
+
+def needs_of_keeper(run: RunState) -> Data:
+    """Return what a keeper needs of its host. An upgrade of packages may have changed Python."""
+    first = run.own.inspection
+    if not first:
+        return {}
+    python = run.own.later_inspection.get("python") or first.get("python", "")
+    return {"python": python, "default_group": first.get("default_group", "")}
+
+
+def _members(inventory: Inventory, run: RunState, before_change: bool) -> list[Member]:
+    """A member that a play has just removed is still in the inventory."""
+    members = members_of(inventory.nodes)
+    if before_change:
+        return [member for member in members if member["id"] not in run.plan.new]
+    ids = members_at_end(run)
+    return [member for member in members if member["id"] in ids] if ids else members
+
+
+def _settings(variables: HostVariables, run: RunState) -> Variables:
+    """The variables, with defaults that depend on the host or the cluster."""
+    host = needs_of_keeper(run) or HostResults(variables).keeper_inspection
+    found: Data = {
+        "aether_cluster_name": cluster_name(variables),
+        "aether_user_group": variables.get("aether_user_group") or host.get("default_group"),
+    }
+    python = value_of("aether_keeper_python", variables)
+    if python == options()["aether_keeper_python"]["default"]:
+        found["aether_keeper_python"] = host.get("python")
+    return ChainMap(found, variables)

@@ -1,0 +1,101 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""How the play verify ends a run: whom it asks, what it repairs, and what it says."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from ...module_utils.basics.causes import once_each
+from ..inventory.variables import Variables, value_of
+from ..report.closing_notes import closing_notes, closing_table
+from ..run_state import RunState
+
+SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
+WATCH = "Now run pragmatica.aether.monitoring, so that Prometheus watches the right members."
+WITHHELD = "Warning: each slice has its minimum, but not every instance is active."
+
+
+@dataclass(frozen=True)
+class RunEnd:
+    """The play reads it as ``run_end``, and builds it again when it knows more."""
+
+    # From the plan. A member that was removed is still in the inventory.
+    is_planned: bool  # then the run has the lock, and may repair
+    members: Sequence[str]  # empty: those of the inventory
+    retired: Sequence[str]
+    moved: Sequence[str]
+    require: str
+    settle_timeout: int
+    ends_drains: bool
+    keeper_port: int  # 0: no keeper is asked
+
+    # Once the quorum is checked
+    stuck: Sequence[str]  # members that only a restart helps
+    restarts_gracefully: bool
+    status_timeout: int
+
+    # Once the status is read
+    repairs_routes: bool
+    lost_routes: Sequence[str]  # they fail the run
+    has_enough_instances: bool
+    unsettled: Sequence[str]
+    closing_lines: Sequence[str]
+
+
+def build_run_end(run: RunState, variables: Variables) -> RunEnd:
+    is_dry_run = bool(variables.get("ansible_check_mode"))
+    health, status = run.own.health, run.own.status
+    restart = (health.get("failure") or health).get("restart") or []
+    # In a cluster that is not complete, no other member may be ready to take the traffic.
+    is_complete = "failure" not in health
+    routes = status.get("routes") or {}
+    problems = routes.get("problems") or []
+    is_settled = is_dry_run or bool(status.get("settled"))
+    asks_keepers = value_of("aether_keeper", variables) and not is_dry_run
+    table = closing_table(run, variables, is_paused=bool(run.steps_left))
+    warning = [] if is_settled else ["", WITHHELD]
+    return RunEnd(
+        is_planned=run.is_planned,
+        members=members_at_end(run),
+        retired=run.plan.retired or [],
+        moved=run.plan.moved,
+        require="majority" if run.steps_left else "complete",
+        settle_timeout=SETTLE_TIMEOUT if run.is_planned else 0,
+        ends_drains=bool(run.plan.steps) and not is_dry_run,
+        keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
+        stuck=restart if run.is_planned else [],
+        restarts_gracefully=is_complete and value_of("aether_graceful", variables),
+        status_timeout=0 if is_dry_run or health.get("settled") else SETTLE_TIMEOUT,
+        repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
+        lost_routes=[] if is_dry_run and run.is_planned else problems,
+        # A change is done although the product withholds an instance. The table names it.
+        has_enough_instances=is_settled or (run.is_planned and bool(status.get("has_minimum"))),
+        unsettled=once_each(status.get("unsettled", ())),
+        closing_lines=[*table, *last_notes(run, variables), *warning],
+    )
+
+
+def members_at_end(run: RunState) -> list[str]:
+    """If aether_window has left steps for later, new nodes may be no members yet."""
+    return list(run.steps_left["members"] if run.steps_left else run.plan.members)
+
+
+def changes_members(run: RunState) -> bool:
+    return run.plan.change in ("add", "remove", "replace") and bool(run.plan.steps)
+
+
+def left_to_do(run: RunState, variables: Variables) -> list[str]:
+    """Sentences about what the user has to run next."""
+    sentences = [run.steps_left["msg"]] if run.steps_left else []
+    if changes_members(run) and (variables.get("groups") or {}).get("aether_monitoring"):
+        sentences.append(WATCH)
+    return sentences
+
+
+def last_notes(run: RunState, variables: Variables) -> list[str]:
+    """The lines below the last table."""
+    return [*run.plan.remaining, *left_to_do(run, variables), *closing_notes(run, variables)]

@@ -1,0 +1,71 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A play leaves a keeper alone only if it runs with exactly the files that the inventory gives."""
+
+from __future__ import annotations
+
+import hashlib
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import unpacked
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.keeper_service import (
+    keeper_service,
+)
+
+UNIT = "/etc/systemd/system/aether-keeper.service"
+PROGRAM = "/opt/aether-keeper/aether_keeper.py"
+
+
+def options_for(found, members=("n1", "n2", "n3"), new=(), before_change=False, **variables):
+    plan = {"members": list(members), "new": list(new), "steps": []}
+    inspection = {"python": "/usr/bin/python3", "paths": {UNIT: ""}, "running_keeper": found}
+    results = {"aether__plan": {"plan": plan}, "aether__host": inspection, **variables}
+    hosts = {name: {"inventory_hostname": name, **results} for name in ("n1", "n2", "n3")}
+    task = {**hosts["n1"], "hostvars": hosts, "groups": {"aether_nodes": list(hosts)}}
+    return keeper_service(Inventory(task), before_change)
+
+
+@pytest.fixture(scope="module")
+def installed():
+    """The files of a keeper, as the inspection describes them."""
+    return {
+        file["path"]: f"file root:root {file.get('mode', '0644')} "
+        + hashlib.sha256(text_of(file).encode()).hexdigest()
+        for file in unpacked(options_for({})["files"])
+    }
+
+
+def test_a_keeper_that_is_in_order_gets_no_visit(installed):
+    assert options_for(installed) is None
+    assert options_for(installed, before_change=True) is None
+
+
+@pytest.mark.parametrize(
+    "difference",
+    [
+        {"members": ("n1", "n2")},
+        {"new": ("n3",), "before_change": True},
+        {"aether_keeper_api_key": "another-key"},
+        {"aether_keeper_port": 9187},
+        {"aether__java_now": {"python": "/usr/bin/python3.12"}},
+        {"aether__kept": {"changed": True}},  # this run has written files since the inspection
+    ],
+    ids=lambda difference: next(iter(difference)),
+)
+def test_a_keeper_that_must_change_gets_its_files(installed, difference):
+    assert options_for(installed, **difference)["state"] == "started"
+
+
+@pytest.mark.parametrize("damage", ["", "file root:root 0644 0a1b", "other root:root 0777"])
+def test_a_damaged_file_is_written_again(installed, damage):
+    assert options_for({**installed, PROGRAM: damage})["state"] == "started"
+
+
+def test_a_keeper_that_is_not_wanted_stops(installed):
+    assert options_for(installed, aether_keeper=False)["state"] == "stopped"
+    assert options_for(installed, members=("n2", "n3"), aether_purge=True)["purge"] is True
+    assert options_for(installed, aether_keeper=False, before_change=True) is None
