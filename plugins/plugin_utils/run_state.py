@@ -35,7 +35,7 @@ NO_PLAN: Result = {
 
 @dataclass(frozen=True)
 class RegisteredPlan:
-    """The result ``plan`` of aether_plan_info, which documents the fields. Tasks read only these."""
+    """What tasks and plugins read of the result ``plan`` of aether_plan_info."""
 
     data: Result  # all of it, for filters that hand it on
     change: str = ""

@@ -46,7 +46,7 @@ class Keepers:
 
     def on_host(self, _module, options):
         self.marks.append("touch" if "text" in options["notes"][-1] else "absent")
-        if options["state"] == "touch" and "n2" in self.seen:
+        if self.marks[-1] == "touch" and "n2" in self.seen:
             own = self.seen["n2"]
             self.seen["n2"] = [replace(b, passed=False) if b.is_checking else b for b in own]
         return {"changed": True}
@@ -56,7 +56,7 @@ class Keepers:
         graceful = {"mark": "/mark", "keeper_port": "9186", **settings}
         params = {"name": "n2", "state": state, "graceful": graceful, "wait": True}
         try:
-            balancer.run(params, self.session)
+            balancer.run({"notes": [], **params}, self.session)
         except AetherError as error:
             return error.kind
         return "ok"

@@ -56,10 +56,13 @@ class HostDisks:
 
     def __init__(self, action: Any, inventory: Inventory, is_whole_cluster: bool = True):
         self.is_whole_cluster = is_whole_cluster
-        self.cluster = inventory.group
         self._action, self._inventory = action, inventory
         self._connected: dict[str, RemoteHost] = {}
         self._silent: dict[str, str] = {}  # why a host is not asked again
+
+    @property
+    def cluster(self) -> str:
+        return str(self._inventory.group)
 
     @cached_property
     def _hosts(self) -> dict[str, str]:

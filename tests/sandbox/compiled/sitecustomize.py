@@ -6,8 +6,8 @@
 
 Ansible sends each module as an archive of sources, which Python compiles again for every task. And
 each ansible-playbook compiles the whole collection. A fifth of the rest goes into looking for
-garbage while Python starts and ends. Only tests have this file: a benchmark with it would not be
-one.
+garbage while Python starts and ends. Only tests and the quickstart have this file: a benchmark
+with it would not be one.
 """
 
 import atexit

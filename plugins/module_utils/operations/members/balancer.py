@@ -77,7 +77,7 @@ class PlaceInBalancer:
                 )
                 raise AetherError("last_in_balancer", message, node=self._member)
 
-    def leave(self, notes: Sequence[Data]) -> None:
+    def leave(self, notes: Sequence[Data] = ()) -> None:
         """Make the health check fail, and wait until the balancers have acted on that.
 
         ``notes``: those of _aether_notes that the same visit writes first.
