@@ -217,9 +217,10 @@ def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
     tmp_path, monkeypatch, fails_after, story
 ):
     def on_host(module, options):
-        happened.append(options["state"])
         if module != "aether_service":
+            happened.append("touch" if "text" in options["notes"][-1] else "absent")
             return {}
+        happened.append(options["state"])
         assert not made.get("n2", "/api/node/slices").get("slices"), "it is drained"
         return host(module, options)
 
