@@ -15,8 +15,10 @@ from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
+import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import mark
-from programs import lay_out
+from direct_reads import connect_client
+from programs import lay_out_compiled
 from simnode.testing import SimCluster, free_ports
 
 CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
@@ -41,11 +43,13 @@ def _of_program():
 def keeper_program(folder):
     """The keeper as a module."""
     before = {name: sys.modules.pop(name) for name in _of_program()}
-    lay_out(folder, "aether_keeper", "aether_keeper.py")
+    lay_out_compiled(folder, "aether_keeper", "aether_keeper.py")
     sys.path.insert(0, str(folder))
     program = importlib.import_module("aether_keeper")
     sys.modules["aether.api.client"].HTTPX_ERROR = ImportError()  # as with python -S on a host
-    yield program
+    with pytest.MonkeyPatch.context() as patch:
+        connect_client(patch, sys.modules["aether.api.client"].Client)
+        yield program
     sys.path.remove(str(folder))
     for name in ["aether_keeper", *_of_program()]:
         del sys.modules[name]

@@ -6,8 +6,12 @@
 
 from __future__ import annotations
 
+import compileall
+import functools
+import shutil
 import subprocess
 import sys
+import tempfile
 from pathlib import Path
 
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
@@ -24,6 +28,19 @@ def lay_out(folder, role, program):
         path.parent.mkdir(parents=True, exist_ok=True)
         path.write_text(content, encoding="utf-8")
     return Path(folder) / program
+
+
+def lay_out_compiled(folder, role, program):
+    """The same with Python's compiled files, which each test process makes only once."""
+    shutil.copytree(_compiled(role, program).name, folder, dirs_exist_ok=True)
+
+
+@functools.cache
+def _compiled(role, program):
+    folder = tempfile.TemporaryDirectory()
+    lay_out(folder.name, role, program)
+    compileall.compile_dir(folder.name, quiet=1)
+    return folder
 
 
 def imported(folder, program):

@@ -12,7 +12,6 @@ import subprocess
 import sys
 import tempfile
 import time
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -34,6 +33,7 @@ VIEW = 2 * (CONNECT + READ)  # the longest that one look at a member takes
 AGREED = {"says_the_cluster_has_one_member", "says_it_leads", "has_one_blueprint_more"}
 AGREED |= {"sends_two_answers", "has_many_thresholds", "has_long_reasons", "has_many_blueprints"}
 AGREED |= {"has_many_alerts", "has_many_overrides", "has_slow_blueprints"}
+MOST_COMPUTING = 3 * VIEW + 1  # seconds
 MOST_TEXT = 20_000  # characters
 MOST_MEMORY = 300 * 1024  # KB
 
@@ -79,15 +79,11 @@ def test_there_are_enough_behaviours():
 
 
 def judge_each(judge, cases=BEHAVIOURS):
-    """Try all, several at a time, because most of the time is spent waiting.
-
-    They share one processor, so one that fails is judged alone.
-    """
-    with ThreadPoolExecutor(8) as pool:
-        tries = [pool.submit(judge, case) for case in cases]
-    for case, done in zip(cases, tries):
-        if done.exception():
-            judge(case)
+    """Waiting is free on the virtual clock, and so is computing: that has a limit of its own."""
+    for case in cases:
+        begun = time.process_time()
+        judge(case)
+        assert time.process_time() - begun < MOST_COMPUTING, case
 
 
 @pytest.mark.parametrize("httpx_error", [None, ImportError()], ids=["httpx", "standard_library"])

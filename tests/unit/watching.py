@@ -33,7 +33,7 @@ def lay_out(folder):
 
 def load(folder):
     """The exporter's package, with what lies beside it there."""
-    lay_out(folder)
+    programs.lay_out_compiled(folder, "aether_monitoring", "aether_exporter.py")
     sys.path.insert(0, str(folder))
     importlib.import_module("exporter.watcher")
     return sys.modules["exporter"]

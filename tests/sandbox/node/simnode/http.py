@@ -10,6 +10,7 @@ import asyncio
 import json
 import ssl
 from typing import Any, Callable, NamedTuple, Optional
+from weakref import WeakValueDictionary
 
 REASONS = {200: "OK", 201: "Created", 401: "Unauthorized", 403: "Forbidden", 404: "Not Found", 409: "Conflict", 500: "Internal Server Error", 503: "Service Unavailable"}
 MAX_BODY = 64 * 1024 * 1024
@@ -29,17 +30,27 @@ class Response(NamedTuple):
     body: Any  # dict or list: JSON; str or bytes: as it is
     content_type: str = "application/json; charset=UTF-8"
 
+    def content(self) -> bytes:
+        if isinstance(self.body, bytes):
+            return self.body
+        text = self.body if isinstance(self.body, str) else json.dumps(self.body, separators=(",", ":"))
+        return text.encode()
+
     def encode(self) -> bytes:
-        body = self.body if isinstance(self.body, bytes) else self.body.encode() if isinstance(self.body, str) else json.dumps(self.body, separators=(",", ":")).encode()
+        body = self.content()
         head = "HTTP/1.1 %d %s\r\ncontent-type: %s\r\ncontent-length: %d\r\nconnection: keep-alive\r\n\r\n" % (self.status, REASONS.get(self.status, "-"), self.content_type, len(body))
         return head.encode() + body
 
 
 class HttpServer:
-    """``handle`` is a coroutine function Request -> Response; ``frozen`` says that the whole process stands still."""
+    """``handle`` is a coroutine function Request -> Response; ``frozen`` says that the whole process stands still.
 
-    def __init__(self, handle, frozen: Callable[[], bool]):
+    ``has_pure_reads``: a GET changes nothing, so :func:`answer_at_once` may try it.
+    """
+
+    def __init__(self, handle, frozen: Callable[[], bool], has_pure_reads: bool = True):
         self._handle, self._frozen = handle, frozen
+        self._has_pure_reads = has_pure_reads
         self._server: Optional[asyncio.base_events.Server] = None
         self._writers: set = set()
         self.answering = False
@@ -47,6 +58,8 @@ class HttpServer:
     async def take(self, host: str, port: int, context=None) -> None:
         """Take the port, which refuses connections until :meth:`answer`. ``context``: of TLS."""
         self._server = await asyncio.start_server(self._serve, host, port, ssl=context, start_serving=False)
+        if self._has_pure_reads and context is None:
+            _PLAIN_SERVERS[port] = self
 
     async def answer(self) -> None:
         await self._server.start_serving()
@@ -95,3 +108,23 @@ class HttpServer:
         body = await reader.readexactly(length) if length else b""
         path, _, query = target.partition("?")
         return Request(method, path, query, headers, body, writer.get_extra_info("peername")[0])
+
+
+_PLAIN_SERVERS: WeakValueDictionary[int, HttpServer] = WeakValueDictionary()  # by port
+
+
+def answer_at_once(port: int, request: Request) -> Optional[Response]:
+    """Answer a GET in the caller's thread, while the event loop stands still.
+
+    None if no server of this process answers there without TLS, or if the answer would wait.
+    """
+    server = _PLAIN_SERVERS.get(port)
+    if server is None or server._server is None or not server.answering or server._frozen():
+        return None
+    try:
+        server._handle(request).send(None)
+    except StopIteration as end:
+        return end.value
+    except RuntimeError:  # it has asked for the event loop, in order to sleep
+        pass
+    return None

@@ -61,6 +61,10 @@ def _versions(data: bytes) -> bytes:
     return b"\x80\0\0\0\0" + bytes([len(ours)]) + ours + bytes([len(theirs)]) + theirs + b"\0\0\0\x01"
 
 
+# The nodes of this process, by event loop and address. Datagrams between them need no socket.
+_NEIGHBOURS: Dict[Tuple[asyncio.AbstractEventLoop, Tuple[str, int]], Network] = {}
+
+
 class Network(asyncio.DatagramProtocol):
     def __init__(self, node):
         self.node = node
@@ -144,10 +148,26 @@ class Network(asyncio.DatagramProtocol):
         node = self.node
         if node.frozen or node.gone or self.transport is None or peer in self.cut_from or node.shut_off:
             return
+        neighbour = _NEIGHBOURS.get((self._loop, address))
+        if neighbour is not None:
+            self._loop.call_soon(neighbour._receive_if_open, data, self._address)
+            return
         try:
             self.transport.sendto(data, address)
         except OSError:
             pass  # the network is down on this side: what a lost datagram looks like
+
+    def connection_made(self, transport):
+        self._loop = asyncio.get_running_loop()
+        self._address = transport.get_extra_info("sockname")
+        _NEIGHBOURS[self._loop, self._address] = self
+
+    def connection_lost(self, exc):
+        _NEIGHBOURS.pop((self._loop, self._address), None)
+
+    def _receive_if_open(self, data, address):
+        if self.transport is not None and not self.transport.is_closing():
+            self.datagram_received(data, address)
 
     def error_received(self, exc):
         """A port that nobody listens on answers with an ICMP error: the peer is not up yet."""

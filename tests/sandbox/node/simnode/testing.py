@@ -198,7 +198,9 @@ class SimCluster:
             under_way[0] = any(node.consensus.pending for node in members) or len({node.store.phase for node in members}) > 1
 
         deadline = time.monotonic() + 1
+        self._call(look)
         while under_way[0] and time.monotonic() < deadline:
+            time.sleep(0.001)
             self._call(look)
 
     def wait_for_quiet(self, seconds: float = 2.5) -> None:
@@ -257,15 +259,21 @@ class SimCluster:
     def request(self, method: str, node: str, path: str, body: Any = None, headers=None, timeout: float = 5.0) -> Tuple[int, Any]:
         """(status, JSON document or text); (0, {}) when nothing answers."""
         data = body.encode() if isinstance(body, str) else body if isinstance(body, (bytes, type(None))) else json.dumps(body).encode()
-        request = urllib.request.Request(self.endpoints[node] + path, data=data, method=method, headers=headers or ({"X-API-Key": self.key} if self.key else {}))
+        headers = headers or ({"X-API-Key": self.key} if self.key else {})
         try:
-            with urllib.request.urlopen(request, timeout=timeout, context=self.context) as response:
-                status, text, kind = response.status, response.read().decode(), response.headers["content-type"]
-        except urllib.error.HTTPError as error:
-            status, text, kind = error.code, error.read().decode(), error.headers["content-type"]
+            status, text, kind = self._exchange(method, self.endpoints[node] + path, data, headers, timeout)
         except OSError:
             return 0, {"connectedPeers": -1}
         return status, json.loads(text) if kind.startswith("application/json") else text
+
+    def _exchange(self, method, url, data, headers, timeout) -> Tuple[int, str, str]:
+        """Status, text and content type."""
+        request = urllib.request.Request(url, data=data, method=method, headers=headers)
+        try:
+            with urllib.request.urlopen(request, timeout=timeout, context=self.context) as response:
+                return response.status, response.read().decode(), response.headers["content-type"]
+        except urllib.error.HTTPError as error:
+            return error.code, error.read().decode(), error.headers["content-type"]
 
     def wait(self, condition, what: str, seconds: float = 30.0) -> float:
         """Poll until ``condition``; returns product seconds. AssertionError after ``seconds`` real seconds."""

@@ -1,0 +1,86 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""On the virtual clock, a GET that a simulated node answers at once needs no socket.
+
+Polls are most of the requests, and HTTP would be most of their cost. Writes, TLS, tunnels, and
+requests to nodes that are down, hang or are slow still take the real connections.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.exchange import (
+    Connections,
+    Incoming,
+    Outgoing,
+)
+from simnode.http import Request, Response, answer_at_once
+from simnode.testing import SimCluster
+from virtual_waits import CLOCK
+
+LOOPBACK = "127.0.0.1"
+DURATION = 0.0002  # seconds; a loop that asks without a pause must let time pass
+
+
+def read_directly(method: str, url: str, headers: Mapping[str, str]) -> Response | None:
+    """None if this request needs a connection."""
+    address, _, target = url.removeprefix("http://").partition("/")
+    host, _, port = address.partition(":")
+    if method != "GET" or host != LOOPBACK or not port.isdigit() or not CLOCK.own.participant:
+        return None
+    if not target.isascii() or " " in target:  # a client would quote it
+        return None
+    CLOCK.spend(DURATION)
+    path, _, query = target.partition("?")
+    lower_case = {name.lower(): value for name, value in headers.items()}
+    return answer_at_once(int(port), Request(method, f"/{path}", query, lower_case, b"", LOOPBACK))
+
+
+@dataclass
+class DirectConnections:
+    """Implements ``Connections``. ``connect`` returns the real ones."""
+
+    connect: Callable[[], Connections]
+
+    @contextmanager
+    def send(self, request: Outgoing) -> Iterator[Incoming]:
+        response = read_directly(request.method, request.url, request.headers)
+        if response is not None:
+            yield Incoming(response.status, [response.content()], None)
+        else:
+            with self.connect().send(request) as incoming:
+                yield incoming
+
+
+def connect_client(patch: pytest.MonkeyPatch, client_class: Any = Client) -> None:
+    """Let the collection's client read directly, or the copy of it that a keeper has."""
+    real = client_class._connections_to
+
+    def connections_to(client: Any, url: str) -> Any:
+        if client.way or client._use_proxy or client._transport:
+            return real(client, url)
+        return DirectConnections(partial(real, client, url))
+
+    patch.setattr(client_class, "_connections_to", connections_to)
+
+
+def connect_tests(patch: pytest.MonkeyPatch) -> None:
+    """The same for the requests of the tests themselves."""
+    real = SimCluster._exchange
+
+    def exchange(cluster, method, url, data, headers, timeout):
+        response = read_directly(method, url, headers)
+        if response is None:
+            return real(cluster, method, url, data, headers, timeout)
+        return response.status, response.content().decode(), response.content_type
+
+    patch.setattr(SimCluster, "_exchange", exchange)
