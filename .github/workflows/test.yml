@@ -32,7 +32,7 @@ jobs:
             3.12
             3.13
       - name: Run the tests, as root for the sandbox hosts
-        run: sudo env "PATH=$PATH" bin/test
+        run: sudo env "PATH=$PATH" .ci/run
 
   long-parts:
     strategy:
@@ -92,4 +92,4 @@ jobs:
       - name: Install the newest pre-release of ansible-core
         run: sudo .dev/venv/bin/pip install --upgrade --pre ansible-core
       - name: Run the unit tests
-        run: sudo env "PATH=$PATH" bin/test unit
+        run: sudo env "PATH=$PATH" bin/test unit processes

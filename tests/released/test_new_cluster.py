@@ -15,7 +15,7 @@ ARTIFACT, BLUEPRINT, STATE = (
     "pragmatica.aether.aether_" + name for name in ("artifact", "blueprint", "state")
 )
 JAR = "my-slice-1.0.0.jar"
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.processes]
 
 
 def upload_and_apply(name, options, variables):

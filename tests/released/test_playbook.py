@@ -17,9 +17,12 @@ import tempfile
 from contextlib import contextmanager
 from pathlib import Path
 
+import pytest
 import yaml
 from example_files import make_files
 from simnode.testing import SimCluster, with_application
+
+pytestmark = pytest.mark.processes
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]

@@ -10,6 +10,7 @@ requests to nodes that are down, hang or are slow still take the real connection
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -28,7 +29,10 @@ from simnode.testing import SimCluster
 from virtual_waits import CLOCK
 
 LOOPBACK = "127.0.0.1"
-DURATION = 0.0002  # seconds; a loop that asks without a pause must let time pass
+# Seconds. A loop that asks without a pause must let time pass. And a real leader reacts to a write
+# at once, but the simulated one only at its next tick.
+READ_DURATION = 0.0002
+WRITE_DURATION = 0.02
 
 
 def read_directly(method: str, url: str, headers: Mapping[str, str]) -> Response | None:
@@ -39,7 +43,7 @@ def read_directly(method: str, url: str, headers: Mapping[str, str]) -> Response
         return None
     if not target.isascii() or " " in target:  # a client would quote it
         return None
-    CLOCK.spend(DURATION)
+    CLOCK.spend(READ_DURATION)
     path, _, query = target.partition("?")
     lower_case = {name.lower(): value for name, value in headers.items()}
     return answer_at_once(int(port), Request(method, f"/{path}", query, lower_case, b"", LOOPBACK))
@@ -59,6 +63,8 @@ class DirectConnections:
         else:
             with self.connect().send(request) as incoming:
                 yield incoming
+            if request.method != "GET":
+                time.sleep(WRITE_DURATION)
 
 
 def connect_client(patch: pytest.MonkeyPatch, client_class: Any = Client) -> None:

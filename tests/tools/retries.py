@@ -4,8 +4,8 @@
 
 """A pytest plugin: with AETHER_RETRY=1, a failed test with the mark ``retry(reason)`` runs again.
 
-A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED``.
-``pytest --collect-only -q -m retry`` lists the marked tests.
+A test gets the mark here if it, a fixture or a helper of it uses one of ``TIMED``, and it
+runs on the real clock. ``pytest --collect-only -q -m retry`` lists the marked tests.
 """
 
 from __future__ import annotations
@@ -18,6 +18,7 @@ from pathlib import Path
 from types import CodeType
 
 import pytest
+from unit_clock import has_virtual_time
 
 TESTS = str(Path(__file__).resolve().parents[1])
 ACCELERATED = "an accelerated simulated cluster can miss its moment on a busy machine"
@@ -84,7 +85,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_itemcollected(item: pytest.Function) -> None:
-    if reason := reason_to_retry(item):
+    if not has_virtual_time(item) and (reason := reason_to_retry(item)):
         item.add_marker(pytest.mark.retry(reason))
     mark = item.get_closest_marker("retry")
     if item.get_closest_marker("flaky") or (mark and not mark.args):

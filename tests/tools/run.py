@@ -15,7 +15,7 @@ import subprocess
 import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from outcome import Outcome, read_outcome
@@ -24,9 +24,11 @@ ROOT = Path(__file__).resolve().parents[2]
 REPORTS = ROOT / ".dev" / "reports"
 QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look"
 FAULTS = "docs/faults.md"
-LINT = "tests/tree/test_lint.py"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
+SWITCHOVER = (
+    "tests/faults/test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
+)
 SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK)
 LARGE = "tests/unit/test_large_cluster.py"
 
@@ -38,8 +40,7 @@ def in_order(folder: str, *names: str) -> list[str]:
     return first + sorted(all_files - set(first))
 
 
-# A process takes its next file before its last two tests begin. So the one with the Molecule
-# scenario also gets the third file of this list, which must be short. The part again runs recover.
+# The longest files begin first. The part again runs recover.
 PLAYS = in_order(
     "tests/plays",
     "plays_of_applications",
@@ -60,7 +61,9 @@ TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
 THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
 UNIT = ("tests/unit", "tests/released")
 COVERAGE = ("--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95")
-QUICK = ("--ignore=" + LARGE, "-m", "not every_core and not slow")
+QUICK = "not every_core and not slow"
+TWO_WORKERS = ("-n", "2", "--dist", "loadfile")
+SAME_ORDER = "PYTHONHASHSEED=0"  # of sets, so that each run of a simulated cluster is the same
 RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
 
 
@@ -78,26 +81,50 @@ class Part:
 
 PARTS = (
     Part(
-        "sanity",
-        "ansible-lint, and the quick checks of ansible-test sanity",
-        (LINT, SANITY, "-n", "2", "--timeout=3600"),
+        "tree",
+        "ansible-lint, ruff, mypy, and what must or must not be in the tree",
+        ("tests/tree", "-m", "not slow"),
         beside=True,
     ),
     Part(
-        "tree",
-        "what must never be in the tree, and what must be everywhere",
-        ("tests/tree", "--ignore=" + LINT, "-n", "2"),
+        "unit",
+        "decisions, client and operations, in virtual time",
+        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and not processes", *TWO_WORKERS),
+        beside=True,
+        settings=(SAME_ORDER,),
     ),
     Part(
-        "unit",
-        "decisions, client, operations, and a playbook of users of earlier releases",
-        (*UNIT, *QUICK, *COVERAGE, "-n", "5", "--dist", "worksteal"),
+        "runbook",
+        "the scaling runbook in Molecule, on sandbox hosts",
+        (RUNBOOK, "-v"),
         settings=(RETRY_MARKED,),
     ),
     Part(
+        "processes",
+        "unit tests that wait for ansible-playbook or other programs; the coverage of the quorum",
+        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and processes"),
+        always=False,
+        beside=True,
+        settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "sanity",
+        "the quick checks of ansible-test sanity",
+        (SANITY, "--timeout=3600"),
+        always=False,
+        beside=True,
+    ),
+    Part(
+        "switchover",
+        "one switchover under requests, and a second run without a change",
+        (SWITCHOVER, "-v"),
+        always=False,
+    ),
+    Part(
         "plays",
-        "the runbook in Molecule, and the other plays once, except recover and switchover",
-        (RUNBOOK, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
+        "each play once, except those of the runbook, recover and switchover",
+        (*PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
+        always=False,
         settings=(RETRY_MARKED,),
     ),
     Part(
@@ -110,7 +137,7 @@ PARTS = (
     Part(
         "slow",
         "long series, the play recover, and further runs of plays",
-        (*UNIT, "tests/plays", "-m", "slow", "-n", "3"),
+        (*UNIT, "tests/tree", "tests/plays", "-m", "slow", "-n", "3"),
         always=False,
         settings=(RETRY_MARKED,),
     ),
@@ -149,14 +176,15 @@ class Finished:
 
     outcome: Outcome
     seconds: float
-    output: str  # of a part that ran beside the others, which print theirs at once
 
 
 def run_part(part: Part) -> Finished:
+    """A part that runs beside others prints its output only at its end."""
+    print(f"=== {part.name}: {part.what}", flush=True)
     start = time.monotonic()
     report = REPORTS / f"{part.name}.xml"
     report.unlink(missing_ok=True)
-    priority = ("nice", "-n", "19") if part.beside else ()
+    priority = ("nice", "-n", "10") if part.beside else ()
     command = ["env", *part.settings, *priority, sys.executable, "-m", "pytest", *part.arguments]
     command += ["--color=no", "-rfER", "-p", "no:cacheprovider", f"--junitxml={report}"]
     if "-v" not in command:
@@ -164,19 +192,20 @@ def run_part(part: Part) -> Finished:
     captured = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT} if part.beside else {}
     done = subprocess.run(command, cwd=ROOT, stdin=subprocess.DEVNULL, text=True, **captured)
     outcome = read_outcome(report, done.returncode)
-    return Finished(outcome, time.monotonic() - start, done.stdout or "")
+    seconds = time.monotonic() - start
+    print(f"\n{done.stdout or ''}=== {part.name}: {outcome} in {seconds:.0f} s", flush=True)
+    return Finished(outcome, seconds)
 
 
 def run_parts(parts: list[Part]) -> dict[str, Finished]:
-    results = {}
-    with ThreadPoolExecutor() as pool:
-        begun = {part: pool.submit(run_part, part) for part in parts if part.beside}
-        for number, part in enumerate(sorted(parts, key=lambda part: part.beside), 1):
-            print(f"\n=== {number}/{len(parts)} {part.name}: {part.what}", flush=True)
-            done = begun[part].result() if part.beside else run_part(part)
-            print(f"{done.output}=== {part.name}: {done.outcome} in {done.seconds:.0f} s")
-            results[part.name] = done
-    return results
+    """Run them in their order, and meanwhile those that only compute."""
+    if len(parts) == 1:
+        parts = [replace(parts[0], beside=False)]
+    with ThreadPoolExecutor(len(parts)) as pool:
+        begun = {part.name: pool.submit(run_part, part) for part in parts if part.beside}
+        results = {part.name: run_part(part) for part in parts if not part.beside}
+    results.update((name, future.result()) for name, future in begun.items())
+    return {part.name: results[part.name] for part in parts}
 
 
 def parse(argv: list[str]) -> argparse.Namespace:
@@ -212,7 +241,6 @@ def chosen_parts(options: argparse.Namespace) -> list[Part]:
 
 def set_environment(is_all: bool) -> None:
     os.environ.setdefault("PYTHONUNBUFFERED", "1")
-    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # else each process compiles all tests
     if os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1"):
         os.environ["AETHER_COMPILED"] = str(ROOT / ".dev" / "compiled")
         paths = [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import threading
 from collections.abc import Generator
 from pathlib import Path
 
@@ -17,11 +18,12 @@ FOLDERS = (f"{TESTS}/unit/", f"{TESTS}/released/")
 
 
 def has_virtual_time(item: pytest.Item) -> bool:
-    return str(item.path).startswith(FOLDERS)
+    return str(item.path).startswith(FOLDERS) and not item.get_closest_marker("processes")
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> Generator:
+    """Threads live until the end of their file, as the fixtures do that tests share."""
     if not has_virtual_time(item):
         return (yield)
     import direct_reads  # here, because other tests let Ansible load the collection
@@ -29,8 +31,17 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     with virtual_time() as clock, pytest.MonkeyPatch.context() as patch:
         direct_reads.connect_client(patch)
         direct_reads.connect_tests(patch)
+        _replace_real_watcher()
         try:
             return (yield)
         finally:
-            if nextitem is None or nextitem.path != item.path:
+            if not (nextitem and nextitem.path == item.path and has_virtual_time(nextitem)):
                 clock.end_threads()
+
+
+def _replace_real_watcher() -> None:
+    """The client keeps one thread for its deadlines, which an earlier test may have started."""
+    from ansible_collections.pragmatica.aether.plugins.module_utils.api import deadlines
+
+    if not hasattr(deadlines._watcher, "participant"):
+        deadlines._watcher = threading.Thread()

@@ -37,6 +37,7 @@ class Participant:
     def __init__(self) -> None:
         self.is_ready: Callable[[], object] = never
         self.deadline = 0.0
+        self.was_ready = False
         self.must_end = False
         self.has_ended = False
         self.turn = allocate_lock()
@@ -51,7 +52,7 @@ class VirtualClock:
     """Only the thread whose turn it is calls these methods, so they need no lock."""
 
     def __init__(self) -> None:
-        self.now = 100_000.0
+        self.now = 1e8  # far ahead of the real one, so threads outside see no deadline pass
         self.own = Own()
         self.children: list[Popen] = []
         self._epoch = real_time() - self.now
@@ -81,12 +82,14 @@ class VirtualClock:
         try:
             self.pass_turn()
             me.turn.acquire()
-        finally:
-            if me in self._waiting:  # a signal has interrupted the wait
+        except BaseException:  # from a signal, as at a test's timeout: it needs its turn to go on
+            me.deadline = 0.0
+            if not me.turn.acquire(timeout=1) and me in self._waiting:
                 self._waiting.remove(me)
+            raise
         if me.must_end:
             raise Ended
-        return self.now < me.deadline or bool(is_ready())
+        return me.was_ready
 
     def spend(self, seconds: float) -> None:
         """Let time pass as for a piece of work: only threads that are due interrupt it."""
@@ -111,23 +114,32 @@ class VirtualClock:
 
     def pass_turn(self) -> None:
         """Wake the thread that has waited longest among those that can continue."""
-        while True:
-            for participant in self._waiting:
-                if participant.deadline <= self.now or participant.is_ready():
-                    self._waiting.remove(participant)
-                    participant.turn.release()
-                    return
-            self._advance()
+        while (participant := self._first_ready()) is None:
+            deadline = self._next_deadline()
+            if self._has_children() or deadline == math.inf:
+                deadline = min(deadline, self.now + REAL_STEP)
+                real_sleep(deadline - self.now)
+                self.now = deadline
+            else:
+                self.now = deadline
+                participant = next(each for each in self._waiting if each.deadline == deadline)
+                break
+        self._waiting.remove(participant)
+        participant.turn.release()
 
-    def _advance(self) -> None:
-        deadline = self._next_deadline()
-        has_children = bool(self.children)
-        # One more real step after a child has ended lets its last output be read in time.
-        self.children = [child for child in self.children if child.poll() is None]
-        if has_children or deadline == math.inf:
-            deadline = min(deadline, self.now + REAL_STEP)
-            real_sleep(max(0.0, deadline - self.now))
-        self.now = deadline
+    def _first_ready(self) -> Participant | None:
+        for participant in self._waiting:
+            participant.was_ready = bool(participant.is_ready())
+            if participant.was_ready or participant.deadline <= self.now:
+                return participant
+        return None
+
+    def _has_children(self) -> bool:
+        """A child that has just ended still counts, so that its last output is read in time."""
+        children = self.children
+        if children:
+            self.children = [child for child in children if child.poll() is None]
+        return bool(children)
 
     def _next_deadline(self) -> float:
         return min([participant.deadline for participant in self._waiting], default=math.inf)

@@ -29,6 +29,7 @@ import pytest
 from virtual_clock import Ended, Participant, VirtualClock, never
 
 CLOCK = VirtualClock()
+real_poll = select.poll
 GRID = 0.005  # seconds; an event loop handles the timers of one such step together
 FOREVER = 10**6  # seconds
 REPLACEMENTS: list[tuple[object, str, object]] = []
@@ -176,7 +177,7 @@ def _wait_for_socket(connection: socket.socket, event: int) -> None:
     timeout = connection.gettimeout()
     if timeout == 0 or connection.fileno() < 0:
         return
-    events = select.poll()
+    events = real_poll()
     events.register(connection, event)
     if not events.poll(0) and not CLOCK.wait(lambda: events.poll(0), timeout):
         raise TimeoutError("timed out")
@@ -226,6 +227,23 @@ def _exchange_tls(real, connection, *arguments, **options):
         _wait_for_socket(connection, event)
 
 
+class Poll:
+    """What ``select.poll()`` returns."""
+
+    def __init__(self) -> None:
+        self._real = real_poll()
+        self.register = self._real.register
+
+    def poll(self, milliseconds: float | None = None) -> list[tuple[int, int]]:
+        if milliseconds == 0 or CLOCK.own.participant is None:
+            return self._real.poll(milliseconds)
+        CLOCK.wait(lambda: self._real.poll(0), milliseconds and milliseconds / 1000)
+        return self._real.poll(0)
+
+
+REPLACEMENTS.append((select, "poll", Poll))
+
+
 @replaces(select, "select")
 def _select(real, readers, writers, others, timeout=None):
     CLOCK.wait(lambda: any(real(readers, writers, others, 0)), timeout)
@@ -235,12 +253,11 @@ def _select(real, readers, writers, others, timeout=None):
 @replaces(selectors.PollSelector, "select")
 @replaces(selectors.DefaultSelector, "select")
 def _select_events(real, selector, timeout=None):
-    if timeout is None:
-        CLOCK.wait(lambda: real(selector, 0), None)
-    elif timeout > 0:
-        deadline = math.ceil((CLOCK.now + timeout) / GRID) * GRID
-        CLOCK.wait(lambda: real(selector, 0), deadline - CLOCK.now)
-    return real(selector, 0)
+    if timeout is not None:
+        if timeout <= 0:
+            return real(selector, 0)
+        timeout = math.ceil((CLOCK.now + timeout) / GRID) * GRID - CLOCK.now
+    return real(selector, 0) if CLOCK.wait(lambda: real(selector, 0), timeout) else []
 
 
 # --- child processes ---

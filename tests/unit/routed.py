@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextlib
 
 from client import failure
+from direct_reads import read_directly
 from simnode.testing import SimCluster, with_application
 
 
@@ -28,6 +29,11 @@ def blueprint(application, version="1.0.0", **counts):
 def without_jars(node):
     """Return an aether.toml with the local repository, which pretends to have every slice."""
     return with_application(node).replace('"builtin"', '"local", "builtin"')
+
+
+def _fails(address, path):
+    response = read_directly("GET", f"http://{address}{path}", {})
+    return response.status >= 300 if response else bool(failure(address, "GET", path))
 
 
 class RoutedCluster(SimCluster):
@@ -88,7 +94,7 @@ class RoutedCluster(SimCluster):
         for node in self.running():
             address = f"127.0.0.1:{self.nodes[node].settings.app_port}"
             for name in names:
-                if failure(address, "GET", f"/{name}"):
+                if _fails(address, f"/{name}"):
                     failing.setdefault(name, []).append(node)
         return failing
 

@@ -18,6 +18,8 @@ import callback_events as events
 import pytest
 from ansible import context
 
+pytestmark = pytest.mark.processes
+
 ROOT = Path(__file__).resolve().parents[2]
 SECRET = "k3y-of-the-api"
 # Stands for the modules that ask members: returns its arguments.

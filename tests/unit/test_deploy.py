@@ -50,7 +50,7 @@ QUICK = {"min_healthy_time": 0.6, "revert_after": 0.4, "healthy_deadline": 5.0}
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
-    monkeypatch.setattr(executor, "SOON", 0.02)
+    monkeypatch.setattr(executor, "SOON", 0.1)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.5)
     monkeypatch.setattr(migrate, "FAILED_FOR", 0.3)

@@ -81,7 +81,7 @@ def started(size, switches, wanted):
 def quick(monkeypatch):
     """Pauses to fit clusters whose times are a fiftieth of the product's."""
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(moves, "SOON", 0.05)
+    monkeypatch.setattr(moves, "SOON", 0.1)
     monkeypatch.setattr(draining, "PATIENCE", 2.0)
 
 

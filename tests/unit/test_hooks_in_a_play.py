@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.processes
+
 FILES = {
     "inventory.ini": f"""
 balancer ansible_connection=local

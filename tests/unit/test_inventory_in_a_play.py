@@ -18,6 +18,8 @@ from pathlib import Path
 import pytest
 from simnode.testing import SimCluster
 
+pytestmark = pytest.mark.processes
+
 ROOT = Path(__file__).resolve().parents[2]
 CHECK, INFO, NODE = (
     "pragmatica.aether." + name for name in ("aether_quorum_check", "aether_info", "aether_node")

@@ -19,6 +19,8 @@ from threading import Thread
 import pytest
 from node_jars import node_jar
 
+pytestmark = pytest.mark.processes
+
 PASSWORD = "Winter-2026-pw"
 
 

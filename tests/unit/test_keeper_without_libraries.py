@@ -31,6 +31,8 @@ from simnode.testing import SimCluster, free_ports
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tools"))
 from environments import python
 
+pytestmark = pytest.mark.processes
+
 SECRET, KEY = "correct horse battery staple", "key-of-the-keeper-4711"
 # The API shows only the slices. For the rest, the keeper has to read TOML.
 BLUEPRINT = TOML.replace("instances = 2", "instances = 1") + "[config]\nnames = ['a', 'b']\n"

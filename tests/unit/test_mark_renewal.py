@@ -11,6 +11,8 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.waiting import wait_for
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import mark_renewal
 
+pytestmark = pytest.mark.processes
+
 
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("ending", ["step", "run"])

@@ -425,6 +425,7 @@ def free_again(ports):
             again.bind(("0.0.0.0", port["port"]))  # without SO_REUSEADDR: nothing of ours is left
 
 
+@pytest.mark.processes
 def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(ports):
     port = free_ports()[1]
     found = look(ports, keeper=True, keeper_port=port, listen=8, askers=1)["ports"]
@@ -435,6 +436,7 @@ def test_a_keepers_port_that_nobody_reaches_does_not_hold_the_ports_of_the_node(
     assert probe(targets([dict(name="keeper", protocol="tcp", port=port)])) == ["ok"]
 
 
+@pytest.mark.processes
 def test_a_listener_that_has_heard_everybody_ends_by_itself_and_the_next_look_waits_for_it(ports):
     first = look(ports, listen=20, askers=2)
     assert (first["listen_errors"], {p["state"] for p in first["ports"]}) == ([], {"free"})
@@ -452,12 +454,14 @@ def test_a_listener_that_has_heard_everybody_ends_by_itself_and_the_next_look_wa
     free_again(ports)
 
 
+@pytest.mark.processes
 def test_own_name_on_another_loopback_address(ports):
     """Debian's own /etc/hosts has the host's name on 127.0.1.1."""
     look(ports, listen=2)
     assert probe(targets(ports, "n1", "127.0.1.1")) == ["ok", "ok"]
 
 
+@pytest.mark.processes
 def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports):
     """On a cable that loses packets the question arrives and the answer does not; ended by then, the listener would look like a block."""
     look(ports, listen=20)
@@ -470,6 +474,7 @@ def test_a_listener_that_has_heard_everybody_stays_for_one_who_still_asks(ports)
             assert asker.recv(2 * listening.DATAGRAM).startswith(listening.ANSWER)
 
 
+@pytest.mark.processes
 def test_a_listener_tells_its_own_host_who_was_heard(ports):
     look(ports, listen=20, askers=2)
     probe(with_gossip(ports), "n2")
@@ -477,6 +482,7 @@ def test_a_listener_tells_its_own_host_who_was_heard(ports):
     assert own[0]["detail"].split() == ["n2"]
 
 
+@pytest.mark.processes
 def test_a_port_that_cannot_be_listened_on_is_named(ports):
     with socket.socket(socket.AF_INET, socket.SOCK_STREAM) as bound:
         bound.bind(("0.0.0.0", ports[1]["port"]))  # held, and yet no listener that could be seen
@@ -485,6 +491,7 @@ def test_a_port_that_cannot_be_listened_on_is_named(ports):
     assert [p["name"] for p in found["ports"] if p["state"] == "other"] == ["management"]
 
 
+@pytest.mark.processes
 def test_a_listener_that_nobody_asks_ends_by_itself(ports):
     look(ports, listen=0.3)
     threading.Event().wait(0.8)

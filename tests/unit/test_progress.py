@@ -12,6 +12,9 @@ import pty
 import subprocess
 import sys
 from pathlib import Path
+import pytest
+
+pytestmark = pytest.mark.processes
 
 PLAYS = [
     {"name": "Plan the change", "tasks": [

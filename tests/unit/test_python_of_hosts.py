@@ -9,6 +9,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
+pytestmark = pytest.mark.processes
+
 
 def test_the_lock_gives_no_host_the_python_of_the_first(tmp_path):
     hosts = {}

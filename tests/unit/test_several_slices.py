@@ -48,7 +48,7 @@ QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 60.0}
 @pytest.fixture(autouse=True)
 def quick(monkeypatch):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(executor, "SOON", 0.05)
+    monkeypatch.setattr(executor, "SOON", 0.1)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.2)
     monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)

@@ -7,7 +7,9 @@
 from __future__ import annotations
 
 import os
+import re
 import runpy
+import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -67,11 +69,30 @@ def test_a_run_without_a_report_has_failed(tmp_path):
     assert read_outcome(tmp_path / "report.xml", 0).failed == 1
 
 
-def test_the_weekly_workflow_runs_every_long_part():
+def test_every_part_runs_for_each_change_or_weekly():
     jobs = yaml.safe_load((ROOT / ".github/workflows/test.yml").read_text())["jobs"]
     weekly = jobs["long-parts"]["strategy"]["matrix"]["part"]
     parts = runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]
-    assert weekly == [part.name for part in parts if not part.always]
+    (in_ci,) = re.findall(r"^run (.+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    assert in_ci.split() + weekly == [part.name for part in parts if not part.always]
+
+
+@pytest.mark.parametrize(
+    ("first", "last_line"),
+    [
+        ("echo 3 passed, 0 failed", "7 passed, 0 failed"),
+        ("echo 3 passed, 2 failed; exit 1", "7 passed, 2 failed"),
+        ("echo no Python; exit 1", "4 passed, 1 failed"),
+    ],
+)
+def test_ci_counts_both_of_its_runs(tmp_path, first, last_line):
+    shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
+    (tmp_path / "bin").mkdir()
+    script = f"if [ $# = 0 ]; then {first}; else echo 4 passed, 0 failed; fi"
+    (tmp_path / "bin/test").write_text(script)
+    done = subprocess.run(["bash", tmp_path / ".ci/run"], capture_output=True, text=True)
+    assert done.stdout.splitlines()[-1] == last_line
+    assert (done.returncode == 0) == last_line.endswith(" 0 failed")
 
 
 @pytest.fixture
@@ -79,10 +100,17 @@ def make_cluster():
     return lambda: SimCluster(3)
 
 
+@pytest.mark.processes
 @pytest.mark.usefixtures("make_cluster")
-def test_a_test_with_a_simulated_cluster_has_the_mark(request):
+def test_a_simulated_cluster_on_the_real_clock_has_the_mark(request):
     assert request.node.get_closest_marker("retry").args == (ACCELERATED,)
 
 
+@pytest.mark.usefixtures("make_cluster")
+def test_one_in_virtual_time_has_none(request):
+    assert request.node.get_closest_marker("retry") is None
+
+
+@pytest.mark.processes
 def test_a_pure_test_in_the_same_file_has_none(request):
     assert request.node.get_closest_marker("retry") is None

@@ -41,6 +41,8 @@ from fakes import run
 from simnode.testing import SimCluster
 from test_tls import node_context, served
 
+pytestmark = pytest.mark.processes
+
 HERE = "127.0.0.1"
 DROPS, REFUSES = TimeoutError("timed out"), ConnectionRefusedError("Connection refused")
 UNKNOWN = socket.gaierror("Name or service not known")

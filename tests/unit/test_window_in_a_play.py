@@ -23,6 +23,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left i
 from simnode.testing import SimCluster
 from test_window import CLOSED, hostvars
 
+pytestmark = pytest.mark.processes
+
 ROOT = Path(__file__).resolve().parents[2]
 SINCE = "2026-07-01T22:00:00Z"
 

@@ -79,6 +79,13 @@ class Application:
         pretended = _sections_of(artifact, self.node.switches.subscribers)
         return declared or [(section, f"on{number}") for number, section in enumerate(pretended)]
 
+    def is_simple(self, request: Request) -> bool:
+        """Whether this node answers a request without a call or a message to other slices."""
+        route = self.node.routes.find(request)
+        if route is None:
+            return True
+        return not self._called_by(route.artifact) and not self.published_sections(route.artifact)
+
     async def serve(self, request: Request) -> Response:
         """The application's port."""
         if (request.method, request.path) == ("GET", "/health"):

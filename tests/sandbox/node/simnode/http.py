@@ -45,12 +45,12 @@ class Response(NamedTuple):
 class HttpServer:
     """``handle`` is a coroutine function Request -> Response; ``frozen`` says that the whole process stands still.
 
-    ``has_pure_reads``: a GET changes nothing, so :func:`answer_at_once` may try it.
+    ``is_simple``: whether a GET changes nothing before it waits, so that :func:`answer_at_once` may try it.
     """
 
-    def __init__(self, handle, frozen: Callable[[], bool], has_pure_reads: bool = True):
+    def __init__(self, handle, frozen: Callable[[], bool], is_simple: Callable[[Request], bool] = lambda _request: True):
         self._handle, self._frozen = handle, frozen
-        self._has_pure_reads = has_pure_reads
+        self._is_simple = is_simple
         self._server: Optional[asyncio.base_events.Server] = None
         self._writers: set = set()
         self.answering = False
@@ -58,7 +58,7 @@ class HttpServer:
     async def take(self, host: str, port: int, context=None) -> None:
         """Take the port, which refuses connections until :meth:`answer`. ``context``: of TLS."""
         self._server = await asyncio.start_server(self._serve, host, port, ssl=context, start_serving=False)
-        if self._has_pure_reads and context is None:
+        if context is None:
             _PLAIN_SERVERS[port] = self
 
     async def answer(self) -> None:
@@ -120,6 +120,8 @@ def answer_at_once(port: int, request: Request) -> Optional[Response]:
     """
     server = _PLAIN_SERVERS.get(port)
     if server is None or server._server is None or not server.answering or server._frozen():
+        return None
+    if not server._is_simple(request):
         return None
     try:
         server._handle(request).send(None)

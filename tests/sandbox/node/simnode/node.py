@@ -68,7 +68,7 @@ class Node:
         self._done, self._code = asyncio.Event(), 0  # a node may be ended before it runs
         api = RunbookApi(self) if settings.api == RUNBOOK else Api(self)
         self.http = HttpServer(api, lambda: self.frozen)
-        self.app_http = HttpServer(self.application.serve, lambda: self.frozen, has_pure_reads=False)
+        self.app_http = HttpServer(self.application.serve, lambda: self.frozen, self.application.is_simple)
 
     # --- what its parts ask it --------------------------------------------------------------------------------
 

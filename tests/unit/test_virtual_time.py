@@ -1,0 +1,69 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The clock of the unit tests: waiting is free, computing takes no time, and order is kept."""
+
+from __future__ import annotations
+
+import socket
+import subprocess
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+from direct_reads import read_directly
+from simnode.testing import SimCluster
+from virtual_clock import real_sleep
+
+DAY = 86400
+
+
+def test_threads_sleep_side_by_side_and_wake_in_order():
+    woken = []
+
+    def sleep(days):
+        time.sleep(days * DAY)
+        woken.append(days)
+
+    begun = time.monotonic()
+    with ThreadPoolExecutor(3) as pool:
+        list(pool.map(sleep, (3, 1, 2)))
+    assert woken == [1, 2, 3]
+    assert time.monotonic() - begun == pytest.approx(3 * DAY, abs=1)
+
+
+def test_a_slow_thread_does_not_cause_a_timeout():
+    ours, theirs = socket.socketpair()
+
+    def answer():
+        real_sleep(0.05)  # as on a busy machine
+        theirs.sendall(b"late")
+
+    with ours, theirs:
+        ours.settimeout(0.01)
+        threading.Timer(0.001, answer).start()
+        assert ours.recv(4) == b"late"
+        ours.settimeout(DAY)
+        with pytest.raises(TimeoutError):
+            ours.recv(4)
+
+
+def test_a_child_process_gets_its_real_time():
+    assert subprocess.run(["sleep", "0.05"], timeout=60).returncode == 0
+    with pytest.raises(subprocess.TimeoutExpired):
+        subprocess.run(["sleep", "60"], timeout=0.05)
+
+
+@pytest.mark.parametrize("fault", ["freeze", "kill", "hang", "latency"])
+def test_only_a_node_that_answers_at_once_is_read_directly(fault):
+    with SimCluster(1) as cluster:
+        cluster.start("n1")
+        url = cluster.endpoints["n1"] + "/api/status"
+        cluster.wait(lambda: read_directly("GET", url, {}), "an answer")
+        if fault in ("freeze", "kill"):
+            getattr(cluster, fault)("n1")
+        else:
+            cluster.set("n1", **{fault: 1})
+        assert read_directly("GET", url, {}) is None
