@@ -63,10 +63,12 @@ class VirtualClock:
         return self.now
 
     def time(self) -> float:
+        """Never behind the real date, which files and certificates have."""
+        self._epoch = max(self._epoch, real_time() - self.now)
         return self._epoch + self.monotonic()
 
     def set_date(self) -> None:
-        """Go back to the real date, which files and certificates have, unless timers run."""
+        """Go back to the real date, unless timers run."""
         if self._next_deadline() == math.inf:
             self.now = float(math.ceil(self.now))
             self._epoch = real_time() - self.now

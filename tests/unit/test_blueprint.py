@@ -367,6 +367,7 @@ def test_what_is_rejected_of_a_blueprint_that_was_there_puts_the_old_one_back(th
         # Rejects the change and takes what is put back.
         while not stop.is_set() and len(three.get("n1", "/api/blueprint/" + ID)["slices"]) < 2:
             time.sleep(0.01)
+        time.sleep(0.1)  # the change is sent twice
         for node in three.ids:
             three.set(node, reject_blueprint=False)
 

@@ -10,6 +10,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.core_version import (
     OLDEST,
@@ -29,6 +30,7 @@ def test_the_version_is_the_one_that_the_collection_declares():
     assert declared["requires_ansible"] == ">=%d.%d.0" % OLDEST
 
 
+@pytest.mark.processes
 def test_a_play_stops_at_once_on_a_core_that_lacks_a_private_part(tmp_path):
     (tmp_path / "hosts").write_text(
         "[aether_nodes]\nn1 ansible_host=127.0.0.1 ansible_connection=local\n"

@@ -492,7 +492,7 @@ def test_counts_come_back_only_when_a_node_that_starts_has_started(lab, monkeypa
         if number == 1:
             cluster.stop("n3")
             cluster.wait(lambda: state(cluster, "n3") is None, "n3 gone")
-            cluster.start("n3", boot_delay=10.0)
+            cluster.start("n3", sync_interval=60.0)  # it answers, and waits for its state
         elif number == 2:
             wrote.append((cluster.get("n3", "/health/ready")["status"], state(cluster, "n3")))
 

@@ -171,6 +171,7 @@ for endpoints in sys.argv[2:]:
 """
 
 
+@pytest.mark.processes
 def test_memory_stays_small_though_all_members_send_much():
     with ExitStack() as stack:
         members = [

@@ -203,6 +203,7 @@ def test_the_group_in_the_command_is_that_of_the_inventory(monkeypatch):
     assert cluster_group("svc", {"aether_nodes": NODES}, "n1") == "svc"
 
 
+@pytest.mark.processes
 def test_values_that_cannot_be_used_are_refused_at_once(tmp_path):
     """A change needs every variable, status only those that lead to the members."""
     local = {"ansible_connection": "local", "ansible_python_interpreter": sys.executable}

@@ -14,6 +14,7 @@ import sys
 import tracemalloc
 from pathlib import Path
 
+import pytest
 from keeper_hosts import CART, QUICK, Hosts, keeper_program, newest_path
 
 JAR = "org/example/cart/1.0.0/cart-1.0.0.jar"
@@ -46,6 +47,7 @@ def test_a_jar_is_saved_from_the_disk_and_only_a_whole_one_comes_back(tmp_path, 
     assert place_jars(tmp_path, config) == "" and not on_disk.exists()
 
 
+@pytest.mark.processes
 def test_the_memory_of_a_keeper_does_not_grow_with_the_jars(tmp_path, monkeypatch):
     on_disk, size = tmp_path / "jars" / JAR, 48 * 2**20
     on_disk.parent.mkdir(parents=True)

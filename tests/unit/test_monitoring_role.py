@@ -126,6 +126,7 @@ def run(tmp_path_factory):
     return json.loads((folder / "answers").read_text()), done.stdout
 
 
+@pytest.mark.processes
 def test_what_does_not_fit_is_refused(run):
     unsaid = {name for name, (_variables, said) in REFUSED.items() if said not in run[0][name]}
     assert not unsaid, run[0]

@@ -279,7 +279,7 @@ def test_the_wait_for_the_rest_counts_for_the_time_that_a_version_is_watched(mon
     clock = SimpleNamespace(now=100.0)
     monkeypatch.setattr(waiting, "time", SimpleNamespace(monotonic=lambda: clock.now))
     monkeypatch.setattr(executor, "REST_WITHIN", 12.0)
-    enough = SimpleNamespace(documents=(), is_enough=lambda _look: True)
+    enough = SimpleNamespace(documents=(), running={}, is_enough=lambda _look: True)
     running = executor.Executor(SimpleNamespace(last=SimpleNamespace(reliable_ids=())), enough)
     assert not running._gives_up_the_rest(None, 10.0)
     clock.now += 8  # another try begins

@@ -33,6 +33,7 @@ TICK = 0.01  # real seconds
 class Cluster(World):
     def __init__(self, time_factor: float = 0.02, seed: int = 1, **switches: Any):
         super().__init__(seed, time_factor=time_factor, **switches)
+        self._epoch = time.time() - time.monotonic()
         self.now = self._clock()
         self.disks = defaultdict(LayeredDisk)
         self._ports: dict[str, tuple[str, int, int, int]] = {}
@@ -85,7 +86,7 @@ class Cluster(World):
         return result
 
     def _clock(self) -> float:
-        return time.time() / self.switches.time_factor
+        return (self._epoch + time.monotonic()) / self.switches.time_factor
 
     def _call(self, coroutine: Any) -> Any:
         return asyncio.run_coroutine_threadsafe(coroutine, self._loop).result()
