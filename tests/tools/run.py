@@ -61,6 +61,8 @@ TWO_AT_A_TIME = (*BY_FILE, "-n", "2")
 THREE_AT_A_TIME = (*BY_FILE, "-n", "3", "--no-loadscope-reorder")
 UNIT = ("tests/unit", "tests/released")
 COVERAGE = ("--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95")
+if sys.version_info < (3, 12):  # without sys.monitoring, it would cost a third of the time
+    COVERAGE = ()
 QUICK = "not every_core and not slow"
 TWO_WORKERS = ("-n", "2", "--dist", "loadfile")
 SAME_ORDER = "PYTHONHASHSEED=0"  # of sets, so that each run of a simulated cluster is the same
@@ -89,7 +91,7 @@ PARTS = (
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and not processes", *TWO_WORKERS),
+        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and not processes", *COVERAGE, *TWO_WORKERS),
         beside=True,
         settings=(SAME_ORDER,),
     ),
@@ -101,7 +103,7 @@ PARTS = (
     ),
     Part(
         "processes",
-        "unit tests that wait for ansible-playbook or other programs; the coverage of the quorum",
+        "unit tests that wait for ansible-playbook or other programs, by the real clock",
         (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and processes"),
         always=False,
         beside=True,

@@ -10,6 +10,7 @@ until it returns.
 
 from __future__ import annotations
 
+import concurrent.futures.thread
 import functools
 import math
 import os
@@ -130,6 +131,7 @@ class Lock:
 REPLACEMENTS += [
     (threading, "Lock", Lock),
     (threading, "_allocate_lock", Lock),
+    (concurrent.futures.thread, "_global_shutdown_lock", Lock()),  # held while a worker starts
     (queue, "SimpleQueue", queue._PySimpleQueue),
 ]
 
