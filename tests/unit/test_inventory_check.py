@@ -64,6 +64,7 @@ def write_play(folder, *plays):
 
 
 @pytest.mark.every_core
+@pytest.mark.processes
 def test_former_variables_have_their_meaning(tmp_path):
     """In the plays that follow, for each host."""
     show = "{{ aether_group }} {{ aether_user_group }} {{ aether_keep_lists }}"
@@ -82,6 +83,7 @@ def test_former_variables_have_their_meaning(tmp_path):
     assert "aether_finish is called aether_keep_lists now." in shown
 
 
+@pytest.mark.processes
 def test_every_play_gets_the_answers_of_a_form_as_they_are_meant(tmp_path):
     show = "{{ aether_min_healthy_time | default(10) }} {{ aether_remove }}"
     check = {"import_playbook": "pragmatica.aether.check_inventory"}
@@ -91,6 +93,7 @@ def test_every_play_gets_the_answers_of_a_form_as_they_are_meant(tmp_path):
     assert code == 0 and "10 n4,n5" in shown, shown
 
 
+@pytest.mark.processes
 def test_a_variable_stays_on_its_host_and_in_its_play(tmp_path):
     """There a list of names is a text, as the roles need it."""
     check = {"import_playbook": "pragmatica.aether.check_inventory"}
@@ -106,6 +109,7 @@ def test_a_variable_stays_on_its_host_and_in_its_play(tmp_path):
 
 
 @pytest.mark.every_core
+@pytest.mark.processes
 def test_all_reasons_are_in_one_message(tmp_path):
     given = ["-e", "aether_restart_token=T", "-e", "aether_serial=2", "-e", "aether_heep=1g"]
     (tmp_path / "group_vars").mkdir()
@@ -119,6 +123,7 @@ def test_all_reasons_are_in_one_message(tmp_path):
 
 
 @pytest.mark.every_core
+@pytest.mark.processes
 def test_tags_that_leave_everything_out_are_refused(tmp_path):
     """But a larger playbook may leave out the cluster, even if the inventory has none."""
     code, shown = ansible(tmp_path, "pragmatica.aether.rolling_restart", "--tags", "restart")

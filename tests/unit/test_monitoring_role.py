@@ -132,11 +132,13 @@ def test_what_does_not_fit_is_refused(run):
     assert not unsaid, run[0]
 
 
+@pytest.mark.processes
 def test_what_fits_is_accepted(run):
     """Also somebody's Prometheus that is left alone, and our own."""
     assert all(isinstance(run[0][name], dict) for name in ACCEPTED), run[0]
 
 
+@pytest.mark.processes
 def test_output(run):
     assert "The exporter asks n1, n2 of aether every 15 s." in run[1]
     assert "[DEPRECATION WARNING]" not in run[1]
@@ -149,6 +151,7 @@ def written(files):
     return json.loads(files["exporter.json"]["content"]), secrets.splitlines()
 
 
+@pytest.mark.processes
 def test_what_the_nodes_have_is_what_the_exporter_gets(run):
     """Variables of the group aether_nodes, which a host of another group does not see by itself."""
     config, secrets = written(run[0]["ours"]["files"])
@@ -179,6 +182,7 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
     assert "- 127.0.0.1:9185\n" in run[0]["ours"]["configuration"]
 
 
+@pytest.mark.processes
 def test_an_exporter_that_listens_on_every_address_is_asked_on_its_host(run):
     assert "- 127.0.0.1:9185\n" in run[0]["files"]["configuration"]
 

@@ -142,6 +142,7 @@ def test_a_task_ends_when_a_second_signal_interrupts_the_first(second):
     assert (ended.returncode, ended.stdout, ended.stderr) == (1, b"ready\n", b"")
 
 
+@pytest.mark.processes
 def test_only_the_own_lock_is_removed_with_the_password_of_the_command(tmp_path):
     (tmp_path / "sudo").write_text(SUDO)
     (tmp_path / "sudo").chmod(0o755)

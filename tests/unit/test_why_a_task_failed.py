@@ -41,6 +41,7 @@ def shown(folder, task, **host):
     return done.stdout.partition("n1 failed at 'Try':\n")[2]
 
 
+@pytest.mark.processes
 def test_words_of_sudo(tmp_path):
     sudo = tmp_path / "sudo"
     sudo.write_text("#!/bin/sh\necho 'sudo: sorry, you must have a tty to run sudo' >&2\nexit 1\n")
@@ -51,6 +52,7 @@ def test_words_of_sudo(tmp_path):
     assert "[requiretty]" in lines
 
 
+@pytest.mark.processes
 def test_words_of_an_item(tmp_path):
     task = {
         "ansible.builtin.file": {"path": "{{ item }}", "state": "directory"},
