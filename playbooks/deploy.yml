@@ -94,10 +94,6 @@
     - name: Show the outcome, and fail if the new version does not run
       ansible.builtin.assert:
         that: aether__release.failure is not defined
-        success_msg: "{{ aether__lines if aether__has_clients | default(true) else aether__without_probes }}"
+        success_msg: "{{ aether__release.msg.splitlines() }}"
         fail_msg: "{{ aether__release.msg }}"
-      vars:
-        aether__lines: "{{ aether__release.msg.splitlines() }}"
-        # No client has seen the requests that failed on a cluster in standby.
-        aether__without_probes: "{{ aether__lines | reject('search', 'requests failed[.]$') | list }}"
       run_once: true

@@ -47,6 +47,12 @@ breaking_changes:
 
 minor_changes:
   - >-
+    Plays visit the hosts less often, most of all in a graceful change. They leave a keeper alone
+    that runs with the right files, and they use pipelining. ``aether_host_info`` returns ``drains``.
+  - >-
+    ``bin/bench`` has the benchmarks ``graceful-restart`` and ``switchover``, and the option
+    ``--profile``.
+  - >-
     deploy, switchover, scale_slices - the plan names the routes and subscriptions that go or come.
     For a change in place, it also names the topics that lose messages.
   - >-

@@ -69,8 +69,8 @@ options:
     default: true
   has_clients:
     description:
-      - Whether to announce an outage and lost messages. The target of a switchover has no clients
-        yet.
+      - Whether to announce an outage and lost messages, and to count failed requests in the
+        message. The target of a switchover has no clients yet.
     type: bool
     default: true
     version_added: 0.7.0

@@ -48,6 +48,7 @@ class Deployment:
     source: BlueprintJar | None  # if the blueprint came in a JAR
     migrations: Mapping[str, Sequence[str]]  # section of a database -> files
     applications: Sequence[Endpoint]  # where the members serve it
+    has_clients: bool  # a cluster in standby has none
     outage: Sequence[str]  # its announcement
     warnings: Sequence[str]
 
@@ -122,6 +123,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         source=build.jar,
         migrations=migrations,
         applications=[at_port(session.endpoint_of(s.member), s.port) for s in settings],
+        has_clients=params["has_clients"],
         outage=_outage(session, plan, params),
         warnings=warnings,
     )

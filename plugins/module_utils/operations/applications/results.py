@@ -111,11 +111,11 @@ def _report(
         yield f"JARs for the hosts: {len(deployment.copies)}."
     for section, files in deployment.migrations.items():
         yield f"Migrations of {section}: {', '.join(files)}."
-    if requests:
+    if requests and deployment.has_clients:
         if deployment.running:
             yield f"During the change, {_failed(requests['meanwhile'])}."
         yield f"After it, {_failed(requests['after'])}."
-    elif not session.check_mode:
+    elif not (requests or session.check_mode):
         yield "Only the members say so: give check_path to ask the application itself."
     for artifact, count in outcome.missing.items():
         wanted = outcome.plan.wanted[artifact]
