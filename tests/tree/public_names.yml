@@ -633,8 +633,8 @@ results:
   aether_drain:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
-    [active, changed_since_start, command, configured_ports, default_group, digests, drop_ins,
-     enabled, fenced, foreign, full_restart, group_exists, hangs, has_drains, has_secrets,
+    [active, changed_since_start, command, configured_ports, default_group, digests, drains,
+     drop_ins, enabled, fenced, foreign, full_restart, group_exists, hangs, has_drains, has_secrets,
      has_states, jar_releases, java, java_version, last_id, left_behind, machine, maintained_at,
      makes_group, marker, node_id, obstacles, other_nodes, paths, peers, python, release, releases,
      reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
