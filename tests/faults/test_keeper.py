@@ -78,9 +78,10 @@ def test_the_states_can_be_on_another_disk(lab):
     lab.request("POST", "n1", "/api/logging/levels", json.dumps({"logger": "org.example", "level": "WARN"}))
     played = lab.play("keeper", THREE, aether_keeper=True, aether_keeper_dir="/data/aether-state")
     assert "is not saved" not in played.text, played.tail()
-    command = "systemctl restart aether-keeper; cat /data/aether-state/*/state.json"
+    command = "cat /data/aether-state/*/state.json"
     try:
         for host in THREE:
+            lab.pool.exec(host, "systemctl", "restart", "aether-keeper")
             lab.wait(lambda host=host: "WARN" in lab.pool.exec(host, "sh", "-c", command, check=False).stdout, "%s to save the state" % host)
             assert lab.pool.exec(host, "readlink", "/run/systemd/units/invocation:aether.service").stdout.strip()
             assert '"run": "' in lab.pool.exec(host, "sh", "-c", "sleep 2; curl -s http://127.0.0.1:9186/").stdout
