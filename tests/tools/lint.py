@@ -21,7 +21,8 @@ from ansiblelint.__main__ import _run_cli_entrypoint
 from ansiblelint.file_utils import Lintable
 from ansiblelint.runner import Runner
 
-check_each = Runner._map_syntax_check_workers
+# Private, so a later ansible-lint may lack it. That one runs as it is.
+check_each = getattr(Runner, "_map_syntax_check_workers", None)
 check_import = Runtime.has_playbook
 valid_playbooks: set[Path] = set()
 
@@ -46,6 +47,7 @@ def has_playbook(runtime: Runtime, playbook: str, **options: object) -> bool:
 
 
 if __name__ == "__main__":
-    Runner._map_syntax_check_workers = check_all
-    Runtime.has_playbook = has_playbook
+    if check_each:
+        Runner._map_syntax_check_workers = check_all
+        Runtime.has_playbook = has_playbook
     _run_cli_entrypoint()
