@@ -99,3 +99,10 @@ def pytest_runtest_setup(item: pytest.Function) -> None:
     """Notes a second try in the JUnit report, where bin/test counts it."""
     if getattr(item, "execution_count", 1) > 1:
         item.user_properties.append(("retried", item.get_closest_marker("retry").args[0]))
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
+    """Shows why the first tries have failed."""
+    for report in terminalreporter.stats.get("rerun", ()):
+        terminalreporter.write_sep("_", f"first try of {report.nodeid}")
+        terminalreporter.write_line(report.longreprtext)
