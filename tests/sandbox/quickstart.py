@@ -27,7 +27,6 @@ HOME = ROOT / ".dev" / "quickstart"
 SHOP = HOME / "shop.toml"
 APPLICATION_PORT = 8070
 POOL = "quickstart"
-TIME_FACTOR = 0.5  # simulated nodes of the April builds take half as long as real ones
 V1, RUNBOOK = "v1", "runbook"
 APRIL, RC4 = "april-candidate", "rc4"
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
@@ -75,10 +74,8 @@ def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str
         variables["aether_api"] = api
     if real:
         variables.update(aether_gc="g1", aether_java_options=["-XX:TieredStopAtLevel=1"])  # nodes start sooner
-    if not real and release == APRIL:
-        variables["aether_extra_env"] = {"AETHER_SIM_TIME_FACTOR": str(TIME_FACTOR)}
-        if tls:  # unlike real ones, they can form with TLS
-            variables["aether_extra_env"]["AETHER_SIM_TLS_FORMS"] = "true"
+    if tls and not real and release == APRIL:  # unlike real ones, they can form with TLS
+        variables["aether_extra_env"] = {"AETHER_SIM_TLS_FORMS": "true"}
     if secret:
         variables.update(aether_tls=tls, aether_cluster_secret=secret)
     paths = []
