@@ -53,6 +53,9 @@ minor_changes:
     ``bin/bench`` has the benchmarks ``graceful-restart`` and ``switchover``, and the option
     ``--profile``.
   - >-
+    ``bin/test`` runs the linters, the unit tests and the runbook's Molecule scenario. ``.ci/run``
+    adds the other plays, a switchover, and ``ansible-test sanity``.
+  - >-
     deploy, switchover, scale_slices - the plan names the routes and subscriptions that go or come.
     For a change in place, it also names the topics that lose messages.
   - >-
