@@ -85,9 +85,12 @@ class HostDisks:
     @cached_property
     def drain_notes(self) -> dict[str, list[str]]:
         """By node, the notes of drains that this run found when it inspected the host."""
-        results = zip(self._hosts, map(HostResults, self._inventory.nodes))
-        found = {node: of_host.drain_notes for node, of_host in results}
-        return {node: list(notes) for node, notes in found.items() if notes is not None}
+        by_node = {}
+        for node, variables in zip(self._hosts, self._inventory.nodes):
+            notes = HostResults(variables).drain_notes
+            if notes is not None:
+                by_node[node] = list(notes)
+        return by_node
 
     @cached_property
     def surveys(self) -> dict[str, Any]:

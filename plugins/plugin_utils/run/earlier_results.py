@@ -9,6 +9,7 @@ from __future__ import annotations
 import time
 from typing import Any
 
+from ...module_utils.basics.causes import once_each
 from ...module_utils.basics.errors import Data
 from ..inventory.variables import HostVariables
 from ..report.closing_notes import closing_table
@@ -16,7 +17,7 @@ from ..run_state import RunState
 from .build_step import build_step
 from .keeper_service import may_have_keeper, needs_of_keeper
 from .once_per_task import once_per_task
-from .run_end import build_run_end, changes_members, last_notes, left_to_do
+from .run_end import changes_members, last_notes, left_to_do, members_at_end, requirement
 from .steps_left import is_open
 
 
@@ -28,16 +29,15 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
     plan = run.plan
     lock = run.own.lock
     planned = plan.step_of(host, int(play))
-    end = build_run_end(run, variables)
     notes = [*plan.notes, *left_to_do(run, variables)]
     return {
-        "plan": {**plan.data, "members": end.members, "notes": notes},
+        "plan": {**plan.data, "members": members_at_end(run), "notes": notes},
         "closing_notes": last_notes(run, variables),
         "closing_table": closing_table(run, variables, is_paused=bool(run.steps_left)),
-        "unsettled": end.unsettled,
+        "unsettled": once_each(run.own.status.get("unsettled", ())),
         "is_planned": run.is_planned,
         "changes_members": changes_members(run),
-        "require": end.require,
+        "require": requirement(run),
         "step": build_step(run, planned).as_data() if planned else {},
         "lock": lock.on(host) if lock else {},
         "lock_age": time.time() - lock.at if lock else 0.0,

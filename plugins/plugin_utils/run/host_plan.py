@@ -46,10 +46,13 @@ class HostPlan:
 
 def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     """``reaches_old_host``: whether a later play of this run has that host."""
-    variables, results = inventory.here, HostResults(inventory.here.data)
+    variables = inventory.here
+    results = HostResults(variables.data)
     run = RunState(inventory.hostvars, variables.host)
-    plan, state = run.plan, results.state
-    change, replaced = variables["aether_change"], value_of("aether_replace", variables)
+    plan = run.plan
+    state = results.state
+    change = variables["aether_change"]
+    replaced = value_of("aether_replace", variables)
     cluster = cluster_name(variables)
     hook_files = _hook_files(variables, results.is_rolling_reboot)
     has_keys = bool(variables.get("aether_api_keys"))

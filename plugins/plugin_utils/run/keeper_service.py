@@ -64,17 +64,17 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
     return {**started, "timeout": START_TIMEOUT, "enabled": True, "absent": absent}
 
 
-def has_files(found: Mapping[str, str], files: Sequence[Data]) -> bool:
-    """Whether aether_service would write none. ``found``: by path, as host/inspection.py has it."""
-    return all(_is_found(file, found.get(file["path"], "")) for file in unpacked(files))
+def has_files(installed: Mapping[str, str], files: Sequence[Data]) -> bool:
+    """Whether aether_service would write none. ``installed``: see host/inspection.py."""
+    return all(_is_installed(file, installed.get(file["path"], "")) for file in unpacked(files))
 
 
-def _is_found(file: Data, found: str) -> bool:
+def _is_installed(file: Data, description: str) -> bool:
     if not file.get("force", True):
-        return bool(found)
+        return bool(description)
     owner = f"{file.get('owner', 'root')}:{file.get('group', 'root')}"
     digest = hashlib.sha256(text_of(file).encode()).hexdigest()
-    return found == f"file {owner} {file.get('mode', '0644')} {digest}"
+    return description == f"file {owner} {file.get('mode', '0644')} {digest}"
 
 
 def shows_state(apis: Sequence[str]) -> bool:
@@ -110,11 +110,11 @@ def _members(inventory: Inventory, run: RunState, before_change: bool) -> list[M
 def _settings(variables: HostVariables, run: RunState) -> Variables:
     """The variables, with defaults that depend on the host or the cluster."""
     host = needs_of_keeper(run) or HostResults(variables).keeper_inspection
-    found: Data = {
+    derived: Data = {
         "aether_cluster_name": cluster_name(variables),
         "aether_user_group": variables.get("aether_user_group") or host.get("default_group"),
     }
     python = value_of("aether_keeper_python", variables)
     if python == options()["aether_keeper_python"]["default"]:
-        found["aether_keeper_python"] = host.get("python")
-    return ChainMap(found, variables)
+        derived["aether_keeper_python"] = host.get("python")
+    return ChainMap(derived, variables)

@@ -48,7 +48,8 @@ class RunEnd:
 
 def build_run_end(run: RunState, variables: Variables) -> RunEnd:
     is_dry_run = bool(variables.get("ansible_check_mode"))
-    health, status = run.own.health, run.own.status
+    health = run.own.health
+    status = run.own.status
     restart = (health.get("failure") or health).get("restart") or []
     # In a cluster that is not complete, no other member may be ready to take the traffic.
     is_complete = "failure" not in health
@@ -63,7 +64,7 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         members=members_at_end(run),
         retired=run.plan.retired or [],
         moved=run.plan.moved,
-        require="majority" if run.steps_left else "complete",
+        require=requirement(run),
         settle_timeout=SETTLE_TIMEOUT if run.is_planned else 0,
         ends_drains=bool(run.plan.steps) and not is_dry_run,
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
@@ -82,6 +83,11 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
 def members_at_end(run: RunState) -> list[str]:
     """If aether_window has left steps for later, new nodes may be no members yet."""
     return list(run.steps_left["members"] if run.steps_left else run.plan.members)
+
+
+def requirement(run: RunState) -> str:
+    """What the last quorum check requires. A cluster with steps left is not complete."""
+    return "majority" if run.steps_left else "complete"
 
 
 def changes_members(run: RunState) -> bool:
