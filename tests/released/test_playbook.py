@@ -214,8 +214,5 @@ def test_the_playbook_of_a_user_gets_what_it_got_before(tmp_path):
 
 
 if __name__ == "__main__":  # prints results.yml for the collection in a folder of collections
-    print(
-        yaml.safe_dump(
-            recorded(Path(sys.argv[1])), width=150, default_flow_style=None, sort_keys=False
-        )
-    )
+    forms = recorded(Path(sys.argv[1]).resolve())
+    print(yaml.safe_dump(forms, width=150, default_flow_style=None, sort_keys=False))
