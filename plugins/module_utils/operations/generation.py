@@ -34,10 +34,10 @@ if TYPE_CHECKING:
     from .status.attention import Advice
 
 # A session holds its generation, so this file cannot import its class.
-Session = TypeVar("Session", contravariant=True)
+Session_contra = TypeVar("Session_contra", contravariant=True)
 
 
-class Members(Protocol[Session]):
+class Members(Protocol[Session_contra]):
     """How the members change, and what repairs a cluster."""
 
     def order(self, look: Look, want: Want) -> Plan:
@@ -48,13 +48,13 @@ class Members(Protocol[Session]):
     ) -> Iterator[Step]:
         """Each with the peer list that its node starts with. ``replaced``: Want.replace."""
 
-    def change(self, params: Options, session: Session) -> Data:
+    def change(self, params: Options, session: Session_contra) -> Data:
         """Start, restart or stop one member. ``params`` and the result are those of aether_node."""
 
-    def drain(self, params: Options, session: Session) -> Data:
+    def drain(self, params: Options, session: Session_contra) -> Data:
         """``params`` and the result are those of aether_drain."""
 
-    def delivery(self, session: Session, routing: Routing) -> Delivery:
+    def delivery(self, session: Session_contra, routing: Routing) -> Delivery:
         """Find what keeps messages from the slices of the last look."""
 
     def stuck(self, look: Look) -> str | None:
@@ -63,7 +63,7 @@ class Members(Protocol[Session]):
     def worth_restarting(self, members: Iterable[str]) -> list[str]:
         """Keep those of these stuck members whose restart a task may advise or make."""
 
-    def restarts_for_slices(self, session: Session) -> list[str]:
+    def restarts_for_slices(self, session: Session_contra) -> list[str]:
         """Find the members whose restart brings back instances that the last look lacks."""
 
     def staying_down(self, ended: Iterable[str]) -> set[str]:
@@ -78,13 +78,13 @@ class Members(Protocol[Session]):
     def own_peer(self, node: str) -> str:
         """Return the id that the peer list of this node must have. Empty if it may lack its own."""
 
-    def start_missing(self, session: Session, look: Look) -> list[str]:
+    def start_missing(self, session: Session_contra, look: Look) -> list[str]:
         """Start instances that the product has given up. Returns a sentence for each slice."""
 
-    def lowered_counts(self, session: Session) -> list[str]:
+    def lowered_counts(self, session: Session_contra) -> list[str]:
         """A sentence for each slice whose number of instances a drain has left lowered."""
 
-    def downgraded(self, session: Session) -> dict[str, str]:
+    def downgraded(self, session: Session_contra) -> dict[str, str]:
         """Slices in whose place the product has started a former version -> a sentence."""
 
 
@@ -211,25 +211,25 @@ class SliceRules(Protocol):
         """Keep the slices whose requests are sure to fail while they are replaced."""
 
 
-class Backup(Protocol[Session]):
+class Backup(Protocol[Session_contra]):
     """The product's own backup, from which a new cluster restores its state."""
 
-    def is_enabled(self, session: Session) -> bool:
+    def is_enabled(self, session: Session_contra) -> bool:
         """False also if the task cannot tell."""
 
-    def wait_until_restored(self, session: Session, timeout: float) -> None:
+    def wait_until_restored(self, session: Session_contra, timeout: float) -> None:
         """Wait until the cluster takes writes. Raises AetherError."""
 
 
 @dataclass(frozen=True)
-class Generation(Generic[Session]):
+class Generation(Generic[Session_contra]):
     """``name``: as basics/release.py calls it."""
 
     name: str
     api: Api
-    members: Members[Session]
-    slices: Callable[[Session], Slices]
-    slice_rules: Callable[[Session], SliceRules]
+    members: Members[Session_contra]
+    slices: Callable[[Session_contra], Slices]
+    slice_rules: Callable[[Session_contra], SliceRules]
     advice: Advice
     node: Node
-    backup: Backup[Session] | None = None
+    backup: Backup[Session_contra] | None = None
