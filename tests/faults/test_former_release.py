@@ -9,6 +9,7 @@ The release comes from the history of this clone.
 
 from __future__ import annotations
 
+import re
 import subprocess
 from functools import partial
 
@@ -20,6 +21,7 @@ RELEASE = "d242e35"
 THREE = ["n1", "n2", "n3"]
 OPTION = "-XX:OnOutOfMemoryError=curl -X POST http://alerts.example/oom"
 SAVED = "cat /var/lib/aether-state/*/state.json | grep -q org.example:shop"
+FORMER_UNIT = "n1, n2, n3: the node hangs when it is out of heap"  # until its next restart
 
 
 def proxies(name):
@@ -54,6 +56,11 @@ def process(lab, host, what):
     """The command line or the environment of the host's node."""
     script = "tr '\\0' '\\n' < /proc/$(pgrep -u aether -o java)/" + what
     return lab.pool.exec(host, "sh", "-c", script).stdout.splitlines()
+
+
+def findings(shown):
+    """The first sentence of each item below "Needs attention"."""
+    return re.findall(r'"- ([^."]+)', shown.partition("Needs attention")[2])
 
 
 def saves(lab, host):
@@ -101,7 +108,7 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
 
         lab.more, before = {}, [lab.started(host) for host in THREE]
         shown = lab.play("status", THREE).text
-        assert "3 of 3 healthy" in shown and "Needs attention" not in shown, shown
+        assert "3 of 3 healthy" in shown and findings(shown) == [FORMER_UNIT], shown
         lab.play("site", THREE)
         assert [lab.started(host) for host in THREE] == before
         with lab.witness() as witness:
@@ -128,7 +135,7 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
         for play in ("status", "site"):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
-            assert "Needs attention" not in shown, shown
+            assert findings(shown) == ([FORMER_UNIT] if play == "status" else []), shown
         assert "updated the keepers of n1, n2, n3" in shown
         lab.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0")
         lab.wait(lambda: lab.active("n1") == 0, "the application to stop")

@@ -24,7 +24,7 @@ def variables(password):
     options = ["-XshowSettings:properties", STORE + password, "-Dshop.db=pg://shop:Sesame-url@db/a"]
     return {
         "aether_keeper": True,
-        "aether_state_copy": """sh -c 'echo "got ${#0}"; exit 1' Sesame-copy""",
+        "aether_state_copy": """sh -c 'echo got $(expr length $0); exit 1' Sesame-copy""",
         "aether_java_options": " ".join(options),
         "aether_api_key": KEY,
         "aether_api_keys": json.dumps([{"key": KEY, "name": "operators", "role": "ADMIN"}]),
