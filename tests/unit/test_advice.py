@@ -840,11 +840,15 @@ def findings_when(plays, is_expected):
         time.sleep(0.1)
 
 
+def with_marks(walked):
+    marks = [] if walked.on is Rc4 else [pytest.mark.slow]
+    if walked.code == "tls":
+        marks.append(pytest.mark.processes)  # a handshake waits by the real clock
+    return pytest.param(walked, id=walked.name, marks=marks)
+
+
 @pytest.mark.retry("an accelerated simulated cluster can miss its moment on a busy machine")
-@pytest.mark.parametrize(
-    "walked",
-    [pytest.param(c, id=c.name, marks=[] if c.on is Rc4 else pytest.mark.slow) for c in case],
-)
+@pytest.mark.parametrize("walked", [with_marks(walked) for walked in case])
 def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     for module, name, seconds in QUICK if walked.on is not Rc4 else ():
