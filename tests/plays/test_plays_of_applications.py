@@ -148,18 +148,19 @@ def test_full_restart(lab, play):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("version", "succeeds"), [("1.1.0", True), ("1.2.0", False)])
-def test_messages_flow_after_a_new_version_and_after_a_rollback(lab, version, succeeds):
+def test_messages_flow_after_a_new_version_and_after_a_rollback(lab):
     """A subscriber that is replaced in place misses messages meanwhile."""
-    blog.write_jar(lab.folder, "tags", version)
-    (lab.folder / "blog.toml").write_text(blog.BLUEPRINT.replace("tags:1.0.0", f"tags:{version}"))
     for host in MEMBERS:
         lab.switch_now(host, app_errors="tags:1.2.0")
     given = {"blueprint": "blog.toml", "aether_check_path": "/tags"}
-    lab.play("deploy", MEMBERS, given=given, ok=succeeds)
-    assert "org.example:tags:1.1.0" in lab.request("GET", "app-01", "/api/slices/status")
     ports = [f"{lab.ips[host]}:8070" for host in MEMBERS]
-    assert publish_through_each(ports, "/posts").complaints(["tags"]) == []
+    for version, succeeds in (("1.1.0", True), ("1.2.0", False)):
+        blog.write_jar(lab.folder, "tags", version)
+        blueprint = blog.BLUEPRINT.replace("tags:1.0.0", f"tags:{version}")
+        (lab.folder / "blog.toml").write_text(blueprint)
+        lab.play("deploy", MEMBERS, given=given, ok=succeeds)
+        assert "org.example:tags:1.1.0" in lab.request("GET", "app-01", "/api/slices/status")
+        assert publish_through_each(ports, "/posts").complaints(["tags"]) == []
 
 
 def test_undeploy(lab, play):
