@@ -84,6 +84,7 @@ Look at the cluster:
   routes: &id008
     lost: []
     at_risk: []
+    lost_messages: []
     problems: []
     extra_instances: []
   settled: bool
@@ -668,6 +669,7 @@ Measure the load:
   changed: bool
   cluster: *id003
   endpoints: *id002
+  history: {history_mb: int, previous_mb: int, heap_mb: int, fits: bool, fitting_heap: str}
   members:
   - {node: str, cpu: float, heap: float, heap_max: int, requests: float, latency: float, latency_rise: float, trouble: str, down: bool, samples: int, missed: int,
     machine: null, measured: bool}
@@ -715,12 +717,14 @@ Look at every host:
   configured_ports: *id004
   default_group: str
   digests: *id006
+  drains: *id001
   drop_ins: *id001
   enabled: bool
   fenced: bool
   foreign: *id001
   full_restart: str
   group_exists: bool
+  hangs: bool
   has_drains: bool
   has_secrets: bool
   has_states: bool
