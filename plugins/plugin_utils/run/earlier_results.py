@@ -9,7 +9,6 @@ from __future__ import annotations
 import time
 from typing import Any
 
-from ...module_utils.basics.causes import once_each
 from ...module_utils.basics.errors import Data
 from ..inventory.variables import HostVariables
 from ..report.closing_notes import closing_table
@@ -17,7 +16,7 @@ from ..run_state import RunState
 from .build_step import build_step
 from .keeper_service import may_have_keeper, needs_of_keeper
 from .once_per_task import once_per_task
-from .run_end import changes_members, last_notes, left_to_do, members_at_end, requirement
+from .run_end import changes_members, last_notes, left_to_do, members_at_end, requirement, unsettled
 from .steps_left import is_open
 
 
@@ -34,7 +33,7 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
         "plan": {**plan.data, "members": members_at_end(run), "notes": notes},
         "closing_notes": last_notes(run, variables),
         "closing_table": closing_table(run, variables, is_paused=bool(run.steps_left)),
-        "unsettled": once_each(run.own.status.get("unsettled", ())),
+        "unsettled": unsettled(run),
         "is_planned": run.is_planned,
         "changes_members": changes_members(run),
         "require": requirement(run),

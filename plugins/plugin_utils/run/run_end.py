@@ -75,7 +75,7 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         lost_routes=[] if is_dry_run and run.is_planned else problems,
         # A change is done although the product withholds an instance. The table names it.
         has_enough_instances=is_settled or (run.is_planned and bool(status.get("has_minimum"))),
-        unsettled=once_each(status.get("unsettled", ())),
+        unsettled=unsettled(run),
         closing_lines=[*table, *last_notes(run, variables), *warning],
     )
 
@@ -88,6 +88,11 @@ def members_at_end(run: RunState) -> list[str]:
 def requirement(run: RunState) -> str:
     """What the last quorum check requires. A cluster with steps left is not complete."""
     return "majority" if run.steps_left else "complete"
+
+
+def unsettled(run: RunState) -> list[str]:
+    """Return the sentences of the last status about slices that have not settled."""
+    return once_each(run.own.status.get("unsettled", ()))
 
 
 def changes_members(run: RunState) -> bool:
