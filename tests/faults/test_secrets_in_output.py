@@ -13,6 +13,12 @@ from lab import Lab
 
 KEY = "Sesame-key-of-the-operators"
 STORE = "-Djavax.net.ssl.trustStorePassword="
+BLUEPRINT = """
+id = "org.example:shop:1.0.0"
+[[slices]]
+artifact = "org.example:cart:1.0.0"
+instances = 2
+"""
 # What a user without rights sees: files, services and processes.
 PUBLIC = """
 grep -rIs Sesame /etc /opt /run /tmp /var/lib /var/log /var/tmp -D skip
@@ -39,6 +45,9 @@ def test_a_password_is_set_and_changed(tmp_path):
         lab.more = {"ANSIBLE_LOG_PATH": str(log), "ANSIBLE_INJECT_INVOCATION": "true"}
         lab.variables = variables("Sesame-old")
         lab.play("site", None, "-vvv", "--diff")
+        # Keepers neither save nor copy the state of an empty cluster.
+        (tmp_path / "shop.toml").write_text(BLUEPRINT)
+        lab.play("scale_slices", None, "-vvv", aether_blueprint=str(tmp_path / "shop.toml"))
         assert "not as the inventory says" not in lab.play("status", None, "-vvv").text
         lab.variables = variables("Sesame-new")
         drift = lab.play("status", None, "-vvv", ok=None).text
