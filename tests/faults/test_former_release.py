@@ -135,7 +135,10 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
         for play in ("status", "site"):
             shown = lab.play(play, THREE).text
             assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
-            assert findings(shown) == ([FORMER_UNIT] if play == "status" else []), shown
+            if play == "status":
+                assert findings(shown) == [FORMER_UNIT], shown
+            else:
+                assert "Needs attention" not in shown, shown
         assert "updated the keepers of n1, n2, n3" in shown
         lab.request("DELETE", "n1", "/api/blueprint/org.example:shop:1.0.0")
         lab.wait(lambda: lab.active("n1") == 0, "the application to stop")
