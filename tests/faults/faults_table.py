@@ -15,6 +15,8 @@ those tests. The majority is sampled every 200 ms from outside, by a witness tha
 *Afterwards*: the play that ran when the fault was fixed. Where a test provokes several faults one after the other, one play at its end serves them all;
 a dash: the play survived the fault, or the test ends there.
 
+All nodes here are simulated. No play has run on a real node of 1.0.0-rc4; [real.md](real.md) has the runs on the April builds.
+
 | while | fault | API | what happened | majority | afterwards |
 |---|---|---|---|---|---|
 """
