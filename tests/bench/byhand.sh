@@ -12,16 +12,17 @@ shift
 peers=''
 for member in $members; do peers=${peers:+$peers,}$member:$(address "$member"):8090; done
 
-restart() { # without the wait that the collection has put before the start
-  on "$1" "sed -i -e 's/--peers=[^ ]*/--peers=$peers/' -e /^ExecStartPre=/d /etc/systemd/system/aether.service && systemctl daemon-reload && systemctl restart aether"
+restart() { # restart HOST [COMMAND]: without the wait that the collection has put before the start
+  on "$1" "${2:-true} &&
+    sed -i -e 's/--peers=[^ ]*/--peers=$peers/' -e /^ExecStartPre=/d /etc/systemd/system/aether.service &&
+    systemctl daemon-reload && systemctl restart aether"
   wait_for in_sync "$1" "$members"
 }
 
 upgrade() { # to the release JAR, in a folder of its own
   on "$1" 'install -d /opt/aether/releases/byhand'
   scp "${ssh_options[@]}" "$JAR" "root@$(address "$1"):/opt/aether/releases/byhand/aether-node.jar"
-  on "$1" 'ln -sfn releases/byhand /opt/aether/current; systemctl restart aether'
-  wait_for in_sync "$1" "$members"
+  restart "$1" 'ln -sfn releases/byhand /opt/aether/current'
 }
 
 join() {
