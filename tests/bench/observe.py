@@ -71,19 +71,21 @@ asyncio.run(main())
 """
 # One observation; says what it took. The library's first import is no part of it, as it is none inside Ansible's own process.
 OBSERVE = """
-import json, resource, sys, time
+import json, re, sys, time
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from fakes import parameters
+def peak_kib():  # ru_maxrss would begin at the peak of the parent process
+    return int(re.search(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[1])
 given = parameters(quorum_check, endpoints=json.loads(sys.argv[1]))
 with Session(dict(given, endpoints=["n1=http://127.0.0.1:1"])):
     pass
-memory, used, began = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss, time.process_time(), time.perf_counter()
+memory, used, began = peak_kib(), time.process_time(), time.perf_counter()
 with Session(given) as session:
     look = session.look()
     seconds, processor = time.perf_counter() - began, time.process_time() - used
 assert look.holds("complete") and look.have == len(given["endpoints"]), [r.sentence for r in look.reasons][:5]
-print(json.dumps({"seconds": seconds, "cpu_seconds": processor, "memory_mb": (resource.getrusage(resource.RUSAGE_SELF).ru_maxrss - memory) / 1024, "can_lose": look.can_lose}))
+print(json.dumps({"seconds": seconds, "cpu_seconds": processor, "memory_mb": (peak_kib() - memory) / 1024, "can_lose": look.can_lose}))
 """
 
 
