@@ -167,5 +167,7 @@ bugfixes:
 
 known_issues:
   - >-
-    On the April builds, a single message can still be lost whenever a subscriber unloads. Deploying
-    a subscriber in place loses messages until the new version runs; ``switchover`` avoids that.
+    On the April builds, a single message can still be lost whenever a subscriber unloads. If Aether
+    unloads one by itself, also shortly after a play, the messages of a second or more are lost.
+    Deploying a subscriber in place loses messages until the new version runs; ``switchover`` avoids
+    that.
