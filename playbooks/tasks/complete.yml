@@ -4,16 +4,16 @@
 ---
 - name: Wait until the cluster is complete
   pragmatica.aether.aether_quorum_check:
-    require: "{{ run_end.require }}"
+    require: "{{ aether__run_end.require }}"
     timeout: 60
-    settle_timeout: "{{ run_end.settle_timeout }}"
-    members: "{{ run_end.members or omit }}"
-    retired: "{{ run_end.retired or omit }}"
+    settle_timeout: "{{ aether__run_end.settle_timeout }}"
+    members: "{{ aether__run_end.members or omit }}"
+    retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   when: not ansible_check_mode
   register: aether__health
   vars:
-    aether__may_restart: "{{ run_end.is_planned and aether__restarts_left | default(1) > 0 }}"
+    aether__may_restart: "{{ aether__run_end.is_planned and aether__restarts_left | default(1) > 0 }}"
   failed_when:
     - aether__health.failure is defined
     - not (aether__may_restart and aether__health.failure.restart | default([]) is truthy)

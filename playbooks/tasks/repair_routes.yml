@@ -4,8 +4,8 @@
 ---
 - name: Repair lost routes, and remove extra instances
   pragmatica.aether.aether_routes:
-    members: "{{ run_end.members or omit }}"
-    retired: "{{ run_end.retired or omit }}"
+    members: "{{ aether__run_end.members or omit }}"
+    retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   register: aether__routes
 

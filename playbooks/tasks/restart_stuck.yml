@@ -4,9 +4,9 @@
 ---
 - name: Announce the restart
   ansible.builtin.debug:
-    msg: "Only a restart helps {{ run_end.stuck | join(', ') }}."
+    msg: "Only a restart helps {{ aether__run_end.stuck | join(', ') }}."
   run_once: true
-  when: run_end.stuck is truthy
+  when: aether__run_end.stuck is truthy
 
 - name: Restart the first of them outside the load balancer
   ansible.builtin.include_role:
@@ -14,8 +14,8 @@
     tasks_from: restart.yml
     apply: {become: true}
   when:
-    - run_end.restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in run_end.stuck[:1]
+    - aether__run_end.restarts_gracefully
+    - aether_node_id | default(inventory_hostname) in aether__run_end.stuck[:1]
 
 - name: Restart the member
   pragmatica.aether.aether_node:
@@ -24,12 +24,12 @@
   become: true
   throttle: 1
   when:
-    - not run_end.restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in run_end.stuck
+    - not aether__run_end.restarts_gracefully
+    - aether_node_id | default(inventory_hostname) in aether__run_end.stuck
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
-  when: run_end.stuck is truthy
+  when: aether__run_end.stuck is truthy
 
 - name: Find further members that only a restart helps
   ansible.builtin.import_tasks: run_end.yml

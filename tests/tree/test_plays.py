@@ -72,3 +72,21 @@ def test_an_ansible_core_that_is_too_old_can_read_every_play():
     ]
     assert imported
     assert [role for role in imported if "public" in role] == []
+
+
+def variables_defined_in(path):
+    content = yaml.safe_load(path.read_text("utf-8"))
+    if path.parent.name in ("vars", "defaults"):
+        yield from content
+    for part in mappings(content):
+        yield from part.get("vars", ())
+        yield from part.get("ansible.builtin.set_fact", ())
+        yield from (part[key] for key in ("register", "loop_var", "index_var") if key in part)
+
+
+def test_every_variable_has_the_prefix():
+    """A user's own variable of the same name would win with -e."""
+    paths = [*ROOT.glob("playbooks/**/*.yml"), *ROOT.glob("roles/*/*/*.yml")]
+    names = {name for path in paths for name in variables_defined_in(path)}
+    assert "aether__member_step" in names
+    assert {name for name in names if not name.startswith(("aether_", "ansible_", "{{"))} == set()

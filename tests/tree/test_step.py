@@ -64,15 +64,15 @@ def test_the_role_has_at_most_ten_derived_variables(role):
 def test_tasks_read_only_fields_that_a_step_has():
     step = MemberStep("n1", "restart", graceful=Graceful("/mark")).as_data()
     known = {*step, *(f"graceful.{name}" for name in step["graceful"])}
-    read = {field for _file, field in matches(r"(?<![/\w])member_step\.([\w.]+)", YAML)}
+    read = {field for _file, field in matches(r"(?<![/\w])aether__member_step\.([\w.]+)", YAML)}
     assert read and read <= known
 
 
 @pytest.mark.parametrize(
     ("name", "known"),
     [
-        ("host_plan", {field.name for field in fields(HostPlan)}),
-        ("run_end", {field.name for field in fields(RunEnd)}),
+        ("aether__host_plan", {field.name for field in fields(HostPlan)}),
+        ("aether__run_end", {field.name for field in fields(RunEnd)}),
         ("aether__plan.plan", {"steps", *(field.name for field in fields(RegisteredPlan))}),
     ],
     ids=["host_plan", "run_end", "plan"],

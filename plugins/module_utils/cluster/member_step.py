@@ -39,7 +39,7 @@ class Graceful:
 
 @dataclass(frozen=True)
 class MemberStep(Step):
-    """Role aether_step reads it as ``member_step``, and aether_node as its option ``step``.
+    """Tasks read it as ``aether__member_step``, and aether_node as its option ``step``.
 
     plugin_utils/run/build_step.py builds it. The defaults are those of a task without that.
     """

@@ -17,7 +17,7 @@ from ..run_state import HostResults, RegisteredPlan, RunState
 
 @dataclass(frozen=True)
 class HostPlan:
-    """The role reads it as ``host_plan``, and builds it again when it knows more."""
+    """The role reads it as ``aether__host_plan``, and builds it again when it knows more."""
 
     # Once the hosts are inspected
     cluster: str

@@ -21,7 +21,7 @@ WITHHELD = "Warning: each slice has its minimum, but not every instance is activ
 
 @dataclass(frozen=True)
 class RunEnd:
-    """The play reads it as ``run_end``, and builds it again when it knows more."""
+    """The play reads it as ``aether__run_end``, and builds it again when it knows more."""
 
     # From the plan. A member that was removed is still in the inventory.
     is_planned: bool  # then the run has the lock, and may repair

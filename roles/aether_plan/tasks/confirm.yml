@@ -8,9 +8,9 @@
 
 - name: Confirm the change
   ansible.builtin.import_tasks: ask.yml
-  when: host_plan.confirmation is truthy
+  when: aether__host_plan.confirmation is truthy
   vars:
-    aether__answer: "{{ host_plan.confirmation }}"
+    aether__answer: "{{ aether__host_plan.confirmation }}"
 
 - name: Save the state on the controller and the hosts
   when: aether__plan.plan.save
@@ -21,7 +21,7 @@
         state: saved
         path: "{{ aether__seen.path }}"
         packed: true
-        cluster: "{{ host_plan.cluster }}"
+        cluster: "{{ aether__host_plan.cluster }}"
         # The hosts have saved the files, too, and the members may not show their blueprints any more.
         blueprint_files: "{{ omit if aether__on_hosts else aether_blueprint_files | default(omit) }}"
         allow: "{{ aether_state_allow | default([]) + (aether__whole_state if aether__on_hosts else []) }}"

@@ -13,12 +13,12 @@
     dest: "{{ aether__fetched_folder }}/"
     flat: true
   vars: &folders
-    aether__release_folder: "{{ aether_install_dir }}/releases/{{ host_plan.release }}"
-    aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ host_plan.release }}"
+    aether__release_folder: "{{ aether_install_dir }}/releases/{{ aether__host_plan.release }}"
+    aether__fetched_folder: "{{ aether_download_dir | expanduser }}/{{ aether__host_plan.release }}"
   become: false
-  delegate_to: "{{ host_plan.release_from or inventory_hostname }}"
+  delegate_to: "{{ aether__host_plan.release_from or inventory_hostname }}"
   throttle: 1  # several hosts may fetch the same file
-  when: host_plan.release_from is truthy and not ansible_check_mode
+  when: aether__host_plan.release_from is truthy and not ansible_check_mode
 
 - name: Copy the release to the host
   ansible.builtin.copy:
@@ -27,7 +27,7 @@
     mode: "0644"
     directory_mode: "0755"
   vars: *folders
-  when: host_plan.release_from is truthy and not ansible_check_mode
+  when: aether__host_plan.release_from is truthy and not ansible_check_mode
 
 - name: Write the certificates of the node
   ansible.builtin.include_role:

@@ -11,8 +11,8 @@
     name: pragmatica.aether.aether_hooks
     tasks_from: check_hook_files.yml
   vars:
-    aether__hook_files: "{{ host_plan.hook_files }}"
-  when: host_plan.hook_files | length > 0 and aether__host.active is defined
+    aether__hook_files: "{{ aether__host_plan.hook_files }}"
+  when: aether__host_plan.hook_files | length > 0 and aether__host.active is defined
 
 - name: Find out what the maintenance needs
   ansible.builtin.include_role:
@@ -25,8 +25,8 @@
   ansible.builtin.slurp:
     src: "{{ hostvars[item].aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/secrets.env"
   delegate_to: "{{ item }}"
-  loop: "{{ host_plan.exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
-  when: item in host_plan.exporters
+  loop: "{{ aether__host_plan.exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
+  when: item in aether__host_plan.exporters
   run_once: true
   register: aether__exporter_secrets
   no_log: true

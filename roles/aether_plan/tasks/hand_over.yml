@@ -17,5 +17,5 @@
     groups: aether__replaced
     aether_node_id: "{{ aether_replace }}"
     aether__planned_on: "{{ inventory_hostname }}"
-    aether__present_hosts: "{{ groups[aether__group] | reject('in', host_plan.new_hosts) | list + [aether_old_host] }}"
+    aether__present_hosts: "{{ groups[aether__group] | reject('in', aether__host_plan.new_hosts) | list + [aether_old_host] }}"
   changed_when: false

@@ -8,4 +8,4 @@
   vars:
     aether__is_in_limit: "{{ aether_old_host is defined and aether_old_host in aether__in_limit }}"
     aether__in_limit: "{{ query('ansible.builtin.inventory_hostnames', ansible_limit | default('all')) }}"
-  register: aether__host_plan
+  register: aether__for_host

@@ -22,7 +22,7 @@
 
 - name: Check adopted nodes, hooks and exporters
   ansible.builtin.include_tasks: further_checks.yml
-  when: host_plan.has_further_checks
+  when: aether__host_plan.has_further_checks
 
 - name: Finish or undo an interrupted drain
   pragmatica.aether.aether_drain:
@@ -32,15 +32,15 @@
 
 - name: Prepare a full restart or a replacement
   ansible.builtin.include_tasks:
-    file: "{{ 'replace' if host_plan.fences else 'state' }}.yml"
-  when: host_plan.fences or aether_change == 'full_restart'
+    file: "{{ 'replace' if aether__host_plan.fences else 'state' }}.yml"
+  when: aether__host_plan.fences or aether_change == 'full_restart'
 
 - name: Plan the change
   pragmatica.aether.aether_plan_info:
     change: "{{ aether_change }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
-    confirmed_dead: "{{ host_plan.confirmed_dead }}"
-    to_fence: "{{ host_plan.hands_over or (host_plan.fences and ansible_check_mode) }}"
+    confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
+    to_fence: "{{ aether__host_plan.hands_over or (aether__host_plan.fences and ansible_check_mode) }}"
     trial_seconds: "{{ aether_trial_seconds | default(60 if aether_change == 'upgrade' else 0) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
@@ -73,7 +73,7 @@
     aether_preflight_stop: false
     aether_preflight_key_role: VIEWER  # the plan has checked the key already
     aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members) }}"
-  when: host_plan.checks_new_hosts
+  when: aether__host_plan.checks_new_hosts
 
 - name: Show or refuse the plan
   ansible.builtin.assert:
@@ -91,11 +91,11 @@
   pragmatica.aether.aether_database_info:
     config_dir: "{{ aether_config_dir }}"
     on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
-  when: host_plan.starts_node and not host_plan.checks_new_hosts
+  when: aether__host_plan.starts_node and not aether__host_plan.checks_new_hosts
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
-  when: host_plan.saves_or_asks
+  when: aether__host_plan.saves_or_asks
 
 # On every host: the play changes them one by one, and until its end another run must find the lock on a majority.
 - name: Renew the cluster's lock
@@ -109,13 +109,13 @@
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
     tasks_from: update.yml
-  when: host_plan.updates_keeper
+  when: aether__host_plan.updates_keeper
 
 - name: Finish the step that an earlier run began
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_step
     tasks_from: finish.yml
-  when: host_plan.finishes_step
+  when: aether__host_plan.finishes_step
 
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:
@@ -124,7 +124,7 @@
 
 # Slow tasks that do not affect a running node are done here, on all hosts at the same time.
 - name: Prepare the hosts on which a node starts
-  when: host_plan.starts_node
+  when: aether__host_plan.starts_node
   block:
     - name: Install the release
       ansible.builtin.import_role:
@@ -136,14 +136,14 @@
 
     - name: Take a node over, or copy a release or certificates
       ansible.builtin.include_tasks: files.yml
-      when: host_plan.writes_files
+      when: aether__host_plan.writes_files
 
 - name: Keep needrestart from restarting the nodes
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_install
     tasks_from: needrestart.yml
-  when: host_plan.has_node
+  when: aether__host_plan.has_node
 
 - name: Prepare the step of the old host
   ansible.builtin.include_tasks: hand_over.yml
-  when: host_plan.hands_over
+  when: aether__host_plan.hands_over

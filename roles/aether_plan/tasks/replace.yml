@@ -86,7 +86,7 @@
   run_once: true
   when:
     - aether__old.last_id | default('') | length > 0
-    - not host_plan.hands_over  # else the plan does it
+    - not aether__host_plan.hands_over  # else the plan does it
 
 - name: Refuse a successor with another cluster secret
   ansible.builtin.assert:
@@ -102,7 +102,7 @@
   when: aether__old.last_id | default('') | length > 0
 
 - name: Stop an old node that gets no step
-  when: not host_plan.hands_over
+  when: not aether__host_plan.hands_over
   block:
     # The plan would refuse this only when the old node is stopped.
     - name: Check that the members have the JARs of their slices

@@ -25,7 +25,7 @@
     directory: "{{ aether_state_dir | default('~/aether-state') }}"
     temporary: true
     refuse_unfit: "{{ aether_change in ['upgrade', 'full_restart'] }}"
-    cluster: "{{ host_plan.cluster }}"
+    cluster: "{{ aether__host_plan.cluster }}"
     source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
   run_once: true
   register: aether__seen

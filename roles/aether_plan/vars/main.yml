@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # plugins/plugin_utils/run/host_plan.py has the fields. Decide nothing here: add a field.
-host_plan: "{{ aether__host_plan.host_plan }}"
+aether__host_plan: "{{ aether__for_host.host_plan }}"
 # The newest saved state on the hosts, if role aether_keeper has looked for it.
 aether__on_hosts: {}
 aether__group: "{{ aether_group | default('aether_nodes') }}"

@@ -12,4 +12,4 @@
   ansible.builtin.include_tasks:
     file: return.yml
     apply: {throttle: 1}  # hooks expect one member at a time
-  when: member_step is truthy
+  when: aether__member_step is truthy

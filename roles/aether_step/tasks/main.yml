@@ -9,8 +9,8 @@
 
 - name: Change the member with a pause, hooks, probes, a drain or a reboot
   ansible.builtin.include_tasks: sequence.yml
-  when: not member_step.is_plain
+  when: not aether__member_step.is_plain
 
 - name: Change the member
   ansible.builtin.import_tasks: node.yml
-  when: member_step.is_plain
+  when: aether__member_step.is_plain

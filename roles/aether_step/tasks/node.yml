@@ -6,9 +6,9 @@
 # that this run still has the cluster's lock.
 - name: Change the member and wait for sync
   pragmatica.aether.aether_node:
-    name: "{{ member_step.node }}"
+    name: "{{ aether__member_step.node }}"
     state: "{{ aether__node_state }}"
-    step: "{{ member_step }}"
+    step: "{{ aether__member_step }}"
     attempts: "{{ lookup('pragmatica.aether._variable', 'aether_sync_attempts') }}"
     check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
     check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') }}"

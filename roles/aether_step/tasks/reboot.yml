@@ -18,10 +18,10 @@
 
 - name: Note that the maintenance has succeeded
   pragmatica.aether._aether_notes:
-    notes: [{path: "{{ aether__maintenance_note }}", text: "{{ member_step.built_at }}"}]
+    notes: [{path: "{{ aether__maintenance_note }}", text: "{{ aether__member_step.built_at }}"}]
   when: not ansible_check_mode
 
 - name: Gather the facts of the patched host for aether_after_member
   ansible.builtin.setup:
   failed_when: false  # the hook may need none
-  when: member_step.after_hook is truthy
+  when: aether__member_step.after_hook is truthy

@@ -13,8 +13,8 @@
     name: pragmatica.aether.aether_hooks
     tasks_from: check_hook_files.yml
   vars:
-    aether__hook_files: "{{ [member_step.before_hook, member_step.after_hook] | select }}"
-  when: member_step.before_hook is truthy or member_step.after_hook is truthy
+    aether__hook_files: "{{ [aether__member_step.before_hook, aether__member_step.after_hook] | select }}"
+  when: aether__member_step.before_hook is truthy or aether__member_step.after_hook is truthy
 
 - name: Restart the member
   ansible.builtin.include_tasks: sequence.yml

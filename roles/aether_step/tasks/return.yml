@@ -8,21 +8,21 @@
     apply: {throttle: 1}  # the nodes of a new cluster may start at once
     rolespec_validate: false
   vars:
-    aether__hook_file: "{{ member_step.after_hook }}"
+    aether__hook_file: "{{ aether__member_step.after_hook }}"
     aether_hook: after
-  when: member_step.after_hook is truthy
+  when: aether__member_step.after_hook is truthy
 
 - name: Put the member back into the load balancer
   pragmatica.aether._aether_balancer:
-    name: "{{ member_step.node }}"
+    name: "{{ aether__member_step.node }}"
     state: in
-    graceful: "{{ member_step.graceful }}"
-    wait: "{{ member_step.waits_for_balancer }}"
-  when: member_step.graceful is truthy
+    graceful: "{{ aether__member_step.graceful }}"
+    wait: "{{ aether__member_step.waits_for_balancer }}"
+  when: aether__member_step.graceful is truthy
 
 - name: Remove the note of the unfinished step, except what this run cannot finish
   pragmatica.aether._aether_notes:
     notes:
       - path: "{{ aether__step_note }}"
-        text: "{{ member_step.unfinished_at_end or omit }}"
-  when: member_step.unfinished_at_start is truthy
+        text: "{{ aether__member_step.unfinished_at_end or omit }}"
+  when: aether__member_step.unfinished_at_start is truthy

@@ -4,41 +4,41 @@
 ---
 - name: Wait for aether_pause and aether_window
   ansible.builtin.include_tasks: wait.yml
-  when: member_step.waits
+  when: aether__member_step.waits
 
 - name: Renew the cluster's lock
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock
     tasks_from: keep.yml
-  when: member_step.renews_lock
+  when: aether__member_step.renews_lock
 
 - name: Start a scratch node with the new configuration
   pragmatica.aether.aether_scratch:
-    step: "{{ member_step }}"
-  when: member_step.tries_scratch_node
+    step: "{{ aether__member_step }}"
+  when: aether__member_step.tries_scratch_node
 
 - name: Prepare the patches while the member still serves
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_reboot
     tasks_from: prepare.yml
-  when: member_step.reboot
+  when: aether__member_step.reboot
 
 - name: Note that the step is unfinished
   pragmatica.aether._aether_notes:
     notes: "{{ aether__first_notes }}"
   when:
     - aether__first_notes is truthy and not ansible_check_mode
-    - not member_step.leaves_balancer  # else that visit writes it
+    - not aether__member_step.leaves_balancer  # else that visit writes it
 
 - name: Change the member while out of service
   block:
     - name: Take the member out of the load balancer
       pragmatica.aether._aether_balancer:
-        name: "{{ member_step.node }}"
+        name: "{{ aether__member_step.node }}"
         state: out
-        graceful: "{{ member_step.graceful }}"
+        graceful: "{{ aether__member_step.graceful }}"
         notes: "{{ aether__first_notes }}"
-      when: member_step.leaves_balancer
+      when: aether__member_step.leaves_balancer
 
     - name: Run the tasks of aether_before_member
       ansible.builtin.include_role:
@@ -46,65 +46,69 @@
         apply: {throttle: 1}  # the nodes of a new cluster may start at once
         rolespec_validate: false
       vars:
-        aether__hook_file: "{{ member_step.before_hook }}"
+        aether__hook_file: "{{ aether__member_step.before_hook }}"
         aether_hook: before
-      when: member_step.before_hook is truthy
+      when: aether__member_step.before_hook is truthy
 
     - name: Wait for a load balancer that the hook has told
       ansible.builtin.wait_for:
-        timeout: "{{ member_step.graceful.delay }}"
-      when: member_step.leaves_balancer and member_step.before_hook is truthy
+        timeout: "{{ aether__member_step.graceful.delay }}"
+      when: aether__member_step.leaves_balancer and aether__member_step.before_hook is truthy
 
     # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
     - name: Drain the member
       pragmatica.aether.aether_drain:
-        name: "{{ member_step.node }}"
-        members: "{{ member_step.running }}"  # not those that have left already
+        name: "{{ aether__member_step.node }}"
+        members: "{{ aether__member_step.running }}"  # not those that have left already
         hold: false
         make_room: "{{ lookup('pragmatica.aether._variable', 'aether_make_room') }}"
         allow: "{{ lookup('pragmatica.aether._variable', 'aether_drain_allow') }}"
         timeout: "{{ lookup('pragmatica.aether._variable', 'aether_drain_timeout') }}"
       register: aether__drained
       failed_when: aether__drained is failed and aether_drain == 'always'
-      when: member_step.drains_first
+      when: aether__member_step.drains_first
 
     - name: Show why the drain was refused
       ansible.builtin.debug:
         msg: "{{ aether__drained.msg }} The member restarts without a drain."
-      when: member_step.drains_first and aether__drained.failure is defined
+      when: aether__member_step.drains_first and aether__drained.failure is defined
 
     - name: Change the member
       ansible.builtin.import_tasks: change.yml
-      when: not member_step.reboot
+      when: not aether__member_step.reboot
 
     - name: Stop the member for patches and a reboot
       ansible.builtin.include_tasks: reboot.yml
-      when: member_step.reboot
+      when: aether__member_step.reboot
 
     - name: Run the after-hook, and return to the load balancer
       ansible.builtin.import_tasks: return.yml
 
     - name: Note that the step has succeeded
       ansible.builtin.set_fact:
-        aether__finished: "{{ member_step.built_at }}"
+        aether__finished: "{{ aether__member_step.built_at }}"
   always:
     # After the last step, verify.yml does this.
     - name: Undo the drains of a change that has failed
       pragmatica.aether.aether_drain:
         state: settled
       failed_when: false  # the first error counts, and the next play tries again
-      when: member_step.graceful is truthy and aether__finished | default('') != member_step.built_at
+      when:
+        - aether__member_step.graceful is truthy
+        - aether__finished | default('') != aether__member_step.built_at
 
     - name: End the maintenance of a member whose change has failed
       pragmatica.aether._aether_balancer:
-        name: "{{ member_step.node }}"
+        name: "{{ aether__member_step.node }}"
         state: in
-        graceful: "{{ member_step.graceful }}"
+        graceful: "{{ aether__member_step.graceful }}"
         wait: false
-      when: member_step.graceful is truthy and aether__finished | default('') != member_step.built_at
+      when:
+        - aether__member_step.graceful is truthy
+        - aether__finished | default('') != aether__member_step.built_at
 
 - name: Remove the note that a restart goes on with this member
   ansible.builtin.file:
     path: "{{ aether__restart_note }}"
     state: absent
-  when: member_step.ends_paused_restart
+  when: aether__member_step.ends_paused_restart

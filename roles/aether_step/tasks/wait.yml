@@ -5,11 +5,11 @@
 - name: Pause between two members
   ansible.builtin.pause:
     seconds: "{{ omit if aether_pause == 'key' else aether_pause }}"
-  when: hostvars | pragmatica.aether.pauses(inventory_hostname, member_step.play)
+  when: hostvars | pragmatica.aether.pauses(inventory_hostname, aether__member_step.play)
 
 - name: Find out what is left
   ansible.builtin.set_fact:
-    aether__left: "{{ hostvars | pragmatica.aether.steps_left(inventory_hostname, member_step.play) }}"
+    aether__left: "{{ hostvars | pragmatica.aether.steps_left(inventory_hostname, aether__member_step.play) }}"
 
 # Then the same command leaves out the members that have restarted already.
 - name: Note when the restart began

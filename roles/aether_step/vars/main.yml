@@ -3,16 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # plugins/module_utils/cluster/member_step.py has the fields. Decide nothing here: add a field.
-member_step: "{{ aether__built.step }}"
-aether__node_state: "{{ member_step.state }}"
+aether__member_step: "{{ aether__built.step }}"
+aether__node_state: "{{ aether__member_step.state }}"
 
 # What hooks know.
-aether_member: "{{ member_step.node }}"
-aether_action: "{{ member_step.hook_action }}"
+aether_member: "{{ aether__member_step.node }}"
+aether_action: "{{ aether__member_step.hook_action }}"
 
 # Notes on the host for a run that resumes, as in plugins/module_utils/host/notes.py.
 aether__restart_note: "{{ aether_data_dir }}/restart-since"
 aether__step_note: "{{ aether_install_dir }}/unfinished-step"
 aether__maintenance_note: "{{ aether_install_dir }}/maintained-at"
-aether__unfinished: {path: "{{ aether__step_note }}", text: "{{ member_step.unfinished_at_start }}"}
-aether__first_notes: "{{ [aether__unfinished] if member_step.unfinished_at_start else [] }}"
+aether__unfinished: {path: "{{ aether__step_note }}", text: "{{ aether__member_step.unfinished_at_start }}"}
+aether__first_notes: "{{ [aether__unfinished] if aether__member_step.unfinished_at_start else [] }}"
