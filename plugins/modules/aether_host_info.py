@@ -216,11 +216,22 @@ drop_ins:
   elements: dict
   version_added: 0.5.0
 digests:
-  description: By path, the sha256 of C(aether.toml), and of the collection's lines in C(aether.env)
-    and C(secrets.env).
+  description: By path, the sha256 of C(aether.toml), of the certificate files that it names, and of
+    the collection's lines in C(aether.env) and C(secrets.env).
   returned: always
   type: dict
   version_added: 0.5.0
+unit_digests:
+  description: By name, a checksum of each setting of the unit. Any version may change their form.
+  returned: always
+  type: dict
+  version_added: 0.9.0
+permissions:
+  description: By path, the owner, group and mode of the node's files. Empty for a missing file.
+  returned: always
+  type: dict
+  version_added: 0.9.0
+  sample: {/etc/aether/aether.toml: "root:aether 0640"}
 changed_since_start:
   description: Paths of the node's unit and configuration that were written after its process
     started.

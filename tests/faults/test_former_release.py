@@ -145,3 +145,36 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
         lab.play("restore_state", THREE, given=state)
         assert lab.serves(THREE)
         assert [lab.started(host) for host in THREE] == before
+
+
+@pytest.mark.parametrize("generation", ["april", "rc4"])
+def test_a_cluster_of_0_8_0_shows_no_drift_and_its_state_is_restored(tmp_path, generation):
+    with Rc4Lab("t-0-8-0", THREE, tmp_path, 0.2) as lab:
+        if generation == "april":
+            lab.jar = lab.april
+            lab.variables["aether_cluster_secret"] = ""
+        lab.variables["aether_extra_env"] = {"SHOP_MODE": "live"}
+        lab.variables["aether_java_options"] = ["-Dmotto=100 % of $HOME", "-Dshop.password=4711"]
+        state = {"aether_state_path": str(tmp_path / "saved")}
+        lab.more = former_release(tmp_path / "collections", "986567a9")
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        lab.play("save_state", THREE, given=state)
+        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+        before = [lab.started(host) for host in THREE]
+
+        lab.more = {}
+        for play in ("status", "site"):
+            shown = lab.play(play, THREE).text
+            assert "3 of 3 healthy" in shown and "Saved state" in shown, shown
+            assert not re.search(r"Needs attention|not_applied|not compared", shown), shown
+        lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
+        lab.play("restore_state", THREE, given=state)
+        assert lab.serves(THREE)
+        assert [lab.started(host) for host in THREE] == before
+
+        lab.pool.exec("n2", "chmod", "0644", "/etc/aether/aether.env")
+        assert findings(lab.play("status", THREE, aether_stop_timeout=50).text) == [
+            "n1, n2, n3: the unit differs from the inventory in TimeoutStopSec",
+            "n2: /etc/aether/aether",
+        ]

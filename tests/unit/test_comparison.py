@@ -110,16 +110,16 @@ def as_written(name, peers, variables):
     step = replace(NO_STEP, node=name, entries=peers, repositories=["local", "builtin"])
     files = NodeFiles(variables, step)
     line = files.unit().partition("\nExecStart=")[2].partition("\n")[0]
-    texts = {f["path"]: running.text_of(f) for f in files.files() if "/etc/aether/" in f["path"]}
-    return {
+    seen = {
         "peers": peers,
         "command": running.without_secrets(shlex.split(line.replace("%%", "%").replace("$$", "$"))),
         "running_jar": "/opt/aether/releases/%s/aether-node.jar" % RELEASE,
-        "digests": {path: running.digest(text) for path, text in texts.items()},
         "default_group": "aether",
         "repositories": step.repositories,
         **{name: [] for name in ("foreign", "drop_ins", "changed_since_start")},
     }
+    written = wanted_node(variables, name, seen)
+    return {**seen, **{part: written[part] for part in ("digests", "unit_digests", "permissions")}}
 
 
 def drop_in(*sets, **more):

@@ -85,6 +85,7 @@ def test_the_process_counts_and_not_the_link_to_the_release(tmp_path):
         link.unlink()
         link.symlink_to("releases/next")
         given = {"service": "none-such", "config_dir": str(tmp_path), "data_dir": str(tmp_path)}
+        given.update(install_dir=str(tmp_path), user="aether", group="aether")
         found = running.what_runs(given, {"MainPID": str(process.pid), "FragmentPath": ""})
     assert found["running_jar"] == former
     assert found["command"] == [*words[:-1], "-Dpassword=***"]

@@ -50,6 +50,8 @@ class HostState:
     foreign: Sequence[str] = ()
     drop_ins: Sequence[Data] = ()
     digests: Mapping[str, str] = field(default_factory=dict)
+    unit_digests: Mapping[str, str] = field(default_factory=dict)
+    permissions: Mapping[str, str] = field(default_factory=dict)
     # The process
     hangs: bool = False
     command: Sequence[str] = ()

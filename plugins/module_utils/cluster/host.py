@@ -20,6 +20,8 @@ class WantedNode:
 
     arguments: Sequence[str] = ()
     digests: Mapping[str, str] = field(default_factory=dict)
+    unit_digests: Mapping[str, str] = field(default_factory=dict)
+    permissions: Mapping[str, str] = field(default_factory=dict)
     secret_digest: str = ""
     has_keys: bool = False
     environment: Sequence[str] = ()

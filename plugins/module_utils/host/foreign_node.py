@@ -22,6 +22,7 @@ from typing import Any, NamedTuple
 from ..basics.errors import Data
 from ..basics.files import read_json
 from . import machine
+from .description import digest
 from .foreign_unit import ForeignUnit, quoted
 from .machine import read_text
 from .node_jar import of_jar
@@ -30,7 +31,6 @@ from .obstacles import is_seen, may
 from .output_folders import output_folders
 from .ownership import name_of
 from .process import SHELLS, Process, config_in, jar_in, nodes
-from .running import digest
 from .unit import UNIT, drop_ins, foreign, is_foreign, properties, property_of
 
 # What systemd, a login or a shell gives each process.

@@ -18,18 +18,17 @@ from pathlib import Path
 from typing import Any
 
 from . import notes
-from .running import ENVIRONMENT_FILES
+from .running import CERTIFICATES, ENVIRONMENT_FILES, START_PROGRAMS
 from .standby import NOTE, PROOF
 from .unit import UNIT
 
 FOLDERS = ("data_dir", "config_dir", "install_dir")
 # Beside the releases.
-PROGRAMS = ("current", "booting.py", "note-id.sh", "maintenance", *notes.OF_STEPS, NOTE, PROOF)
+PROGRAMS = ("current", *START_PROGRAMS, "maintenance", *notes.OF_STEPS, NOTE, PROOF)
 RELEASE = "[0-9a-f]" * 12
 STORES = ("repository", "storage")  # others may have folders with these names, too
 IN_STORAGE = ("storage/ids", "storage/stream-segments")
 OF_NODE = ("repository", *notes.OF_NODE, "hs_err_pid*.log", "java_pid*.hprof")
-CERTIFICATES = ("ca.pem", "node.pem", "node.key")
 OWN = (*PROGRAMS, *CERTIFICATES, *ENVIRONMENT_FILES, "aether.toml", "releases")
 
 

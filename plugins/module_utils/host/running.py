@@ -9,7 +9,6 @@ The result is compared with the inventory in operations/members/comparison.py.
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 from base64 import b64decode
@@ -19,11 +18,12 @@ from typing import Any
 
 from ..api.redaction import is_secret_option
 from ..basics.errors import Data, with_code
+from .description import digest, permissions_of, unit_digests
 from .machine import read_text
 from .notes import RUNNING, USED_IDS
 from .process import DELETED, jar_in
 from .shared_file import own_lines
-from .unit import MARK, UNIT, Unit, drop_ins, foreign, is_foreign, main_process
+from .unit import MARK, UNIT, Unit, UnitFiles, drop_ins, foreign, is_foreign, main_process
 
 NOT_OURS = (
     "the collection has not written %s. The play adopt takes over a cluster that was installed by"
@@ -33,6 +33,9 @@ SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
 SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE
 # What a process gets at its start. In each, the collection's lines stand between markers.
 ENVIRONMENT_FILES = ("aether.env", "secrets.env", SECRET_OPTIONS)
+CERTIFICATES = ("ca.pem", "node.pem", "node.key")
+START_PROGRAMS = ("booting.py", "note-id.sh")  # in aether_install_dir
+SECRET_VARIABLES = {"AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"}
 
 
 def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
@@ -41,8 +44,16 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
     toml, shared = folder + "/aether.toml", [folder + "/" + name for name in ENVIRONMENT_FILES]
     command, secret = process.command, process.environment.get("AETHER_CLUSTER_SECRET")
     settings = drop_ins(service)
-    used = [UNIT % service, toml, *shared, *(one["path"] for one in settings if one["environment"])]
+    unit_text = read_text(UNIT % service)
     texts = {toml: read_text(toml), **{path: own_lines(read_text(path)) for path in shared}}
+    certificates = [f"{folder}/{name}" for name in CERTIFICATES]
+    texts.update({path: read_text(path) for path in certificates if path in texts[toml]})
+    programs = [f"{given['install_dir']}/{name}" for name in START_PROGRAMS]
+    files = [UNIT % service, *texts, *(path for path in programs if path in unit_text)]
+    used = [*files, *(one["path"] for one in settings if one["environment"])]
+    changed = newer(used, given["data_dir"] + "/" + RUNNING) if command else []
+    if _has_removed_secrets(process.environment, unit_text, settings):
+        changed = list(dict.fromkeys([*changed, f"{folder}/secrets.env"]))
     return {
         "foreign": foreign(UNIT % service, unit["FragmentPath"], toml),
         "command": without_secrets(command),
@@ -51,8 +62,19 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "drop_ins": settings,
         "digests": {path: digest(text) for path, text in texts.items()},
         "secret_digest": digest(secret) if secret else "",
-        "changed_since_start": newer(used, given["data_dir"] + "/" + RUNNING) if command else [],
+        "unit_digests": unit_digests(unit_text),
+        "permissions": {
+            path: permissions_of(path, given["user"], given["group"]) for path in files
+        },
+        "changed_since_start": changed,
     }
+
+
+def _has_removed_secrets(in_process: Iterable[str], unit: str, settings: Sequence[Data]) -> bool:
+    """Whether the process has a secret that no file sets any more. A removed file has no date."""
+    in_drop_ins = [name for drop_in in settings for name in drop_in["environment"]]
+    in_files = {*UnitFiles({"": unit}).variables(), *in_drop_ins}
+    return bool(SECRET_VARIABLES.intersection(in_process) - in_files)
 
 
 def overwritten(files: Iterable[Mapping[str, Any]]) -> list[str]:
@@ -85,7 +107,3 @@ def newer(paths: Iterable[str], than: str) -> list[str]:
 def without_secrets(command: Iterable[str]) -> list[str]:
     words = (f"{w.partition('=')[0]}=***" if is_secret_option(w) else w for w in command)
     return [SECRET_ARGUMENT.sub(r"\1***", word) for word in words]
-
-
-def digest(text: str) -> str:
-    return hashlib.sha256(text.encode("utf-8")).hexdigest()

@@ -101,7 +101,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             member["maintenance"] = maintenance_in_words(results.maintenance)
         if check and not errors and "digests" in seen:
             with suppress(ValueError):  # the variables may fit only the generation that starts
-                member["wanted"] = wanted_node(variables, member["id"], seen)
+                member["wanted"] = wanted_node(variables, member["id"], seen, found)
         if "wanted" in member and changes_keys(seen, member["wanted"]):
             member["lockout"] = lockout(inventory, variables)
     return found + [{**member, "retired": True} for member in retired]
@@ -140,7 +140,7 @@ def for_status(inventory: Inventory) -> list[Data]:
         try:
             jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
-            node = wanted_node(variables, member["id"], seen)
+            node = wanted_node(variables, member["id"], seen, found)
             member.update(seen=seen, wanted=node, wanted_release=release)
         except (AnsibleError, ValueError):
             member["not_seen"] = "a variable of the node cannot be used; preflight names it"

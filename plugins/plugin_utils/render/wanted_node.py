@@ -2,20 +2,24 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the inventory makes of a node that runs, in the form in which its host tells it."""
+"""What the inventory makes of a node that runs, in the form in which its host tells it.
+
+It describes the very files that a restart writes. So a new variable or file needs no code here.
+"""
 
 from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_started_with
+from ...module_utils.host.description import digest, permissions, unit_digests
 from ...module_utils.host.node_jar import generation_on
-from ...module_utils.host.running import digest, text_of, without_secrets
+from ...module_utils.host.running import text_of, without_secrets
 from ...module_utils.operations.members.comparison import USE_PORT
 from ..inventory.variables import Variables, value_of
 from .node_files import NO_STEP, NodeFiles
@@ -23,17 +27,23 @@ from .node_files import NO_STEP, NodeFiles
 COMMAND = re.compile(r"^ExecStart=(.*)", re.M)
 
 
-def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> Data:
+def wanted_node(
+    variables: Variables, node_id: str, seen: Mapping[str, Any], members: Sequence[Data] = ()
+) -> Data:
     """The fields of a WantedNode (cluster/host.py). Raises as NodeFiles does.
 
     ``seen``: of aether_host_info. What a plan decides stays as it is there, such as the peer list.
+    ``members``: of the inventory.
     """
     peers = seen["peers"] or NO_STEP.entries
     api = api_started_with(generation_on(seen), peers)
+    by_peer = {member["peer"]: member["endpoint"] for member in members}
+    endpoints = tuple(by_peer[peer] for peer in peers if peer in by_peer)
     step = MemberStep(
         node=node_id,
         action="",
         entries=tuple(peers),
+        endpoints=endpoints,
         node_id="" if NODES[api].RETURNS else seen["node_id"],
         api=api,
         group=seen["default_group"],
@@ -41,10 +51,16 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
     )
     node = NodeFiles(variables, step)
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
-    texts = {file["path"]: text_of(file) for file in node.files()}
+    files = [file for file in node.files() if not file.get("directory")]
+    settings = unit_digests(node.unit())
+    if len(endpoints) < len(peers) and "ExecStartPre" in seen.get("unit_digests", ()):
+        # It lists members that the inventory lacks, which is a finding of its own.
+        settings["ExecStartPre"] = seen["unit_digests"]["ExecStartPre"]
     return {
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
-        "digests": {path: digest(text) for path, text in texts.items() if path in seen["digests"]},
+        "digests": _digests(node, files),
+        "unit_digests": settings,
+        "permissions": {file["path"]: _permissions(file) for file in files if text_of(file)},
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
         "has_keys": node.has_keys,
         "environment": sorted(node.environment),
@@ -54,3 +70,21 @@ def wanted_node(variables: Variables, node_id: str, seen: Mapping[str, Any]) -> 
         "group": node.group,
         "repositories": node["repositories"],
     }
+
+
+def _digests(node: NodeFiles, files: Sequence[Data]) -> dict[str, str]:
+    """Leave out the unit, which is compared by its settings, and the programs that it calls.
+
+    These belong to the collection, and an update of that is no reason for a restart.
+    """
+    programs = [f"{node['install_dir']}/{name}" for name in node.kind.programs()]
+    return {
+        file["path"]: digest(re.sub(r"\r\n?", "\n", text_of(file)))  # as the host reads a text
+        for file in files
+        if file["path"] not in (node.unit_path, *programs)
+    }
+
+
+def _permissions(file: Data) -> str:
+    mode = int(file.get("mode", "0644"), 8)
+    return permissions(file.get("owner", "root"), file.get("group", "root"), mode)

@@ -16,11 +16,7 @@ from ...cluster.look import Look
 from ...cluster.plan import Step, Want
 from ...cluster.remedies import play_for
 from ..session import Session
-from .comparison import compare, merged
-
-# A node that a play starts gets its files from the inventory.
-ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
-ENDED_BY_A_START |= {"other_secret", "api_open"}
+from .comparison import ENDED_BY_A_START, compare, merged
 
 
 class Drift(NamedTuple):

@@ -33,6 +33,9 @@ USE_PORT = {
 }
 NEEDED_MB = 100  # for a JAR, and for what a step writes
 REMOVE = "Remove that, and run systemctl daemon-reload on the host."
+# A node that a play starts gets its files from the inventory.
+ENDED_BY_A_START = {"former_address", "former_addresses", "not_applied", "not_enabled"}
+ENDED_BY_A_START |= {"other_secret", "api_open"}
 
 
 @dataclass(frozen=True)
@@ -130,6 +133,12 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
         yield from (Finding("not_applied", text, node=node) for text in not_applied(host))
 
 
+def needs_restart(host: Host, hosts: Sequence[Host]) -> bool:
+    """Whether a restart with the same JAR would change the running node."""
+    findings = differences(host, hosts, moved=0) if host.is_compared else ()
+    return any(finding.code in ENDED_BY_A_START for finding in findings)
+
+
 def of_access(session: Session, look: Look, host: Host) -> Iterator[Finding]:
     """The secret and the keys of a running node of 1.0.0-rc4."""
     wanted, node = host.wanted, host.id
@@ -224,6 +233,22 @@ def former_addresses(host: Host, hosts: Sequence[Host]) -> dict[str, str]:
 
 def not_applied(host: Host) -> Iterator[str]:
     """What the next restart by a play changes. Values of files are not told: they have secrets."""
+    state = host.state
+    of_arguments = list(_other_arguments(host))
+    yield from of_arguments
+    if sorted(listed(host)) != sorted(state.peers):
+        yield "the process has another peer list than its unit."
+    if state.release != release_of(host):
+        yield "the next start changes the build to %s." % state.release
+    settings = _other_settings(host)
+    if of_arguments:
+        settings.discard("ExecStart")
+    if settings:
+        yield f"the unit differs from the inventory in {', '.join(sorted(settings))}."
+    yield from _other_files(host)
+
+
+def _other_arguments(host: Host) -> Iterator[str]:
     state, wanted = host.state, host.wanted
     runs = [word for word in state.command[1:] if not OF_PROCESS.fullmatch(word)]
     words = [word for word in wanted.arguments or runs if not OF_PROCESS.fullmatch(word)]
@@ -237,14 +262,28 @@ def not_applied(host: Host) -> Iterator[str]:
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."
         yield text % (" ".join(extra) or "nothing", " ".join(absent) or "nothing")
-    if sorted(listed(host)) != sorted(state.peers):
-        yield "the process has another peer list than its unit."
-    if state.release != release_of(host):
-        yield "the next start changes the build to %s." % state.release
+
+
+def _other_settings(host: Host) -> set[str]:
+    """Name the settings that a restart would add to the unit, remove or change."""
+    if not host.wanted.unit_digests:
+        return set()
+    differing = host.state.unit_digests.items() ^ host.wanted.unit_digests.items()
+    return {name for name, _digest in differing}
+
+
+def _other_files(host: Host) -> Iterator[str]:
+    state, wanted = host.state, host.wanted
     digests = wanted.digests
     other = [path for path, digest in digests.items() if state.digests.get(path) != digest]
     if other:
         yield "%s is not as the inventory says." % " and ".join(other)
+    for path, permissions in wanted.permissions.items():
+        present = state.permissions.get(path)
+        if present and present != permissions:
+            yield f"{path} has the permissions {present}, instead of {permissions}."
+        elif not present and path not in other:
+            yield f"{path} is missing."
     late = [path for path in state.changed_since_start if path not in other]
     if late:
         yield "%s was written after the node started." % " and ".join(late)

@@ -1,0 +1,234 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Each variable of a node, and each file that one names, is drift when it changes."""
+
+import shlex
+from dataclasses import replace
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+import yaml
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import peers_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import comparison
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import facts
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
+    Inventory,
+    members_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
+    ROOT,
+    options,
+    value_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    NO_STEP,
+    NodeFiles,
+)
+
+UNIT = "/etc/systemd/system/aether.service"
+KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
+BEFORE = {
+    "aether_cluster_secret": "a-secret-of-thirty-two-characters",
+    "aether_api_keys": [KEY],
+    "aether_java_options": ["-Xss1m", "-Xss2m", "-Dcache.keys=5"],
+}
+# Values that ``other_value`` cannot derive from the type.
+OTHER = {
+    "aether_api_keys": [{**KEY, "role": "OPERATOR"}],
+    "aether_app_access": "public",
+    "aether_config": {"app": {"greet": {"text": "Hi"}}},
+    "aether_extra_env": {"MODE": "test"},
+    "aether_heap": "1g",
+    "aether_host_config": {"app": {"greet": {"text": "Hi"}}},
+    "aether_instance": "green",
+    "aether_jar_sha256": "f" * 64,
+    "aether_java_options": ["-Xss4m"],
+    "aether_repositories": ["builtin"],
+}
+FILES = ["aether_jar", "aether_tls_ca", "aether_tls_cert", "aether_tls_key", "aether_tls_own_ca"]
+EXCEPTIONS = {
+    "says how a step is done": """after_member balancer_checks balancer_delay before_member drain
+        drain_allow drain_timeout graceful make_room purge ready_timeout sync_attempts""",
+    "says how Java or a JAR gets to the host; which one runs is compared": """download_dir jar_url
+        java_install java_package java_version keep_releases package_timeout""",
+    "counts when the next certificate is issued": """tls_ca_days tls_ca_name tls_ca_passphrase
+        tls_cryptography_package tls_days tls_renew_days""",
+}
+UNUSED = {
+    "v1": {"aether_cluster_name"},
+    # Its process has an id of its own; the members' answers show a new name.
+    "rc4": {"aether_restart_sec", "aether_sync_interval_ms", "aether_node_id"},
+}
+
+
+def variables_of_a_node():
+    names = {"aether_address", "aether_cluster_name", "aether_instance", "aether_release"}
+    for role in ("aether_install", "aether_tls", "aether_step"):
+        specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())
+        names.update(specs["argument_specs"]["main"]["options"])
+    return sorted(names - set(FILES))
+
+
+def other_value(name):
+    option = options()[name]
+    default = option.get("default")
+    if name in OTHER:
+        return OTHER[name]
+    if "choices" in option:
+        return next(choice for choice in option["choices"] if choice != default)
+    if option["type"] == "bool":
+        return not default
+    if option["type"] in ("int", "float"):
+        return (default or 0) + 50
+    return f"{default}other"
+
+
+class Member:
+    """The first of three, as a step has left it. Its disk is a dictionary."""
+
+    def __init__(self, patches, variables, api="v1"):
+        self.variables = variables
+        self.api = api
+        self.release = "0123456789ab"
+        self.environment = {}
+        members = members_of(self.inventory({}).nodes)
+        self.step = replace(
+            NO_STEP,
+            api=api,
+            entries=[member["socket" if api == "runbook" else "peer"] for member in members],
+            endpoints=[member["endpoint"] for member in members],
+            repositories=["local"],
+        )
+        self.texts = {}
+        self.permissions = {}
+        for file in self.files({}):
+            self.write({"owner": "root", "group": "root", "mode": "0644", **file})
+        self.command = self.texts[UNIT].partition("\nExecStart=")[2].partition("\n")[0]
+        process = SimpleNamespace(
+            command=shlex.split(self.command),
+            environment=self.environment,
+            open_file=lambda _path: ("", ""),
+        )
+        patches.setattr(running, "main_process", lambda _unit: process)
+        patches.setattr(running, "drop_ins", lambda _service: [])
+        patches.setattr(running, "read_text", lambda path: self.texts.get(path, ""))
+        patches.setattr(running, "permissions_of", lambda path, *_: self.permissions.get(path, ""))
+
+    def write(self, file):
+        text = running.text_of(file)
+        self.texts[file["path"]] = with_lines("", text) if file.get("shared") else text
+        self.permissions[file["path"]] = "{owner}:{group} {mode}".format(**file)
+
+    def inventory(self, changes, of_others=None):
+        others = {**self.variables, **(of_others or {})}
+        hosts = {"n1": {**self.variables, **changes}, "n2": others, "n3": others}
+        return Inventory({"hostvars": hosts, "groups": {"aether_nodes": list(hosts)}})
+
+    def files(self, changes):
+        return NodeFiles(self.inventory(changes).nodes[0], self.step).files()
+
+    def inspect(self, variables):
+        names = ("config_dir", "data_dir", "install_dir", "user")
+        given = {name: value_of(f"aether_{name}", variables) for name in names}
+        given.update(service=value_of("aether_service_name", variables), group="aether")
+        return {
+            **running.what_runs(given, {"FragmentPath": ""}),
+            "active": True,
+            "enabled": True,
+            "node_id": "n1",
+            "peers": peers_of(self.command),
+            "release": self.release,
+            "default_group": "aether",
+            "repositories": ["local"],
+            "jar_releases": {"current": {"generation": "rc4" if self.api == "rc4" else ""}},
+        }
+
+    def drift(self, of_others=None, **changes):
+        seen = self.inspect(self.inventory(changes).nodes[0])
+        changed = self.inventory({**changes, "aether__host": seen}, of_others)
+        hosts = read_hosts(facts.for_status(changed))
+        assert hosts[0].is_compared, hosts[0].not_seen
+        findings = list(comparison.differences(hosts[0], hosts, 0))
+        codes = {finding.code for finding in findings}
+        assert comparison.needs_restart(hosts[0], hosts) == bool(codes - {"other_release"})
+        return " ".join(finding.sentence for finding in findings)
+
+
+@pytest.fixture
+def member(monkeypatch):
+    return Member(monkeypatch, BEFORE)
+
+
+@pytest.mark.parametrize("api", ["v1", "rc4"])
+def test_each_variable_is_drift_or_an_exception(monkeypatch, api):
+    member = Member(monkeypatch, BEFORE, api)
+    assert member.drift() == ""
+    changes = {name: {name: other_value(name)} for name in variables_of_a_node()}
+    unnoticed = {name for name, change in changes.items() if not member.drift(**change)}
+    exceptions = {f"aether_{name}" for names in EXCEPTIONS.values() for name in names.split()}
+    assert unnoticed == exceptions | UNUSED[api]
+    for name in unnoticed:
+        assert member.files(changes[name]) == member.files({}), name
+
+
+def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
+    jar = str(tmp_path / "aether-node.jar")
+    Path(jar).write_text("first")
+    member.release = facts.jar_checksum(jar)[:12]
+    assert member.drift(aether_jar=jar) == ""
+    Path(jar).write_text("second")
+    facts._jar.cache_clear()
+    assert "the inventory names" in member.drift(aether_jar=jar)
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["-Xss2m -Xss1m -Dcache.keys=5", "-Xss1m -Xss2m -Dcache.keys=6"],
+    ids=["order", "masked"],
+)
+def test_options_count_with_their_order_and_hidden_values(member, words):
+    assert member.drift(aether_java_options=words.split())
+
+
+def test_the_port_that_a_booting_node_asks_on_other_members_counts(member):
+    assert "ExecStartPre" in member.drift(of_others={"aether_management_port": 9080})
+
+
+@pytest.mark.parametrize(
+    ("line", "edited", "named"),
+    [
+        ("LimitNOFILE=65536", "LimitNOFILE=1024", "LimitNOFILE"),
+        ("ProtectHome=true", "", "ProtectHome"),
+        ("Type=exec", "Type=exec\nEnvironment=PIN=4711", "Environment=PIN"),
+    ],
+)
+def test_an_edited_unit_is_drift_also_after_a_reboot(member, line, edited, named):
+    member.texts[UNIT] = member.texts[UNIT].replace(line, edited)
+    assert member.drift() == f"the unit differs from the inventory in {named}."
+
+
+def test_comments_and_programs_of_another_collection_version_are_no_drift(member):
+    member.texts[UNIT] += "# A comment\n"
+    member.texts["/opt/aether/booting.py"] += "pass\n"
+    assert member.drift() == ""
+
+
+def test_permissions_and_missing_files_are_drift(member):
+    member.permissions["/etc/aether/secrets.env"] = "root:root 0644"
+    del member.permissions["/opt/aether/booting.py"]
+    assert member.drift() == (
+        "/opt/aether/booting.py is missing. /etc/aether/secrets.env has the permissions"
+        " root:root 0644, instead of root:root 0600."
+    )
+
+
+def test_keys_that_only_the_process_still_has_are_drift(monkeypatch):
+    member = Member(monkeypatch, {})
+    member.environment["AETHER_API_KEYS"] = "removed"
+    assert "secrets.env" in member.drift()
