@@ -84,7 +84,7 @@ class Settings:
     report: Callable[[dict], None]
     application: Optional[Application] = None
     config: Optional[dict] = None  # the variables in play_options that the application needs
-    linger: float = 60  # seconds for which the client goes on after a play
+    linger: float = 120  # seconds for which the client goes on after a play
     minutes: float = 30  # of random plays
     seed: int = 1
     topics: Sequence[Topic] = ()  # of the application, whose messages are counted

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The measurements: one JSON line for each play that ran, and docs/real.md for people."""
+"""The measurements: one JSON line for each playbook that ran, and docs/real.md for people."""
 
 from __future__ import annotations
 
@@ -16,26 +16,32 @@ from typing import NamedTuple
 
 HEAD = """# Results on real nodes
 
-`bin/test real` runs the plays on sandbox hosts with a real `aether-node.jar`, and writes this page.
-Each play has one row under each question: its latest series. All hosts share two cores, so the
-seconds are an upper limit.
+`bin/test real` runs the playbooks on sandbox hosts with a real `aether-node.jar`, and writes this
+page. Each playbook has one row under each question: its latest series. All hosts share two cores,
+so the seconds are an upper limit.
 
-**No play has run on a real node of 1.0.0-rc4.** The play `rehearse` tries its JAR in minutes.
+**No playbook has run on a real node of 1.0.0-rc4.** The playbook `rehearse` tries its JAR in
+minutes.
 
-* *succeeded*: the play ended without an error, and met the limits above its table. Every member has
-  the right peer list and the state from before, and runs the slices that it shows.
-* *seconds*: the median and the slowest run. Without a play, until the cluster is whole again.
+* *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
+  has the right peer list and the state from before, and runs the slices that it shows.
+* *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
 * *failed requests*: of all runs together. A client sends 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. With `ecommerce`, it
-  asked four slices and went on for a minute after the play. A dash: not measured in this way.
-* *lost messages*: of those whose request succeeded, until a minute after the play. Each message has
-  a number of its own, which is looked up in the subscriber's table. A dash: not counted.
+  asked four slices and went on for a minute after the playbook. A dash: not measured in this way.
+* *lost messages*: of those whose request succeeded, until at least a minute after the playbook.
+  Each has a number of its own, which is looked up in the subscriber's table. A dash: not counted.
+* *repeated*: messages that arrived more than once, because [a request ran
+  twice](site/known-problems.md).
+* *starts, unloads*: of instances in one run, the median.
+* `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
 * `ecommerce`, `pricing-engine` and `url-shortener` are examples of the product, with several slices
   and PostgreSQL.
 """
 COLUMNS = (
-    "| play | Aether version | conditions | succeeded | seconds | failed requests | lost messages"
-    " | date |\n|---|---|---|---|---|---|---|---|\n"
+    "| playbook | Aether version | conditions | succeeded | seconds | failed requests"
+    " | lost messages | repeated | starts, unloads | date |\n"
+    "|---|---|---|---|---|---|---|---|---|---|\n"
 )
 WITH_TOPICS = "with topics"  # among the conditions
 
@@ -50,6 +56,19 @@ class Question(NamedTuple):
 
 QUESTIONS = (
     Question(
+        "Does the scaling runbook keep the application up?",
+        "^runbook: ",
+        "With `aether_graceful`. The client goes on for two minutes after the playbook. All\n"
+        "instances must run then, and no slice may have gone below two. At most 2 requests may\n"
+        "fail for each member that stops, and at most 0.3 % of the messages may be lost.",
+    ),
+    Question(
+        "Do keepers take over from a killed playbook?",
+        "^a playbook is killed",
+        "`rolling_restart` of five is killed during a drain, and the fault follows 20 s later.\n"
+        "Every route and topic must work again within 4 minutes of the kill.",
+    ),
+    Question(
         "Do nodes come back by themselves?",
         "is frozen|run out of a heap|needs a second start",
         "Five members with keepers. A JVM that SIGSTOP has frozen must serve again within 3\n"
@@ -62,21 +81,22 @@ QUESTIONS = (
         f"^(?!.*aether_graceful=false).*{WITH_TOPICS}",
         "With `aether_graceful`, and 3 instances of each slice. Half of the requests publish a\n"
         "message. None may be lost, and at most 2 requests may fail for each member that stops.\n"
-        "There are exceptions: the 30 s after a direct API call, a killed play and the 3 minutes\n"
-        "after it, and a `deploy` that announces the loss. In random plays, the 30 s after the\n"
-        "autoscaler unloads are one, too. At the end, messages must flow through every member.",
+        "There are exceptions: the 30 s after a direct API call, a killed playbook and the\n"
+        "3 minutes after it, and a `deploy` that announces the loss. In random series, the 30 s\n"
+        "after the autoscaler unloads are one, too.\n"
+        "At the end, messages must flow through every member.",
     ),
     Question(
         "What do clients see of a switchover?",
         "switchover",
-        "No request may fail, also where the play has to fail. A rollback may take 20 s. A\n"
+        "No request may fail, also where the playbook has to fail. A rollback may take 20 s. A\n"
         "completed switchover includes 30 s of observation. The previous version is 1.0.0-alpha.",
     ),
     Question(
         "Does every route stay reachable?",
         "two slices in turn|second application|of all slices|erases routes|random plays",
         "Five members with keepers and `aether_graceful`, and 3 instances of each slice. No\n"
-        "request may fail after a play. Scaling must reach the exact counts, with at most 1\n"
+        "request may fail after a playbook. Scaling must reach the exact counts, with at most 1\n"
         "failed request for each removed instance and 2 for each restart. A second application\n"
         "may disturb the first for 5 s. `status` must name lost routes, and the keepers must\n"
         "repair them within 30 s. The keepers are held back until `status` has ended, and that\n"
@@ -91,14 +111,14 @@ QUESTIONS = (
     Question("Do large clusters and large JARs work?", r"(: |-> )(9|1\d)\b| MB"),
     Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
     Question("Are bad versions rolled back?", "never|cannot start|undone|a release that"),
-    Question("Do the plays work through a bastion?", "bastion"),
+    Question("Do the playbooks work through a bastion?", "bastion"),
     Question(
         "Do they work on hardened hosts?",
         "on hardened hosts",
         "With keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.",
     ),
     Question("Do they work on 1.0.0-alpha?", r"1\.0\.0-alpha"),
-    Question("Do the other plays work?", ""),
+    Question("Do the other playbooks work?", ""),
 )
 
 
@@ -134,7 +154,7 @@ def labels(record: Mapping[str, object]) -> list[str]:
 
 
 def key_of(cells: Sequence[str]) -> tuple[Question, str, str, bool]:
-    """Return what a row answers: the question, for a play, an Aether version, and with topics."""
+    """Return what a row answers: the question, the playbook, the Aether version, and topics."""
     question = next(q for q in QUESTIONS if re.search(q.pattern, " ".join(cells[:3])))
     return question, cells[0], cells[1], WITH_TOPICS in cells[2]
 
@@ -164,9 +184,9 @@ def row(records: Sequence[Mapping[str, object]]) -> list[str]:
     """Sum up the runs of a series."""
     ends = Counter(str(record["ended"]).replace("|", "/") for record in records)
     ended = ["%d of %d" % (ends.pop("well", 0), len(records))]
-    ended += ["%d x %s" % (count, reason) for reason, count in ends.items()]
+    ended += [f"in {count}: {reason}" for reason, count in ends.items()]
     warned = sum(bool(record.get("warned")) for record in records)
-    ended += ["%d x with a warning, as an instance stayed away" % warned] if warned else []
+    ended += [f"in {warned}: a warning, as an instance stayed away"] if warned else []
     seconds = [record["seconds"] for record in records]
     return [
         *labels(records[-1]),
@@ -174,8 +194,22 @@ def row(records: Sequence[Mapping[str, object]]) -> list[str]:
         "%.0f, %.0f" % (statistics.median(seconds), max(seconds)),
         share(records, "failed_requests", "requests"),
         share(records, "lost_messages", "messages"),
+        total(records, "repeated_messages"),
+        medians(records, "starts", "unloads"),
         str(records[-1]["at"]).partition("T")[0],
     ]
+
+
+def total(records: Sequence[Mapping[str, object]], name: str) -> str:
+    counted = [record[name] for record in records if name in record]
+    return str(sum(counted)) if counted else "-"
+
+
+def medians(records: Sequence[Mapping[str, object]], *names: str) -> str:
+    counted = [record for record in records if record.keys() >= set(names)]
+    if not counted:
+        return "-"
+    return ", ".join(str(statistics.median_high(r[name] for r in counted)) for name in names)
 
 
 def share(records: Sequence[Mapping[str, object]], part: str, whole: str) -> str:

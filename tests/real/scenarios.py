@@ -19,6 +19,7 @@ import applications
 import graceful
 import judge
 import large
+import orders
 import self_healing
 import several_slices
 import subscriptions
@@ -343,6 +344,7 @@ SCENARIOS = {
         *graceful.SCENARIOS,
         *unloading.SCENARIOS,
         *subscriptions.SCENARIOS,
+        *orders.SCENARIOS,
         *self_healing.SCENARIOS,
         random_plays,
         *switchover.SCENARIOS,

@@ -18,9 +18,11 @@ from balancer import has_keeper
 from built import Application
 from client import Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
+from instances import Instances
 from reachable import loaded_routes, lost_routes
 from several_slices import chosen
 from topics import Lost, Messages, Period, announces_loss, clock, outside
+from topics import count as count_messages
 
 VARIABLES = {"aether_graceful": True, "aether_keeper": True, "aether_yes": True}
 MOST_FAILED = 2  # requests for each member that stops
@@ -90,8 +92,12 @@ def restore_subscriptions(cluster: Cluster) -> None:
         raise ScenarioFailed(f"before the scenario, no messages flow through {', '.join(silent)}")
 
 
+def first_host(cluster: Cluster) -> str:
+    return cluster.members[min(cluster.members)]
+
+
 def has_extra_instances(cluster: Cluster) -> bool:
-    overrides = cluster.lab.get(cluster.members["n1"], "/api/config/overrides")
+    overrides = cluster.lab.get(first_host(cluster), "/api/config/overrides")
     return bool(json.loads(overrides.get("aether-extra-instances") or "{}"))
 
 
@@ -102,7 +108,7 @@ def scale_to_blueprint(cluster: Cluster) -> None:
 
 def scale_by_api(cluster: Cluster, artifact: str, instances: int) -> None:
     body = json.dumps({"artifact": artifact, "instances": instances})
-    cluster.lab.request("POST", cluster.members["n1"], "/api/scale", body)
+    cluster.lab.request("POST", first_host(cluster), "/api/scale", body)
 
 
 def wait_for_instances(cluster: Cluster, artifact: str, instances: int) -> None:
@@ -152,7 +158,7 @@ def deploy_options(application: Application) -> tuple[str, str]:
 
 def counts(cluster: Cluster) -> dict[str, int]:
     """Return the wanted instances of each slice, without entries of previous versions."""
-    slices = cluster.lab.get(cluster.members["n1"], "/api/slices").get("slices", [])
+    slices = cluster.lab.get(first_host(cluster), "/api/slices").get("slices", [])
     return {
         entry["artifact"]: entry["targetInstances"]
         for entry in slices
@@ -162,7 +168,7 @@ def counts(cluster: Cluster) -> dict[str, int]:
 
 def minimum(cluster: Cluster, artifact: str) -> int:
     """The autoscaler may have raised it, and scale_slices refuses to go below it."""
-    slices = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
+    slices = cluster.lab.get(first_host(cluster), "/api/slices")["slices"]
     return next(entry["minInstances"] for entry in slices if entry["artifact"] == artifact)
 
 
@@ -231,9 +237,12 @@ class Run:
     requests: Requests
     messages: Messages
     autoscaler: Autoscaler
+    instances: Instances
     linger: float  # seconds for which the client goes on
     most_failed: float = float("inf")
     most_seconds: float = float("inf")  # in which a request fails
+    most_lost: float = 0  # as a share of all messages
+    must_run: Mapping[str, int] = field(default_factory=dict)  # instances of each slice, at the end
     faults: list[str] = field(default_factory=list)
     disturbances: list[tuple[float, float]] = field(default_factory=list)
     gaps: list[Period] = field(default_factory=list)
@@ -281,8 +290,10 @@ class Run:
         return lost[-1].request.began - self.recovers_from if lost else 0.0
 
     def missed_targets(self, lost: Sequence[Lost]) -> Iterator[str]:
-        if forbidden := outside([*self.gaps, *self._gaps_of_autoscaler()], lost):
-            yield f"{len(forbidden)} messages were lost where none may be"
+        forbidden = count_messages(outside([*self.gaps, *self._gaps_of_autoscaler()], lost))
+        if forbidden > self.most_lost * self.messages.acknowledged:
+            yield "too many lost messages"
+        yield from self._missing_instances()
         if self.requests.failed > self.most_failed:
             yield f"{self.requests.failed} failed requests, not {self.most_failed} at most"
         if self.seconds_with_failures > self.most_seconds:
@@ -290,6 +301,14 @@ class Run:
         at_rest = [sent for sent, _why in self.requests.failures if not self._is_disturbed(sent)]
         if at_rest:
             yield f"{len(at_rest)} requests failed afterwards"
+
+    def _missing_instances(self) -> Iterator[str]:
+        running = [self.cluster.running(node, host) for node, host in self.cluster.members.items()]
+        for artifact, wanted in self.must_run.items():
+            if sum(artifact in slices for slices in running) < min(wanted, len(running)):
+                yield f"{artifact} lacks an instance"
+            if self.instances.fewest[artifact] < min(wanted, 2):
+                yield f"{artifact} went below two instances"
 
     def _gaps_of_autoscaler(self) -> Iterator[Period]:
         for scaling in self.autoscaler.scalings:
@@ -311,8 +330,12 @@ def measured(cluster: Cluster, what: str) -> Iterator[Run]:
     servers = [f"{lab.ips[host]}:{APPLICATION_PORT}" for host in ids(7)]
     messages = new_messages(cluster)
     asks = messages.among(chosen(cluster).requests)
-    with Requests(servers, asks=asks) as requests, Autoscaler(cluster) as autoscaler:
-        run = Run(cluster, requests, messages, autoscaler, cluster.settings.linger)
+    with (
+        Requests(servers, asks=asks) as requests,
+        Autoscaler(cluster) as autoscaler,
+        Instances(cluster) as instances,
+    ):
+        run = Run(cluster, requests, messages, autoscaler, instances, cluster.settings.linger)
         try:
             yield run
             time.sleep(run.linger)
@@ -330,7 +353,8 @@ def measured(cluster: Cluster, what: str) -> Iterator[Run]:
     losses = _with_hosts(cluster, map(str, lost_messages))
     events = [*run.plays, *map(str, autoscaler.scalings)]
     output = "".join(result.output for result in lab.results[earlier_plays:])
-    cluster.keep(name, output, record, *sorted([*events, *failures, *losses]))
+    moves = map(str, instances.moves)
+    cluster.keep(name, output, record, *sorted([*events, *moves, *failures, *losses]))
     for line in sorted([*events, *_sample(failures), *_sample(losses)]):
         print(f"      {line}", flush=True)
     cluster.settings.report(record)
@@ -349,6 +373,7 @@ def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:
         "failed_requests": run.requests.failed,
         "seconds_with_failures": run.seconds_with_failures,
         **run.messages.figures(lost),
+        **run.instances.figures(),
     }
 
 

@@ -10,6 +10,7 @@ The file of --topics has a table for each topic::
     path = "/orders/{id}"  # a request that publishes one message; a body makes it a POST
     [topic.subscribers]    # by the name of each slice: SQL that lists the numbers that it got
     billing = "SELECT order_id FROM invoices"
+    mail = ["SELECT id FROM confirmations", "SELECT id FROM receipts"]  # it gets two messages
 
 Each request has another number in place of {id}, in its path or body. The numbers start at
 1000000. If they need rows in the database, the file of --schema inserts those.
@@ -21,6 +22,7 @@ import itertools
 import re
 import time
 import tomllib
+from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,7 +39,7 @@ class Topic:
     """A request that publishes, and for each subscriber the SQL that lists what has arrived."""
 
     path: str
-    subscribers: Mapping[str, str]
+    subscribers: Mapping[str, str | Sequence[str]]
     body: str = ""
 
     def __post_init__(self) -> None:
@@ -45,6 +47,15 @@ class Topic:
             raise ValueError(f"neither the path {self.path} nor its body has {PLACEHOLDER}")
         if not self.subscribers or not isinstance(self.subscribers, Mapping):
             raise ValueError(f"{self.path} has no table of subscribers")
+
+    @property
+    def deliveries(self) -> list[tuple[str, str]]:
+        """The subscriber and the SQL of each message that one request causes."""
+        return [
+            (name, sql)
+            for name, queries in self.subscribers.items()
+            for sql in ([queries] if isinstance(queries, str) else queries)
+        ]
 
     def request(self, number: str) -> Ask:
         return Ask(self.path.replace(PLACEHOLDER, number), self.body.replace(PLACEHOLDER, number))
@@ -110,7 +121,7 @@ class Messages:
 
     @property
     def acknowledged(self) -> int:
-        return sum(len(publisher.acknowledged) for publisher in self.publishers)
+        return sum(len(p.acknowledged) * len(p.topic.deliveries) for p in self.publishers)
 
     def among(self, asks: Sequence[Ask]) -> list[Ask | Publisher]:
         """Return requests of which at least half publish."""
@@ -118,21 +129,37 @@ class Messages:
 
     def figures(self, lost: Sequence[Lost]) -> dict[str, int]:
         """Return what a measurement's record says of messages: nothing without topics."""
-        return (
-            {"messages": self.acknowledged, "lost_messages": len(lost)} if self.publishers else {}
-        )
+        if not self.publishers:
+            return {}
+        return {
+            "messages": self.acknowledged,
+            "lost_messages": count(lost),
+            "repeated_messages": self.repeated(),
+        }
+
+    def repeated(self) -> int:
+        """Count the acknowledged messages that have arrived more than once."""
+        repeated = 0
+        for publisher in self.publishers:
+            for _name, sql in publisher.topic.deliveries:
+                arrivals = Counter(self._query(sql))
+                repeated += sum(arrivals[number] > 1 for number in publisher.acknowledged)
+        return repeated
 
     def lost(self) -> list[Lost]:
         """Return the acknowledged messages that have not arrived yet, the oldest first."""
         lost = []
         for publisher in self.publishers:
             acknowledged = dict(publisher.acknowledged)  # the client may still run
-            subscribers = publisher.topic.subscribers
-            arrived = {name: set(self._query(sql)) for name, sql in subscribers.items()}
+            arrived = [(name, set(self._query(sql))) for name, sql in publisher.topic.deliveries]
             for number, (request, server) in acknowledged.items():
-                if missed := tuple(name for name in subscribers if number not in arrived[name]):
+                if missed := tuple(name for name, numbers in arrived if number not in numbers):
                     lost.append(Lost(number, request, server, missed))
         return sorted(lost, key=lambda message: message.request.began)
+
+
+def count(lost: Iterable[Lost]) -> int:
+    return sum(len(message.subscribers) for message in lost)
 
 
 def outside(gaps: Sequence[Period], lost: Iterable[Lost]) -> list[Lost]:

@@ -76,6 +76,13 @@ def test_unacknowledged_or_repeated_arrival_hides_no_loss(shop, status, times):
     assert shop.missed() == [("billing", "mail")]
 
 
+def test_lost_and_repeated_messages_count_for_each_subscriber(shop):
+    shop.order(200, "billing", "billing", "mail")
+    shop.order(200)
+    figures = shop.messages.figures(shop.messages.lost())
+    assert figures == {"messages": 4, "lost_messages": 2, "repeated_messages": 1}
+
+
 def test_only_losses_outside_of_gaps_are_forbidden():
     lost = [topics.Lost("1", topics.Period(at, at + 1), "n1", ("mail",)) for at in (5, 9.5, 41)]
     assert topics.outside([topics.Period(10, 40)], lost) == [lost[0], lost[2]]
@@ -122,5 +129,5 @@ def test_rows_with_topics_replace_no_others(tmp_path, variable):
     }
     series.add({**record, "lost_messages": 0})
     series.add({**record, "lost_messages": 3})
-    assert "| 2 of 40 | 3 of 20 | 2026-12-30 |" in page.read_text()
+    assert "| 2 of 40 | 3 of 20 | - | - | 2026-12-30 |" in page.read_text()
     assert set(older) <= set(page.read_text().splitlines())

@@ -1,0 +1,125 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The scaling runbook in its own order, with an application that takes orders. Needs --topics."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+from collections.abc import Iterator
+
+from cluster import Cluster, ids
+from self_healing import AFTERWARDS, all_serve, outage
+from serving import MOST_FAILED, Run, counts, extra_vars, measured, scale_by_api, serving
+from subscriptions import kill_restart_during_drain, members_with, next_subscriber, require_topics
+
+MOST_LOST = 0.003  # of the messages
+WORKS_WITHIN = 240  # seconds after a playbook was killed
+
+
+@contextlib.contextmanager
+def within_limits(cluster: Cluster, what: str, stops: int) -> Iterator[Run]:
+    """Measure a change that stops so many members, after which all instances must run."""
+    require_topics(cluster)
+    before = counts(cluster)
+    with measured(cluster, f"runbook: {what}") as run:
+        run.most_failed = MOST_FAILED * stops
+        run.most_lost = MOST_LOST
+        run.must_run = before
+        yield run
+
+
+def runbook_grow(cluster: Cluster) -> None:
+    """add two members to three"""
+    grow(cluster, 3)
+
+
+def runbook_grow_to_7(cluster: Cluster) -> None:
+    """add two members to five"""
+    grow(cluster, 5)
+
+
+def runbook_shrink_to_5(cluster: Cluster) -> None:
+    """remove two members of seven"""
+    with serving(cluster, 7), within_limits(cluster, "`remove_node` 7 -> 5", stops=7) as run:
+        remove(run, "n7", "n6")
+
+
+def runbook_shrink(cluster: Cluster) -> None:
+    """remove two members of five"""
+    with serving(cluster, 5), within_limits(cluster, "`remove_node` 5 -> 3", stops=5) as run:
+        remove(run, "n5", "n4")
+
+
+def runbook_drain_and_shrink(cluster: Cluster) -> None:
+    """drain two members of five with aether_drain, and then remove them"""
+    what = "`aether_drain` of two, then `remove_node` 5 -> 3"
+    with serving(cluster, 5), within_limits(cluster, what, stops=5) as run:
+        drain = {"pragmatica.aether.aether_drain": {"name": "{{ item }}"}, "loop": ["n5", "n4"]}
+        run.play(cluster.lab.play_of([drain], cluster.members["n1"]))
+        remove(run, "n5", "n4")
+
+
+def runbook_leader_leaves(cluster: Cluster) -> None:
+    """remove two members of five, one of which leads"""
+    what = "`remove_node` 5 -> 3, with the leader"
+    with serving(cluster, 5), within_limits(cluster, what, stops=5) as run:
+        remove(run, "n5", "n1")
+
+
+def killed_then_unloaded(cluster: Cluster) -> None:
+    """a playbook is killed, then an API call unloads a subscriber; all works within 4 minutes"""
+    with after_a_kill(cluster, "an API call unloads a subscriber"):
+        artifact = next_subscriber(cluster)
+        before = members_with(cluster, artifact)
+        scale_by_api(cluster, artifact, 2)
+        cluster.lab.wait(lambda: before - members_with(cluster, artifact), "an unload", 20)
+
+
+def killed_then_frozen(cluster: Cluster) -> None:
+    """a playbook is killed, then a JVM is frozen; all works within 4 minutes"""
+    with after_a_kill(cluster, "a JVM is frozen"):
+        cluster.lab.pool.exec(cluster.members["n5"], "systemctl", "kill", "--signal=STOP", "aether")
+
+
+def grow(cluster: Cluster, size: int) -> None:
+    what = f"`add_node` {size} -> {size + 2}"
+    with serving(cluster, size), within_limits(cluster, what, stops=size) as run:
+        run.change("add_node", cluster.with_new(*ids(size + 2)[size:]))
+
+
+def remove(run: Run, *nodes: str) -> None:
+    run.change("remove_node", run.cluster.without(*nodes), *extra_vars(aether_remove=nodes))
+
+
+@contextlib.contextmanager
+def after_a_kill(cluster: Cluster, fault: str) -> Iterator[None]:
+    """The block causes the fault. The seconds count from the kill until all members serve."""
+    require_topics(cluster)
+    what = f"a playbook is killed, then {fault}; from the kill until all serve again"
+    with serving(cluster, 5), measured(cluster, what) as run, outage(run):
+        run.linger = AFTERWARDS
+        slices = set(counts(cluster))
+        kill_restart_during_drain(cluster)
+        killed = time.monotonic()
+        time.sleep(20)  # the drain goes on by itself
+        yield
+        time.sleep(5)
+        cluster.lab.wait(lambda: all_serve(cluster, slices), "all to serve", 2 * WORKS_WITHIN)
+        run.took = time.monotonic() - killed
+        if run.took > WORKS_WITHIN:
+            run.faults.append(f"all served again after {run.took:.0f} s")
+
+
+SCENARIOS = (
+    runbook_grow,
+    runbook_grow_to_7,
+    runbook_shrink_to_5,
+    runbook_shrink,
+    runbook_drain_and_shrink,
+    runbook_leader_leaves,
+    killed_then_unloaded,
+    killed_then_frozen,
+)
