@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.inspection import OPTIONS
+from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
@@ -33,4 +34,6 @@ class ActionModule(ActionBase):
             result.pop("invocation", None)  # Java options may have passwords
             return dict(result)
 
-        return as_this_run(arguments["lock"], visit) if arguments.get("lock") else visit(None)
+        if not arguments.get("lock"):
+            return visit(None)
+        return as_this_run(RemoteHost(self, task_vars), arguments["lock"], visit)

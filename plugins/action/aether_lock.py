@@ -11,6 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import refuse_defaults_of_roles
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
@@ -28,4 +29,4 @@ class ActionModule(ActionBase):
                 result.pop("ansible_facts", None)
             return result
 
-        return as_this_run(self._task.args, visit)
+        return as_this_run(RemoteHost(self, task_vars), self._task.args, visit)

@@ -72,6 +72,11 @@ options:
         seconds at most. So a short peak does not count.
     type: float
     default: 0.0
+  lock_path:
+    description: The file with the cluster's lock.
+    type: path
+    default: /run/aether.lock
+    version_added: 0.9.0
   wanted_release:
     description: Name of the Aether build that is going to be used.
     type: str

@@ -290,6 +290,12 @@ unfinished_step:
   returned: always
   type: str
   version_added: 0.7.0
+stale_lock:
+  description: The run that has died with the cluster's lock, until that expires. It has the keys of
+    C(holder) of M(pragmatica.aether.aether_lock). Empty without such a lock.
+  returned: always
+  type: dict
+  version_added: 0.9.0
 maintained_at:
   description: When the last successful maintenance by C(rolling_reboot) began. Empty without one.
   returned: always

@@ -17,6 +17,8 @@ description:
   - A run is one C(ansible-playbook) process. If a run on the same controller has died, its lock is
     taken over at once. Other locks are taken over when they have expired, or if O(instead_of) names
     them.
+  - While the run holds the lock, a process on the controller touches the file about every 20
+    seconds. The keeper of the host resumes its repairs 90 seconds after the last touch.
   - Never reports a change, because the file is removed at the end of the run.
 options:
   state:
@@ -129,12 +131,12 @@ msg:
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
-from ..module_utils.host.locking import change_lock
+from ..module_utils.host.locking import DEFAULT_PATH, change_lock
 
 ARGUMENT_SPEC = {
     **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),
     **options(doing="", boot="", run="", owner=""),
-    **options("path", path="/run/aether.lock"),
+    **options("path", path=DEFAULT_PATH),
 }
 
 

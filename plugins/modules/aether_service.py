@@ -41,7 +41,8 @@ options:
     type: str
     choices: [started, restarted, stopped]
   restart_on_change:
-    description: With O(state=started), restart a running service if this task changes its files.
+    description: With O(state=started), restart a running service if this task changes its files,
+      or if it is a keeper that hangs.
     type: bool
     default: false
     version_added: 0.7.0
@@ -311,6 +312,7 @@ from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.belonging import has_fresh_ids, node_id_of, with_identity
+from ..module_utils.host.liveness import keeper_hangs
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.machine import read_text
 from ..module_utils.host.notes import SOON
@@ -416,6 +418,10 @@ def main() -> None:
         soon.unlink(missing_ok=True)
         if given["soon"]:
             soon.touch()
+    if state == "started" and given["restart_on_change"] and keeper_hangs(service):
+        state = "restarted"
+        if is_real:  # systemd stops no frozen unit. An older one lacks the command
+            module.run_command(["systemctl", "thaw", service])
     if state == "started" and given["restart_on_change"] and files.changed:
         state = "restarted"
     acted = False

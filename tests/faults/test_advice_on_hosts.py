@@ -6,7 +6,9 @@
 
 from __future__ import annotations
 
+import json
 import re
+import time
 
 import pytest
 from advice_cases import Cases
@@ -33,6 +35,24 @@ def frozen(lab):
 def never_installed(lab):
     lab.variables["aether_keeper"] = True
     yield "No keeper answers on the host of n1, n2, n3"
+
+
+@case("no_keeper")
+def frozen_keepers(lab):
+    lab.pool.exec("n1", "systemctl", "kill", "--signal=STOP", "aether-keeper")
+    lab.pool.exec("n2", "systemctl", "freeze", "aether-keeper")
+    yield "No keeper answers on the host of n1, n2"
+
+
+@case("stale_lock")
+def killed_on_another_controller(lab):
+    """The remedy also restarts a frozen keeper, although its files are in order."""
+    lock = {"run": "there/1/2/3", "owner": "ci@there", "until": time.time() + 3600, "heartbeat": 90}
+    script = 'echo "$0" > /run/aether.lock; touch -d "-100 seconds" /run/aether.lock'
+    for host in THREE:
+        lab.pool.exec(host, "sh", "-c", script, json.dumps(lock))
+    lab.pool.exec("n3", "systemctl", "kill", "--signal=STOP", "aether-keeper")
+    yield "A run has died, or no longer reaches n1, n2, n3"
 
 
 @case("not_saved")
@@ -90,11 +110,10 @@ def test_the_printed_command_clears_the_finding(hosts, walked):
     sentence = next(steps)
     status = hosts.play("status", THREE)
     assert sentence in status.text, status.tail()
-    play = re.search(
-        r"ansible-playbook .*?pragmatica\.aether\.(\w+)", status.text.partition(sentence)[2]
-    )[1]
-    assert play == walked.play, status.tail()
+    command = r"ansible-playbook .*?pragmatica\.aether\.(\w+(?: -e [\w=/]+)*)"
+    play, *options = re.search(command, status.text.partition(sentence)[2])[1].split()
+    assert play == walked.play.split()[0], status.tail()
     next(steps, None)
-    hosts.play(play, THREE, *hosts.options)
+    hosts.play(play, THREE, *options, *hosts.options)
     status = hosts.play("status", THREE, *hosts.options)
     assert "3 of 3 healthy" in status.text and "Needs attention" not in status.text, status.tail()

@@ -105,3 +105,9 @@ def test_a_folder_is_made_and_never_taken_from_something_else(tmp_path, monkeypa
         make(str(folder), str(tmp_path))
     (folder / MARK).touch()
     make(str(folder), str(tmp_path))
+
+
+@pytest.mark.parametrize("stop, limit", [(15, 90), (71, 202), ("600", 1260), (0, "infinity")])
+def test_the_keeper_has_time_to_restart_a_node_that_stops_slowly(stop, limit):
+    unit = files_of({"aether_stop_timeout": stop})["/etc/systemd/system/aether-keeper.service"]
+    assert f"\nTimeoutStopSec={limit}\n" in unit

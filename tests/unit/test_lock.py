@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import os
 import subprocess
+import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.files import read_json
@@ -239,3 +240,30 @@ def test_a_process_that_is_gone_is_told_from_one_that_lives():
     assert controller.dead(run)
     assert not controller.dead("nonsense") and not controller.dead("")
     assert not controller.dead(controller.name_of(1))
+
+
+@pytest.mark.parametrize(
+    "seconds, silence, keeper_waits, is_stale",
+    [
+        (3600, 80, True, False),
+        (3600, 100, False, True),
+        (0, 80, True, False),
+        (0, 100, False, False),
+    ],
+)
+def test_keepers_follow_the_heartbeat_and_controllers_the_expiry(
+    tmp_path, seconds, silence, keeper_waits, is_stale
+):
+    path = tmp_path / "lock"
+    module(path, run="here/1/1", seconds=seconds)
+    os.utime(path, (0, time.time() - silence))
+    assert locking.is_locked(str(path)) == keeper_waits
+    assert bool(locking.stale_lock(str(path))) == is_stale
+    assert module(path, run="there/2/2")[1]["held"] == (seconds == 0)
+
+
+def test_a_run_without_a_heartbeat_lives_until_its_lock_expires(tmp_path):
+    path = tmp_path / "lock"
+    path.write_text(json.dumps(RECORD))
+    os.utime(path, (0, time.time() - 1200))
+    assert locking.is_locked(str(path)) and not locking.stale_lock(str(path))

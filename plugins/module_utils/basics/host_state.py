@@ -59,6 +59,7 @@ class HostState:
     secret_digest: str = ""
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left
+    stale_lock: Data = field(default_factory=dict)
     has_drains: bool = False
     drains: Sequence[str] = ()
     has_states: bool = False

@@ -97,7 +97,8 @@ REMEDIES = {
     "unsubscribed": SITE_ON_APRIL,
     "misdirected": Remedy(RESTART),
     "unread_subscriptions": BY_HAND,
-    # Keepers and certificates
+    # The lock, keepers and certificates
+    "stale_lock": Remedy("site -e aether_break_lock={run}"),
     "no_keeper": Remedy("keeper"),
     "not_saved": Remedy("keeper"),
     "not_restored": BY_HAND,

@@ -216,12 +216,15 @@ def wait(own: str, urls: Mapping[str, str], crashed: bool, planned: bool = False
 
 
 def is_locked(path: str) -> bool:
-    """Whether a play holds the lock of this host (locking.py). The keeper asks this, too."""
+    """Whether a run that lives holds this host's lock (locking.py). The keeper asks this, too."""
     try:
         with open(path, encoding="utf-8") as file:
-            # Not for ever if the clock was ahead, and was set back.
-            latest = os.fstat(file.fileno()).st_mtime - 60
-            return bool(json.load(file)["until"] > time.time() > latest)
+            touched = os.fstat(file.fileno()).st_mtime
+            lock = json.load(file)
+        # Runs of collection 0.8.0 and earlier have no heartbeat.
+        end = touched + lock["heartbeat"] if "heartbeat" in lock else lock["until"]
+        # Not for ever if the clock was ahead, and was set back.
+        return bool(end > time.time() > touched - 60)
     except (OSError, ValueError, KeyError, TypeError, RecursionError):
         return False
 

@@ -22,7 +22,8 @@ from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
 from .disk import Disk
-from .liveness import hangs
+from .liveness import hangs, keeper_hangs
+from .locking import DEFAULT_PATH, stale_lock
 from .machine import read_text
 from .maintenance import MARK
 from .node_jar import installed
@@ -42,7 +43,7 @@ UNNAMED_PORT = 8080  # of a node whose unit names no management port
 OPTIONS = {
     **OF_NODE,
     **NEEDS,
-    **options("path", paths=[]),
+    **options("path", paths=[], lock_path=DEFAULT_PATH),
     **options(cpu_seconds=0.0, wanted_release="", keep_releases=3),
 }
 
@@ -83,7 +84,7 @@ def other_nodes(service: str) -> list[str]:
 
 
 def running_keeper(module: Any, service: str) -> dict[str, str]:
-    """Describe the files of a keeper that is enabled and runs, so that a play can leave it alone.
+    """Describe the files of a keeper that is enabled and answers, so that a play leaves it alone.
 
     Empty for any other, and while a maintenance mark is left to remove.
     """
@@ -93,7 +94,7 @@ def running_keeper(module: Any, service: str) -> dict[str, str]:
         return {}
     is_enabled = os.path.exists(f"/etc/systemd/system/multi-user.target.wants/{service}.service")
     is_marked = os.path.exists(f"{module.params['install_dir']}/{MARK}")
-    if is_marked or not is_enabled or time.time() - started < STEADY_AFTER:
+    if is_marked or not is_enabled or time.time() - started < STEADY_AFTER or keeper_hangs(service):
         return {}
     program = glob(f"/opt/{service}/**/*.py", recursive=True)
     paths = [UNIT % service, *glob(f"/etc/{service}/*"), *program]
@@ -147,6 +148,7 @@ def inspect_host(module: Any) -> HostState:
         **what_runs(given, unit),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
+        stale_lock=stale_lock(given["lock_path"]),
         has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
         drains=_drains_on(disk),
         has_states=os.path.exists(given["state_dir"]),

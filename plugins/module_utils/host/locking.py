@@ -7,10 +7,12 @@
 Each host has a file that names the run which changes the cluster::
 
     {"format": 1, "run": "host/0a1b2c3d-4026531836/4711/123", "owner": "ann@host",
-     "doing": "add_node.yml", "since": "2026-01-31T12:00:00Z", "until": 1769860800.0}
+     "doing": "add_node.yml", "since": "2026-01-31T12:00:00Z", "until": 1769860800.0,
+     "heartbeat": 90.0}
 
-``until``: seconds since the epoch, by that host's clock. The file is in memory, and gone after a
-reboot. Then the keepers and the node's service know that no play takes care of this host.
+Other runs wait ``until`` these seconds since the epoch, by that host's clock. The keeper and the
+node's service stand back while the run lives: it touches the file within ``heartbeat`` seconds.
+The file is in memory, and gone after a reboot. Then they know that no play takes care of this host.
 
 Two runs never have the lock at once: each needs a majority of the hosts, and no host that shows
 another run. Needs nothing but Python: it is shipped to the hosts.
@@ -29,10 +31,13 @@ from typing import Any
 from ..basics.errors import Data, with_code
 from ..basics.files import read_json, replacing
 from ..basics.times import utc
+from .booting import is_locked
+from .maintenance import EXPIRES_AFTER
 
 Record = Data
 
 FORMAT = 1
+DEFAULT_PATH = "/run/aether.lock"
 
 
 def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: float) -> Record:
@@ -55,10 +60,23 @@ def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: 
             "doing": lock.get("doing") or "a change",
             "since": utc(now),
             "until": 0.0,
+            "heartbeat": EXPIRES_AFTER,
         }
     if state == "freed":
         return {}
     return {**record, "format": FORMAT, "until": max(record["until"], now + lock["seconds"])}
+
+
+def _holder(record: Record, now: float) -> Data:
+    names = {name: record.get(name, "") for name in ("run", "owner", "doing", "since")}
+    return {**names, "left": round(max(0.0, record.get("until", 0.0) - now), 1)}
+
+
+def stale_lock(path: str) -> Data:
+    """Describe the run that has died, and whose lock still keeps others out. Else empty."""
+    holder = _holder(read_json(path), time.time())
+    is_stale = holder["left"] and not is_locked(path) and os.path.exists(path)
+    return holder if is_stale else {}
 
 
 @contextmanager
@@ -103,8 +121,7 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
         module.fail_json(msg=with_code(text % (os.path.dirname(path), error), "lock_file"))
     holder, text = {}, "The lock is free."
     if record:
-        holder = {name: record.get(name, "") for name in ("run", "owner", "doing", "since")}
-        holder["left"] = round(max(0.0, record.get("until", 0.0) - now), 1)
+        holder = _holder(record, now)
         text = (
             "%(owner)s, run %(run)s, has the lock since %(since)s for %(doing)s; it expires in"
             " %(left)d s." % holder

@@ -5,7 +5,7 @@
 """The mark that takes a member out of the load balancer: an empty file, which a play touches.
 
 It expires, so that a play that has died keeps no traffic away. One that lives renews it
-(plugin_utils/hosts/mark_renewal.py).
+(plugin_utils/run/heartbeat.py).
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import os
 import time
 
 MARK = "maintenance"  # in aether_install_dir
-EXPIRES_AFTER = 90.0  # seconds
+EXPIRES_AFTER = 90.0  # seconds without a heartbeat; also for the lock
 
 
 def is_marked(mark: str, node_run: str) -> bool:

@@ -39,6 +39,14 @@ class RemoteHost:
     def __init__(self, action: Any, task_vars: Mapping[str, Any]):
         self._action, self._task_vars = action, task_vars
 
+    @property
+    def name(self) -> str:
+        return str(self._action._task.delegate_to or self._task_vars["inventory_hostname"])
+
+    @property
+    def in_check_mode(self) -> bool:
+        return bool(self._action._task.check_mode)
+
     def run(self, module: str, arguments: Mapping[str, Any], is_async: bool = False) -> Data:
         """The result of a module, without the facts that name this host's Python.
 
@@ -96,9 +104,12 @@ class RemoteHost:
                 connection.set_option("ssh_args", arguments.removeprefix("-C "))
                 connection.set_option("control_path", path + "u")
 
-    def touch_existing(self, path: str) -> None:
+    def touch_existing(self, path: str, containing: str = "") -> None:
         """Set the time of a file, if it exists. It needs no Python, which a patch may replace."""
-        self._action._low_level_execute_command(f"touch -c {shlex.quote(path)}")
+        command = shlex.join(["touch", "-c", path])
+        if containing:
+            command = f"{shlex.join(['grep', '-qF', '-e', containing, path])} && {command}"
+        self._action._low_level_execute_command(command)
 
     def put(self, here: Path, there: str) -> None:
         self._action._connection.put_file(str(here.absolute()), there)

@@ -25,7 +25,7 @@ from ..inventory.cluster import Member
 from ..inventory.variables import ROOT, Variables, value_of
 from .node_files import secret_file, secrets
 from .units import KEEPER as KEEPER_UNIT
-from .units import UNIT, unit
+from .units import UNIT, restart_limit, unit
 
 SHARED = ROOT / "plugins" / "module_utils"
 KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
@@ -120,11 +120,14 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
     needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
     if not any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed):
         folders += "\nInaccessiblePaths=-%s" % plain_value(of("config_dir"), "aether_config_dir")
+    unit_text = unit(
+        KEEPER_UNIT, variables, folders=folders, restart_limit=restart_limit(variables)
+    )
     return [
         {"path": program, "archive": pack(program_files(KEEPER))},
         # Else controllers with different Pythons would replace it in turn.
         {"path": program, "archive": pack(toml_reader()), "force": False},
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},
         {**secret_file(f"/etc/{service}/secrets.env", own_secrets), "random_variable": MINTED},
-        {"path": UNIT % service, "content": unit(KEEPER_UNIT, variables, folders=folders)},
+        {"path": UNIT % service, "content": unit_text},
     ]

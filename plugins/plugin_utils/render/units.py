@@ -70,7 +70,7 @@ read -r away hangs < restart-node; rm restart-node; \
 test -z \\"$$hangs\\" || systemctl kill --signal=KILL \\"$$2\\"; \
 systemctl stop \\"$$2\\"; sleep \\"$$away\\"; \
 systemctl start --no-block \\"$$2\\"" restart-node {aether_keeper_dir} {aether_service_name}
-TimeoutStopSec=90
+TimeoutStopSec={restart_limit}
 # It also ends when its files have changed, and must start again with the new ones.
 Restart=always
 RestartSec=1
@@ -103,7 +103,17 @@ SyslogIdentifier={aether_monitoring_service_name}
 MemoryMax=512M
 TasksMax=256
 """
+BETWEEN_STOP_AND_START = 60  # seconds; a keeper leaves its node stopped for a third of that
 INSTALL = "\n[Install]\nWantedBy=multi-user.target\n"
+
+
+def restart_limit(variables: Variables) -> str:
+    """How long the keeper's service may take to restart the node, as systemd reads it.
+
+    systemd waits aether_stop_timeout after SIGTERM, and again after SIGKILL. 0 sets no limit.
+    """
+    stop_timeout = value_of("aether_stop_timeout", variables)
+    return str(2 * stop_timeout + BETWEEN_STOP_AND_START) if stop_timeout else "infinity"
 
 
 def unit(template: str, variables: Variables, *, at_boot: bool = True, **own: str) -> str:

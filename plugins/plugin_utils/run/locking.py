@@ -10,6 +10,7 @@ differ, and their majorities need not overlap.
 
 from __future__ import annotations
 
+import json
 import os
 import socket
 import time
@@ -18,16 +19,20 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
+from ...module_utils.host.locking import DEFAULT_PATH
+from ..ansible_compat.remote_host import RemoteHost
 from ..run_state import HostResults
+from .heartbeat import Heartbeat
 from .lifetime import dead as is_dead
 from .lifetime import name_of
 
 
-def as_this_run(options: Mapping[str, Any], visit: Callable[[Data], Data]) -> Data:
-    """Visit a host with these options of aether_lock, and the name of this run.
+def as_this_run(
+    host: RemoteHost, options: Mapping[str, Any], visit: Callable[[Data], Data]
+) -> Data:
+    """Visit a host with these options of aether_lock. The lock has a heartbeat while it is held.
 
-    Takes over the lock of a dead run on the same controller, with a second visit. ``visit`` returns
-    the result of aether_lock, or one that has it as ``lock``.
+    ``visit`` returns the result of aether_lock, or one that has it as ``lock``.
     """
     lock = {
         **options,
@@ -36,6 +41,25 @@ def as_this_run(options: Mapping[str, Any], visit: Callable[[Data], Data]) -> Da
         "owner": "%s@%s" % (os.environ.get("USER", os.getuid()), socket.gethostname()),
         "instead_of": [*(options.get("instead_of") or [])],
     }
+    if host.in_check_mode:
+        return _taking_over(lock, visit)
+    heartbeat = Heartbeat(host, str(options.get("path") or DEFAULT_PATH))
+    if options.get("state") == "freed":
+        heartbeat.stop()
+        return _taking_over(lock, visit)
+    is_first = heartbeat.start(containing=json.dumps(lock["run"]))
+    result: Data = {}
+    try:
+        result = _taking_over(lock, visit)
+    finally:
+        # Logins that fail again and again could block the account.
+        if is_first and not result.get("lock", result).get("held"):
+            heartbeat.stop()
+    return result
+
+
+def _taking_over(lock: Data, visit: Callable[[Data], Data]) -> Data:
+    """Visit the host, and once more if a dead run of this controller has its lock."""
     while True:
         result = visit(dict(lock))
         answer = result.get("lock", result)

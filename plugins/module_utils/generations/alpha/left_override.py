@@ -4,7 +4,7 @@
 
 """A keeper removes the override of topic names that a killed play has left on its node.
 
-It does not wait for the lock: that outlasts the play by minutes.
+It does not wait for the lock: the keeper respects that for 90 s after the kill.
 """
 
 from __future__ import annotations

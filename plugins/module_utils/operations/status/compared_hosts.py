@@ -6,6 +6,8 @@
 
 from __future__ import annotations
 
+import math
+import shlex
 from collections.abc import Sequence
 
 from ...cluster.host import Host
@@ -24,6 +26,29 @@ def with_hosts(others: Sequence[ToFix], found: Comparison, look: Look) -> list[T
     first += [entry for entry in told if entry.code in CAUSES]
     last = [entry for entry in told if entry.code not in CAUSES and look.holds("majority")]
     return [*first, *others, *last]
+
+
+def stale_locks(hosts: Sequence[Host]) -> list[ToFix]:
+    """One finding for each run that has died, and whose lock keeps other controllers out."""
+    hosts_by_run: dict[str, list[Host]] = {}
+    for host in hosts:
+        if host.state.stale_lock:
+            hosts_by_run.setdefault(host.state.stale_lock["run"], []).append(host)
+    return [
+        ToFix("stale_lock", _describe_lock(locked), {"run": shlex.quote(run)})
+        for run, locked in hosts_by_run.items()
+    ]
+
+
+def _describe_lock(hosts: Sequence[Host]) -> str:
+    lock = hosts[0].state.stale_lock
+    minutes = math.ceil(max(host.state.stale_lock["left"] for host in hosts) / 60)
+    return (
+        f"A run has died, or no longer reaches {', '.join(host.id for host in hosts)}:"
+        f" '{lock['doing']}' by {lock['owner']}, since {lock['since']}. Its lock keeps other"
+        f" controllers out for {minutes} min. Run that playbook again with the option below,"
+        " or only break the lock and repair the cluster."
+    )
 
 
 def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:

@@ -48,7 +48,7 @@ from .attention import (
     route_lines,
     with_remedies,
 )
-from .compared_hosts import not_compared, with_hosts
+from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
 
 NOT_STOPPED = (
@@ -216,6 +216,8 @@ def _result(
     extras = session.slices.extra_instances()
     to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    if params["compare"]:  # first, because the lock refuses the other remedies
+        to_fix = [*stale_locks(hosts), *to_fix]
     to_fix += _lowered(session, hosts)
     to_fix += _small_heap(session, look) if params["compare"] else []
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
