@@ -20,6 +20,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import with_defaults
 from ...basics.waiting import FIRST_PAUSE, Polled
+from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.membership import is_silent_but_connected
 from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
@@ -39,7 +40,7 @@ from ...operations.members.arrival import (
 from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
 from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
-from ...operations.members.start import verify_start
+from ...operations.members.start import verify_access, verify_start
 from ...operations.members.trial import Canary
 from ...operations.routes import read_routing
 from ...operations.session import Session, common_result
@@ -88,7 +89,8 @@ class NodeChange:
             raise AetherError("bad_input", text % self.state)
         self.params, self.session, self.name = params, session, params["name"]
         self.run_on_host, self.began, self.starts = session.on_host, time.monotonic(), 0
-        self.had_leader = True  # any member knew one before the change
+        self.had_leader = True  # before the change; see is_led
+        self.was_connected = False  # to another member, before the change
         self.not_drained = ""  # why a graceful step could not move its slices
         self.step = replace(given, node=self.name, action=given.action or ACTIONS[self.state])
         self.wanted = {**given.wanted, "peers": self.step.entries}
@@ -258,8 +260,17 @@ class NodeChange:
         look = session.last
         if not is_safe:
             raise self.refused(refusals)
-        self.had_leader = look.leader is not None
+        self.had_leader = self.is_led(look)
+        self.was_connected = self.is_connected(look)
         return look.leader == node
+
+    def is_led(self, look: Look) -> bool:
+        """Whether the cluster has a leader. Where the API shows none, a quorum stands for it."""
+        return look.leader is not None if self.session.dialect.HAS_LEADER else look.quorate
+
+    def is_connected(self, look: Look) -> bool:
+        view = look.view(self.name)
+        return bool(view and view.peers - {self.name})
 
     def refused(self, refusals: list[Finding]) -> AetherError:
         text = "%s and the nodes after it are not changed. %s" % (self.name, explain(refusals))
@@ -384,12 +395,13 @@ class NodeChange:
         node, action, before = self.name, self.step.action, ""
         while True:
             verify_start(self.session, node, done["start"], self.wanted)
+            verify_access(self.session, node)
             arrival = self.wait_for_arrival(led)
             if arrival.succeeded:
                 return arrival
-            look, reason = arrival.look, arrival.waited.last
-            is_vain = action == "restart" or look and look.leader is None
-            if not self.had_leader and is_vain:
+            verify_access(self.session, node)  # a slow node may answer only now
+            reason = arrival.waited.last
+            if arrival.look and self.lacks_only_a_leader(arrival.look):
                 # Another restart of this node does not end that (docs/product.md 2).
                 self.session.say(NO_LEADER % reason)
                 return arrival
@@ -409,6 +421,13 @@ class NodeChange:
                 # interval lasts as long as the process, so it is for writes that do not pass.
                 done = self.as_it_is(soon=before == cause == "out_of_sync")
             before = cause
+
+    def lacks_only_a_leader(self, look: Look) -> bool:
+        """Whether the node is back in a cluster that had no leader, and still has none."""
+        if self.had_leader or self.is_led(look):
+            return False
+        is_cut_off = self.was_connected and not self.is_connected(look)
+        return look.members[self.name].answers and not is_cut_off
 
     def wait_for_arrival(self, led: bool) -> Arrival:
         session, node, step = self.session, self.name, self.step

@@ -13,13 +13,16 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...api.client import EndpointTrouble
+from ...api.deadlines import leave
 from ...basics.causes import explain
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled
+from ...cluster.model import LOCKED, Trouble
 from ...host.startup import KEY_DEMANDED
-from ..session import Session
+from ..session import SHORTEST_LOOK, Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
+LOCKED_AFTER = 3.0  # seconds; a handshake may break while the port opens
 
 
 def is_api_open(session: Session, name: str) -> bool | None:
@@ -31,6 +34,27 @@ def is_api_open(session: Session, name: str) -> bool | None:
     except EndpointTrouble:
         return None
     return status not in KEY_DEMANDED if guarded else status == 200
+
+
+def verify_access(session: Session, name: str) -> None:
+    """Raise AetherError if the started node refuses our key or certificate, or we refuse its own.
+
+    Another start with the same files would end in the same way.
+    """
+    endpoint = session.endpoint_of(name)
+    refusals: list[Trouble] = []
+
+    def poll() -> Polled:
+        leave(SHORTEST_LOOK)  # a last request that is cut short would hide the refusal
+        trouble = session.dialect.read_view(session.client, endpoint).trouble
+        if trouble is None or trouble.kind not in LOCKED:
+            return True, f"{name} does not refuse the playbooks."
+        refusals.append(trouble)
+        return False, trouble.text
+
+    if not session.wait(poll, LOCKED_AFTER).met:
+        message = f"{name} has started, but the playbooks have no access. {refusals[-1].text}"
+        raise AetherError(refusals[-1].kind, message, node=name)
 
 
 def verify_start(
