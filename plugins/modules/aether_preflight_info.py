@@ -169,6 +169,11 @@ active:
   description: Whether the service runs.
   returned: always
   type: bool
+boot_id:
+  description: A text that is equal for two hosts only if they are the same running system.
+  returned: always
+  type: str
+  version_added: 0.9.0
 node_id:
   description: The id of the node on the host, from its process or else its service. Empty without a
     node.
@@ -304,6 +309,7 @@ def main() -> None:
         apt=manager == "apt-get",
         package_manager=manager,
         active=unit["ActiveState"] in ("active", "activating", "reloading"),
+        boot_id=machine.boot_id(),
         node_id=node_id_of(command),
         peers=peers_of(command),
         ports=ports + of_keeper,

@@ -166,7 +166,7 @@ def test_a_one_way_block_of_the_cluster_port_between_two_running_members_is_foun
 @pytest.mark.fault("known beforehand", "the inventory gives a member another id than its node has", play=(0, 1))
 def test_an_id_that_is_not_that_of_the_running_node_is_refused(cluster):
     result = cluster.play("preflight", THREE, *cluster.of_hosts(n3={"aether_node_id": "n7"}), ok=False)
-    assert found(result) == {("id_changed", "n3"), ("lists", "")} and "The node on this host has the id n3, but the inventory says n7" in result.text
+    assert found(result) == {("id_changed", "n3")} and "The node on this host has the id n3, but the inventory says n7" in result.text
     cluster.pool.exec("n3", "systemctl", "stop", "aether")
     result = cluster.play("preflight", THREE, *cluster.of_hosts(n3={"aether_node_id": "n7"}), ok=False)
     assert ("id_changed", "n3") in found(result)  # its unit says so, too

@@ -55,7 +55,8 @@ FAILING = [
     ("a member cut off", {"require": "complete"}, of(FIVE, n5={"peers": frozenset(["n5"])}), [
         ("no_quorum", "n5", "n5 has no quorum: it sees too few ready members.")]),
     ("a member of another cluster", {"require": "complete"}, of(THREE, n3={"node_id": "x9"}), [
-        ("foreign", "n3", "n3 names x9, which is not one of the members: it belongs to another cluster.")]),
+        ("foreign", "n3", "The endpoint of n3 (http://n3:8080) answers as x9, which the inventory lacks. If the host was renamed, set its aether_node_id to x9."
+         " If the node belongs to another cluster, correct the address.")]),
     ("a member that follows another cluster", {"require": "complete"}, of(THREE, n3={"leader": "x9"}), [
         ("foreign", "n3", "n3 names x9, which is not one of the members: it belongs to another cluster.")]),
     ("two endpoints of one node", {"require": "complete"}, of(THREE, n3={"node_id": "n2"}), [

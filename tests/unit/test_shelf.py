@@ -9,9 +9,11 @@ from __future__ import annotations
 import json
 import os
 import random
+import shutil
 import time
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved, shelf
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import (
@@ -136,3 +138,31 @@ def test_states_without_their_jars_do_not_push_out_the_last_complete_one(tmp_pat
     for number in (1, 2, 3):
         made.add(version_of(number), lambda folder, number=number: fill(folder, number))
     assert [version.number for version in opened(tmp_path).versions] == [3, 1]
+
+
+def give_a_newer_format(folder, number):
+    manifest = next(folder.glob(f"*-{number}")) / "manifest.json"
+    manifest.write_text(manifest.read_text().replace('"format": 1', '"format": 99'))
+
+
+@pytest.mark.parametrize("number", [2, 3], ids=["behind a damaged one", "the newest"])
+def test_no_older_state_stands_in_for_one_of_a_newer_format(full, number):
+    give_a_newer_format(full, number)
+    (next(full.glob("*-3")) / "state.json").write_text("unreadable")
+    found = opened(full)
+    assert found.copy is None and version_of(number).digest not in found.report("").damaged
+    with pytest.raises(AetherError, match="newer version of this collection"):
+        found.refuse_newer_format()
+    shutil.rmtree(found.path_of(version_of(number)))
+    found.forget()
+    found.refuse_newer_format()
+    assert found.copy.state == STATES[number - 1]
+
+
+def test_a_damaged_state_is_noted_if_the_cluster_starts_with_another(full):
+    older, same = (version_of(number)._replace(number=1000) for number in (2, 3))
+    assert opened(full).passed_over(older) == []
+    (next(full.glob("*-3")) / "state.json").write_text("damaged")
+    assert opened(full).passed_over(older) == ["shop-20261203T000000Z-3"]
+    assert opened(full).passed_over(same) == []
+    assert opened(full).passed_over(older._replace(number=4)) == []

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
@@ -28,6 +29,10 @@ COMPARISONS = {
 # Seconds. If two addresses lead to one node, its uptime is the same at both, except for the time
 # between the two questions.
 SAME_AGE = 5
+UNKNOWN_ID = (
+    "The endpoint of %s (%s) answers as %s, which the inventory lacks. If the host was renamed, set"
+    " its aether_node_id to %s. If the node belongs to another cluster, correct the address."
+)
 
 
 SYMPTOMS = {
@@ -104,23 +109,34 @@ def _found(
 
 def _of_endpoints(look: Look) -> Iterator[Finding]:
     """Endpoints that cannot be read or answer with another id, and members without an endpoint."""
-    named = {view.name: view for view in look.views}
+    named = {view.name for view in look.views}
     for view in look.views:
-        node = view.node_id
         if view.trouble is not None:
             text = "%s: %s" % (view.id, view.trouble.text)
             yield Finding(view.trouble.kind, text, node=view.id, blocks=COMPLETE)
-        elif node not in look.ids:
-            yield _found("foreign", view.name or view.endpoint, node)
-        elif view.name not in (None, node):
-            own = named.get(node, view)
-            if own.node_id == node and abs((own.uptime or 0) - (view.uptime or 0)) > SAME_AGE:
-                yield _found("runs_twice", node, own.endpoint, view.endpoint)
-            else:
-                yield _found("wrong_id", view.name, view.endpoint, node)
+        elif finding := wrong_identity(look, view):
+            yield finding
     for node in look.ids:
         if node not in named and look.view(node) is None:
             yield _found("down", node)
+
+
+def wrong_identity(look: Look, view: View) -> Finding | None:
+    """Say which id answers at an endpoint, if the inventory expects another one there."""
+    node = view.node_id
+    if view.trouble is not None:
+        return None
+    if node not in look.ids:
+        name = view.name or view.endpoint
+        member = re.sub(r"-\d+$", "", view.id) if view.processes else node
+        sentence = UNKNOWN_ID % (name, view.endpoint, node, member)
+        return Finding("foreign", sentence, node=name, blocks=COMPLETE)
+    if view.name in (None, node):
+        return None
+    own = next((other for other in look.views if other.name == node), view)
+    if own.node_id == node and abs((own.uptime or 0) - (view.uptime or 0)) > SAME_AGE:
+        return _found("runs_twice", node, own.endpoint, view.endpoint)
+    return _found("wrong_id", view.name, view.endpoint, node)
 
 
 def _of_member(look: Look, view: View) -> Iterator[Finding]:

@@ -85,3 +85,9 @@ def read_text(path: str) -> str:
         return Path(path).read_text(encoding="utf-8", errors="replace")
     except OSError:
         return ""
+
+
+def boot_id() -> str:
+    """Tell a running system from its clones, and from other containers on its kernel."""
+    network = os.path.basename(os.path.realpath("/proc/self/ns/net"))
+    return f"{read_text('/proc/sys/kernel/random/boot_id').strip()} {network}"

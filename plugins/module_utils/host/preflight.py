@@ -30,6 +30,7 @@ from ..cluster.refusals import MOST, SMALLEST
 from ..cluster.sizing import HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
 from .clocks import clock_findings
 from .config_rules import list_findings
+from .identity import Identity, explain
 from .listening import LISTENER
 from .ports import KEEPER, named_ports
 from .reachability import Entry, reach_findings
@@ -61,6 +62,7 @@ def check_hosts(
     found = [
         *access,
         *_size(retired + len(staying), allow_even),
+        *_other_ids(entries),
         *_lists(entries, leaving),
         *_used_twice(entries),
         *reach_findings(reached),
@@ -104,6 +106,27 @@ def _size(count: int, allow_even: bool) -> Iterator[Finding]:
         )
 
 
+def _other_ids(entries: Sequence[Entry]) -> Iterator[Finding]:
+    everyone = [_identity(entry) for entry in entries]
+    for own in everyone:
+        if own.differs:
+            yield Finding("id_changed", explain(own, everyone), node=own.host)
+
+
+def _identity(entry: Entry) -> Identity:
+    facts = entry["facts"] or {}
+    wants = entry["wants"]
+    return Identity(
+        host=entry["host"],
+        wanted=wants["id"],
+        socket=f"{wants['address']}:{wants['cluster_port']}",
+        installed=facts.get("node_id", ""),
+        peers=facts.get("peers", ()),
+        is_active=facts.get("active", False),
+        boot_id=facts.get("boot_id", ""),
+    )
+
+
 def _lists(entries: Sequence[Entry], leaving: Sequence[str]) -> Iterator[Finding]:
     """Running members that the inventory lacks (docs/product.md 1)."""
     running = {}
@@ -111,7 +134,8 @@ def _lists(entries: Sequence[Entry], leaving: Sequence[str]) -> Iterator[Finding
         peers = entry["facts"]["peers"] if entry["facts"] else []
         # Those of the runbook have no ids.
         running[entry["wants"]["id"]] = [p.split(":")[0] for p in peers if p.count(":") > 1]
-    for sentence in list_findings([*leaving, *running], running):
+    installed = [_identity(entry).installed for entry in entries]  # see _other_ids
+    for sentence in list_findings([*leaving, *running, *installed], running):
         yield Finding("lists", sentence)
 
 
@@ -156,13 +180,6 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
         yield Finding("unreachable", text % (why.strip(" ."), fix))
     if not facts:
         return
-    if facts["node_id"] not in ("", wants["id"]):
-        yield Finding(
-            "id_changed",
-            "The node on this host has the id {0}, but the inventory says {1}. Set aether_node_id"
-            " to {0}. To use the host for another node, remove {0} first: remove_node"
-            " -e aether_remove={0} -e aether_purge=true.".format(facts["node_id"], wants["id"]),
-        )
     if not (wants["jar"] or wants["jar_url"] or facts["releases"]):
         yield Finding(
             "jar",

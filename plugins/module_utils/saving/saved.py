@@ -163,6 +163,16 @@ def read(path: str, is_new: bool = False) -> Saved:
     return Saved(version, state, tuple(about["left_out"]), path)
 
 
+def newer_format(on_host: Mapping[str, Any]) -> str:
+    """Say why this version's keeper must not run on a host. ``on_host``: see state_history.py."""
+    if on_host.get("format", 0) <= FORMAT:
+        return ""
+    return (
+        f"a newer collection version has saved {on_host['newest']}, and the keepers of this one"
+        " could not restore it. Upgrade the collection on this controller."
+    )
+
+
 def listing(directory: str) -> list[Data]:
     """Every saved state in ``directory``, the newest first. Reads only manifests.
 

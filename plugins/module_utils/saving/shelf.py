@@ -10,7 +10,7 @@
         uninstalled/                    states of a cluster that was removed; no keeper reads them
 
 A file may be damaged. Then an older state is not taken for the newest one: ``confirmed.json`` has
-all versions, too.
+all versions, too. A state of a newer format is not damaged, and no older one stands in for it.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from . import stored
 from .keeping import Confirmed, outdated
 from .saved import MANIFEST, PART, Saved, read, writing
 from .state import digest
-from .versions import Report, Version, mark, version_from
+from .versions import ANEW, Report, Version, mark, version_from
 from .wanted_state import Removals
 
 CONFIRMED = "confirmed.json"
@@ -80,6 +80,7 @@ class Shelf:
         found = {v for v in remembered if os.path.isdir(self.path_of(v))}
         self.versions = sorted(found.union(self._in_manifests()), reverse=True)
         self._read: dict[Version, Saved | None] = {}
+        self._too_new: dict[Version, AetherError] = {}
         self._open_newest()
 
     def path_of(self, version: Version) -> str:
@@ -89,7 +90,7 @@ class Shelf:
         """What the keeper tells the others. Another thread asks for it, at any time."""
         opened = self._read.copy()
         readable = {v.digest for v, files in opened.items() if files}
-        damaged = frozenset(v.digest for v in opened) - readable
+        damaged = frozenset(v.digest for v in opened if v not in self._too_new) - readable
         age = clock() - self.confirmed.at if self.versions else None
         return Report(tuple(self.versions), self.agreed, run, damaged, self.cluster, age)
 
@@ -130,10 +131,25 @@ class Shelf:
     def forget(self) -> None:
         """Read all files again, because one of them turned out to be damaged."""
         self._read.clear()
+        self._too_new.clear()
         self._open_newest()
 
+    def refuse_newer_format(self) -> None:
+        """Raise AetherError if only a newer collection version can read the state that counts."""
+        if self._too_new and not self.copy:
+            raise self._too_new[max(self._too_new)]
+
+    def passed_over(self, version: Version) -> list[str]:
+        """Name the newest state's folder if it is damaged, and the cluster formed with another."""
+        if not self.versions or version.number % ANEW:
+            return []
+        newest = self.versions[0]
+        is_lost = newest.digest != version.digest and not self.copy_of(newest)
+        return [os.path.basename(self.path_of(newest))] if is_lost else []
+
     def _open_newest(self) -> None:
-        self.copy = next(filter(None, map(self._open, self.versions)), None)
+        intact = (v for v in self.versions if self._open(v) or v in self._too_new)
+        self.copy = next(map(self._open, intact), None)
 
     def _open(self, version: Version) -> Saved | None:
         """The saved state, None if it is damaged."""
@@ -145,7 +161,10 @@ class Shelf:
                 self._read[version] = found
             except AetherError as error:
                 self._read[version] = None
-                self.say(error.message)
+                if error.kind == "newer_release":
+                    self._too_new[version] = error
+                else:
+                    self.say(error.message)
         return self._read[version]
 
     def _in_manifests(self) -> Iterator[Version]:

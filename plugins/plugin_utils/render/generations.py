@@ -53,6 +53,12 @@ def with_names(seen: Seen, looks: Iterable[Seen]) -> Seen:
     return {**seen, "node_id": name_in(seen["node_id"]), "peers": peers}
 
 
+def installed_id(seen: Seen) -> str:
+    """The member whose unit is on a host. Empty without one."""
+    node_id = str(seen.get("node_id", ""))
+    return node_id if _returns(seen) else name_in(node_id)
+
+
 def _returns(seen: Seen) -> bool:
     return NODES[api_of(generation_on(seen))].RETURNS
 

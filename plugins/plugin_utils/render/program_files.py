@@ -20,6 +20,7 @@ from ...module_utils.host.maintenance import MARK
 from ...module_utils.host.state_folder import unit_lines
 from ...module_utils.host.systemd import plain_value
 from ...module_utils.host.written_files import pack
+from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
 from ..inventory.cluster import Member
 from ..inventory.variables import ROOT, Variables, value_of
@@ -86,6 +87,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
     copy_command = copy if " " in copy else ""  # its arguments may have a password
     config = {
         "member": me,
+        "collection": collection_version(),
         "cluster": of("cluster_name"),
         "folder": folder,
         "copy": "" if copy_command else copy,

@@ -11,23 +11,40 @@ from collections.abc import Mapping, Sequence
 from ...module_utils.api.node_release import OF_APRIL
 from ...module_utils.cluster.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
-from ..inventory.variables import HostVariables, Variables
+from ..inventory.variables import HostVariables, Variables, as_list
 from ..render.generations import of_inventory
 from ..run_state import RunState
 
 DONE = {"restart": "restarted", "join": "started", "form": "started", "stop": "stopped"}
+MAY_RETURN = (
+    "The services of %s could not be disabled. If that host ever boots again, disable its node and"
+    " keeper first, or it may connect to the members."
+)
 
 
-def changed_members(steps: Sequence[Step], members: Sequence[str]) -> list[str]:
+def changed_members(
+    steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]
+) -> list[str]:
     """One line. A member with several steps is named once."""
     verbs = {step.node: DONE[step.action] for step in steps}
     verbs.update({step.node: "added" for step in steps if step.new})
-    verbs.update({node: "removed" for node in verbs if node not in members})
+    verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
     parts = [
         "%s %s" % (verb, ", ".join(sorted(node for node in verbs if verbs[node] == verb)))
         for verb in sorted(set(verbs.values()))
     ]
     return ["Changed: %s." % "; ".join(parts)] if parts else []
+
+
+def _left_while_down(run: RunState, variables: Variables) -> list[str]:
+    """List the nodes that have left the cluster although this run did not reach their hosts."""
+    reached = {
+        str(HostVariables(run.hostvars, host).get("aether_node_id") or host)
+        for host in run.plan.everyone
+    }
+    removed = as_list(variables.get("aether_remove") or [])
+    confirmed = as_list(variables.get("aether_confirm_dead") or [])
+    return sorted({*removed, *confirmed} - reached - set(run.plan.members))
 
 
 def updated_keepers(run: RunState) -> list[str]:
@@ -73,7 +90,8 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     table = [new for line in status["table"] for new in instead.get(line, [line])]
     if variables.get("ansible_check_mode"):
         return table
-    changes = changed_members(steps, run.plan.members) or updated_keepers(run)
+    dead = _left_while_down(run, variables) if steps else []
+    changes = changed_members(steps, run.plan.members, dead) or updated_keepers(run)
     return [*changes, *table]
 
 
@@ -104,4 +122,5 @@ def closing_notes(run: RunState, variables: Variables) -> list[str]:
         return []
     probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
     idle = idle_members(status["slices"]) if run.plan.change == "add" else []
-    return [*failed_probes(probes, variables.get("aether_check_path") or ""), *idle]
+    dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
+    return [*failed_probes(probes, variables.get("aether_check_path") or ""), *idle, *dead]

@@ -70,8 +70,8 @@ class Keeper:
                 self.host.say(str(error))
                 self.host.has_trouble = kind not in OF_CLUSTER
                 self.host.close()  # the members may have another API now
-                if kind == "incomplete":
-                    self.host.shelf.forget()  # a file is damaged
+                if kind in ("incomplete", "newer_release"):
+                    self.host.shelf.forget()  # a file is damaged, or may be moved away
             time.sleep(0 if self.host.restarts else INTERVAL)
 
     def round(self) -> bool:

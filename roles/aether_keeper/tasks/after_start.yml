@@ -26,5 +26,7 @@
 - name: Name a host without a keeper
   ansible.builtin.debug:
     msg: "{{ inventory_hostname }} is unreachable, so the state of the cluster is not saved there. Fix the host and run keeper. [lost_host]"
-  when: aether__kept.unreachable | default(false)
+  when:
+    - aether__kept.unreachable | default(false)
+    - inventory_hostname in aether__keeper_members | map(attribute='host')
   failed_when: not aether__earlier.is_planned  # else another play has done what it was run for

@@ -49,6 +49,8 @@ def drift(
     def is_refused(finding: Finding) -> bool:
         if finding.code == "not_ours":
             return want.change != "adopt"
+        if finding.code == "newer_release":  # every change ends with the keepers
+            return finding.node not in leaving
         if finding.code == "other_secret":
             return bool(starts) and not all_stop and finding.node in look.with_state
         # A member that is down may start at any time, also with a drop-in.

@@ -34,6 +34,7 @@ class SavedState:
 
     def follow(self, session: Session, look: Look) -> bool:
         """Do what keeping.py decides. Returns whether the state is saved."""
+        self.shelf.refuse_newer_format()
         gathered, copy = Gathered.read(session, look), self.shelf.copy
         if not gathered.agreed.is_certain(look.needed):
             self.host.say("Nothing is saved until a majority of members shows the same state.")
@@ -72,6 +73,7 @@ class SavedState:
         self.host.say(why)
         if action == keeping.SAVE:
             about = {"cluster": self.shelf.cluster, **version._asdict()}
+            about["passed_over"] = self.shelf.passed_over(version)
             # Also if something cannot be read. The manifest names it.
             write = partial(store, gathered=gathered, previous=copy, **about)
             self.shelf.add(version, write)
