@@ -34,6 +34,7 @@ from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
 from ..cluster.model import Trouble, View, without_passive
 from ..cluster.symptoms import COMPARISONS
+from .disks import Disks
 from .generation import Generation, SliceRules, Slices
 from .history import History
 from .legacy_results import of_cluster
@@ -72,7 +73,7 @@ class Session(ABC):
     progress: Callable[[str], None] | None = None
     on_host: Callable[..., Data] | None = None
     folder: str | None = None
-    disks: Any = None
+    disks: Disks | None = None
     from_host: Callable[[str, Path], None] | None = None  # fetches a file of the task's host
     transport: Any = None
     watches: bool = False

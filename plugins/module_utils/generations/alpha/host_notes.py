@@ -19,6 +19,7 @@ from urllib.parse import quote
 
 from ...basics.errors import Data
 from ...basics.files import read_json
+from ...operations.disks import Disks
 from ...saving import stored
 
 PATIENCE = 20.0  # seconds
@@ -27,7 +28,9 @@ PATIENCE = 20.0  # seconds
 class HostNotes:
     """``disks``, ``folder``: see Session. ``running``: the members that answer."""
 
-    def __init__(self, disks: Any, running: Callable[[], Sequence[str]], folder: str | None = None):
+    def __init__(
+        self, disks: Disks, running: Callable[[], Sequence[str]], folder: str | None = None
+    ):
         self._disks, self._running = disks, running
         # What the tasks of this run have written since it inspected the hosts.
         name = f"drains-{quote(disks.cluster, safe='')}.json"

@@ -234,9 +234,9 @@ class Intents:
 
 def intents_of(session: Session, path: str | None = None, found: Sequence[Data] = ()) -> Intents:
     urls = [endpoint.url for endpoint in session.endpoints]
-    hosts = session.disks and HostNotes(
-        session.disks, lambda: [v.id for v in session.last.answering], session.folder
-    )
+    if session.disks is None:
+        return Intents(path, urls, found, None)
+    hosts = HostNotes(session.disks, lambda: [v.id for v in session.last.answering], session.folder)
     return Intents(path, urls, found, hosts)
 
 

@@ -91,6 +91,8 @@ def _read_listed(session: Session, kind: str) -> set[Task] | None:
 
 def _read_declared(session: Session, artifacts: set[str]) -> set[Handler]:
     """One host usually has all JARs. Each JAR is looked for once in a session."""
+    if session.disks is None:
+        return set()
     known = _declared.setdefault(session, {})
     for member in filter(session.disks.folders.__contains__, session.last.reliable_ids):
         new = sorted(artifacts - known.keys())

@@ -34,9 +34,10 @@ from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.refusals import found as refusals_for
 from ...cluster.slice_plan import SlicePlan
-from ...host.disk import Answers
+from ...host.disk import Answers, OwnDisks
 from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
 from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
+from ..disks import Disks
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through
 
@@ -54,7 +55,8 @@ class Jars:
 
     def __init__(self, session: Session, look: Look, shown_within: float = 30.0):
         self.session, self.shown_within = session, shown_within
-        self.folders: dict[str, JarFolder] = dict(session.disks.folders if session.disks else {})
+        self.disks: Disks = session.disks or OwnDisks({})
+        self.folders: dict[str, JarFolder] = dict(self.disks.folders)
         self.running = {view.id for view in look.answering}
         self.unreachable: dict[str, str] = {}  # node -> why its host was left out
         self.surveyed: Mapping[str, Mapping[str, JarFacts]] = {}  # node -> HostState.slice_jars
@@ -211,7 +213,7 @@ class Jars:
 
         self._progress(doing, 0, total)
         with ThreadPoolExecutor(1) as thread:
-            self._values(self.session.disks.fetch(node, "export_jars", files, total, arrived))
+            self._values(self.disks.fetch(node, "export_jars", files, total, arrived))
         return {name: check.result() for name, check in checks.items()}
 
     def read(self, artifact: str) -> bytes:
@@ -292,7 +294,7 @@ class Jars:
             self._progress("copy JARs to " + ", ".join(nodes), done, sum(sizes.values()))
             sources = {name: files[name] for name in batch}
             checksums = {name: facts[name]["sha1"] for name in batch}
-            self._values(self.session.disks.send(nodes, "store_jars", sources, checksums=checksums))
+            self._values(self.disks.send(nodes, "store_jars", sources, checksums=checksums))
             done += size
 
     def _progress(self, doing: str, done: int, total: int) -> None:
@@ -347,7 +349,7 @@ class Jars:
         return [Finding("other_content", text % (artifact, why))]
 
     def _ask(self, nodes: Collection[str], request: str, **arguments: Any) -> dict[str, Any]:
-        return self._values(self.session.disks.ask(nodes, request, **arguments)) if nodes else {}
+        return self._values(self.disks.ask(nodes, request, **arguments)) if nodes else {}
 
     def _values(self, answers: Answers) -> dict[str, Any]:
         """A host that is left out gets its JARs before its node starts next."""

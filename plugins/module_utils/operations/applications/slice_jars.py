@@ -100,7 +100,7 @@ def provide(
     if jars is None:
         return []
     if new:
-        jars.surveyed = {**session.disks.surveys, new: {}}
+        jars.surveyed = {**jars.disks.surveys, new: {}}
     try:
         nowhere = jars.complete(jars.needed())
         return _rule(session, look).missing(_running(jars, look).intersection(nowhere))
