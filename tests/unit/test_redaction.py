@@ -56,6 +56,7 @@ def test_a_secret_that_nobody_knows_is_recognised_by_its_name(text):
     "postgresql://shop:a/PW@db/shop", "postgresql://shop:a@PW@db/shop", "postgresql://shop:a?#PW@db/shop", "postgresql://shop:a PW@db/shop",
     "postgresql://shop:1234PW@db/shop", "jdbc:postgresql://db/shop?user=shop&password=PW", "jdbc:sqlserver://db;user=shop;password=PW",
     "jdbc:oracle:thin:shop/PW@//db:1521/shop", "Server=db;Uid=shop;Pwd=PW;", "https://store/x.jar?X-Amz-Signature=PW&x=1", "https://store/x.jar?se=1&sig=PW",
+    "pg://shop:a@b/PW@db/shop", "pg://ci@example.com:a/PW@db/shop", 'pg://shop:a"PW@db/shop', "pg://shop:2026/PW@db/shop",
     "GET http://a/x, then http://deploy:PW@b/x",
 ])
 def test_a_password_inside_a_value_is_hidden(value):
@@ -139,3 +140,8 @@ def test_secrets_of_the_inventory_are_known(variables):
 def test_a_result_has_no_password_in_a_url():
     result = {"msg": "x: postgresql://shop:PW@db/shop. Set api_key: it is empty.", "changed": True, "a": [{"u": "http://u:PW@h"}]}
     assert to_show(result) == {"msg": "x: postgresql://%s@db/shop. Set api_key: it is empty." % HIDDEN, "changed": True, "a": [{"u": "http://%s@h" % HIDDEN}]}
+
+
+def test_a_part_of_a_password_that_a_library_quotes_is_hidden():
+    known = secret_values("url", "http://ci:Autumn4/pw#11y@repository/a.jar")
+    assert "Autumn4" not in Redactor(known).text("nonnumeric port: 'Autumn4'")

@@ -97,6 +97,13 @@ def test_reason(result, lines):
     [
         ("/bin/sh: 1: sudo: not found", "no_sudo"),
         ("sudo: a password is required", "sudo_password"),
+        ("sudo-rs: interactive authentication is required", "sudo_password"),
+        ("sudo: interactive authentication is required", "sudo_password"),
+        ("sudo: Authentication failed, try again.", "sudo_password"),
+        ("doas: Authentication required", "sudo_password"),
+        ("Missing sudo password", "sudo_password"),
+        ("Timeout (12s) waiting for privilege escalation prompt:", "sudo_password"),
+        ("sudo-rs: I'm sorry ansible. I'm afraid I can't do that", "no_sudo"),
         ("Host key verification failed.", "unreachable"),
     ],
 )

@@ -30,9 +30,18 @@ _IN_A_URL = re.compile(
     # A URL's user and password, also a password with / or ? in it. http://host:8080/a@b has none.
     r"()(?<=://)([^\s\"/?#]{1,300}|[^\s\"/?#:@\[]{0,100}:(?!%s)[^\s\"]{1,300})(?=@)" % _PORT
 )
+# A password that was not encoded reaches to the last @. It may have a quote, and its user an @.
+# If it begins like a port, the "host" before it has no dot, and the real one has a path or a port.
+_UNENCODED = re.compile(
+    r"()(?<=://)((?:[^\s\"/?#:\[]{0,100}:(?!%s)|[\w%%-]{1,100}:(?=\d+[/?#]\S{0,300}@[\w.-]+[:/]))"
+    r"(?:[^\s\"]|\"(?![,:}\]])){1,300})(?=@)" % _PORT
+)
+# The whole value is a URL, so its password may have blanks.
+_WHOLE_URL = re.compile(
+    r"(^\s*[\w+.:-]{1,50}://[^\s/?#:@\[]{0,100}:)(?!%s)(\S.{0,300})(?=@)" % _PORT
+)
 _CREDENTIALS = (
-    # The whole value is a URL, so its password may have blanks.
-    re.compile(r"(^\s*[\w+.:-]{1,50}://[^\s/?#:@\[]{0,100}:)(?!%s)(\S.{0,300})(?=@)" % _PORT),
+    _WHOLE_URL,
     _IN_A_URL,
     re.compile(r"(\bjdbc:oracle:\w{1,9}:)([^\s\"@]{1,300})(?=@)"),
     # Signed URLs
@@ -103,7 +112,7 @@ def without_credentials(text: str) -> str:
     ``postgresql://shop:pw@db/shop`` -> ``postgresql://********@db/shop``
     """
     text = _JAVA_OPTION.sub(_without_secret_option, text)
-    for pattern in _CREDENTIALS:
+    for pattern in (_WHOLE_URL, _UNENCODED, *_CREDENTIALS):
         text = pattern.sub(r"\1" + HIDDEN, text)
     return text
 
@@ -112,6 +121,7 @@ def credentials(text: str) -> list[str]:
     """What :func:`without_credentials` hides. Empty if the text may be shown as it is."""
     options = filter(is_secret_option, _JAVA_OPTION.findall(text))
     values = [option.partition("=")[2] for option in options]
+    values += [match[2] for match in _UNENCODED.finditer(text)]
     return list(dict.fromkeys([*_in_patterns(text), *(v for v in values if v != HIDDEN)]))
 
 
@@ -165,8 +175,11 @@ def to_show(value: Any) -> Any:
 
     Sentences about a setting stay, which may look like one: "api_key: give it".
     """
-    hidden = r"\1" + HIDDEN
-    return replaced(value, lambda v: _IN_A_URL.sub(hidden, v) if isinstance(v, str) else v)
+    return replaced(value, lambda v: _without_url_passwords(v) if isinstance(v, str) else v)
+
+
+def _without_url_passwords(text: str) -> str:
+    return _IN_A_URL.sub(HIDDEN, _UNENCODED.sub(HIDDEN, text))
 
 
 class Redactor:
@@ -213,10 +226,14 @@ def secret_values(name: str, value: Any, everything: bool = False) -> Iterator[s
     if _is_secret(name, text) or everything and len(text) >= SHORTEST:
         # A key in a journal has one line in each entry.
         found += [*text.splitlines(), *secret_arguments(text.split())]
+        if not re.search(r"\s", text):  # each program has its own way to escape a quote
+            found += re.split(r"['\"]", text)
     for secret in credentials(text):
         found += [
             form for part in (secret, secret.partition(":")[2]) for form in (part, unquote(part))
         ]
+        # A library that misreads the URL quotes a part of the password as its port or host.
+        found += re.split(r"[/?#@:]", secret.partition(":")[2])
     yield from (s for s in found if len(s) >= SHORTEST_NAMED and not s.startswith("-----"))
 
 

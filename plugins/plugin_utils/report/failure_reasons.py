@@ -23,6 +23,12 @@ _FAILED = ("failed", "unreachable", "exception", "failed_when_result")
 _NOISE = re.compile(
     r"^(Task failed: ((Module|Action) failed: )?|(Shared c|C)onnection to \S+ closed\.?$)"
 )
+_NEEDS_PASSWORD = (
+    r"sudo(-rs)?: a (terminal|password) is required",
+    r"[Ii]nteractive authentication (is )?required",  # sudo-rs, run0
+    r"doas: (Authentication|Authorization) required",
+    r"Missing \w+ password",  # Ansible has recognized the words
+)
 # A sign in what was said -> what to do.
 _ADVICE = {
     "must have a tty": with_code(
@@ -33,8 +39,21 @@ _ADVICE = {
     r"\bsudo: (command )?not found": with_code(
         "Install sudo on the host, or set ansible_user: root.", "no_sudo"
     ),
-    r"sudo: a (terminal|password) is required": with_code(
-        "Give the password of sudo with --ask-become-pass.", "sudo_password"
+    "|".join(_NEEDS_PASSWORD): with_code(
+        "Give the password of sudo with --ask-become-pass (-K).", "sudo_password"
+    ),
+    r"sudo(-rs)?: (Authentication failed|.*incorrect)|Incorrect \w+ password": with_code(
+        "The password was rejected. Give the right one with --ask-become-pass (-K).",
+        "sudo_password",
+    ),
+    r"waiting for (privilege escalation prompt|become success)": with_code(
+        "If the host asks for a password, add --ask-become-pass (-K). If you have, Ansible may not"
+        " know the prompt of sudo-rs: set ansible_become_exe to the original sudo.",
+        "sudo_password",
+    ),
+    r"not in the sudoers|not allowed to execute|afraid I can't do that": with_code(
+        "Allow this user all commands in the host's sudoers, or set another ansible_user.",
+        "no_sudo",
     ),
     re.escape(NO_HOST_KEY): with_code(HOST_KEY, "unreachable"),
 }

@@ -12,10 +12,14 @@
 # The URL may have a password.
 - name: Download the JAR and verify its checksum
   ansible.builtin.get_url:
-    url: "{{ aether_jar_url | trim }}"
+    url: "{{ aether__source.url }}"
+    url_username: "{{ aether__source.username or omit }}"
+    url_password: "{{ aether__source.password if aether__source.username else omit }}"
     dest: "{{ aether__local_jar }}"
     checksum: "sha256:{{ aether__sha256 }}"
     mode: "0644"
+  vars:
+    aether__source: "{{ lookup('pragmatica.aether._download', aether_jar_url) }}"
   changed_when: false
   no_log: true
   ignore_errors: true
@@ -24,9 +28,8 @@
 - name: Fail if the JAR cannot be downloaded
   ansible.builtin.fail:
     msg: >-
-      The JAR cannot be downloaded from {{ aether_jar_url | pragmatica.aether.without_credentials }}:
-      {{ aether__why | pragmatica.aether.without_credentials }}.
-      Correct aether_jar_url or aether_jar_sha256. No changes were made on {{ inventory_hostname }}. [jar]
+      {{ lookup('pragmatica.aether._download', aether_jar_url, error=aether__why) }}
+      No changes were made on {{ inventory_hostname }}. [jar]
   vars:
-    aether__why: "{{ (aether__download.response | default(aether__download.msg, true)).rstrip('.') }}"
+    aether__why: "{{ aether__download.response | default(aether__download.msg, true) }}"
   when: aether__download is failed and not aether__lists_findings | default(false)

@@ -40,8 +40,19 @@
     umask: "0022"  # the exporter's user reads it
     extra_args: "{{ aether_monitoring_pip_arguments | default(omit, true) }}"
   timeout: "{{ aether_package_timeout | default(600) }}"
+  # The URL of an index may have a password, and pip quotes parts of one that it misreads.
+  no_log: &has_password "{{ '@' in aether_monitoring_pip_arguments }}"
+  ignore_errors: *has_password
   register: aether__exporter_venv
   when: aether_monitoring_venv | length > 0
+
+- name: Fail without the output of pip
+  ansible.builtin.fail:
+    msg: >-
+      pip cannot install the exporter's libraries. Its output is hidden, because
+      aether_monitoring_pip_arguments may have a password. Check that variable, and percent-encode
+      the password. To see the error, run pip on the host. [bad_input]
+  when: aether__exporter_venv is failed
 
 - name: Run the exporter
   # Without pipelining, Ansible would write the secrets to a temporary file on the controller.
