@@ -22,8 +22,26 @@
     - name: Plan the change
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_plan
-        rolespec_validate: false  # check_inventory.yml has done that
+        tasks_from: plan.yml
       vars: {aether__has_play_for_old_host: true}
+
+    # These are slow and do not affect a running node, so all hosts do them at the same time.
+    - name: Install Aether where a node starts
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_install
+        tasks_from: install.yml
+      when: aether__host_plan.installs
+
+    - name: Prepare the certificates where a node starts
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_tls
+        tasks_from: certificates.yml
+      when: aether__host_plan.needs_certificates
+
+    - name: Finish the preparation of the hosts
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_plan
+        tasks_from: after_install.yml
 
     - name: Leave a cluster alone that a switchover has stopped
       ansible.builtin.set_fact:
@@ -37,8 +55,40 @@
 - name: Form the cluster anew
   ansible.builtin.import_playbook: form_anew.yml
 
+# They wait only 75 s for each other.
+- name: Start the nodes of a new cluster of 1.0.0-rc4 together
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=true) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  max_fail_percentage: 0
+  vars: {ansible_pipelining: true}
+  tasks:
+    - name: Start the node
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_roll
+        rolespec_validate: false  # check_inventory.yml has done that
+      vars: {aether__only_step: true}
+
+# In the order of the plan. The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
-  ansible.builtin.import_playbook: change_one_by_one.yml
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=false) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  serial: 1
+  max_fail_percentage: 0
+  vars: {ansible_pipelining: true}
+  tasks:
+    - name: Check the quorum, change the member, and check the quorum again
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_roll
+        rolespec_validate: false  # check_inventory.yml has done that
+      vars: {aether__only_step: true}
 
 # Some changes need stages, for example from 3 to 9 members by way of 5 and 7. Then a host has several steps.
 - name: Change the members that need a second step

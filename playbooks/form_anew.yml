@@ -171,8 +171,9 @@
       block:
         - name: Carry out the host's step
           ansible.builtin.import_role:
-            name: pragmatica.aether.aether_step
+            name: pragmatica.aether.aether_roll
             rolespec_validate: false  # check_inventory.yml has done that
+          vars: {aether__only_step: true}
       rescue: *note_the_failure
 
 - name: Restore the state

@@ -17,7 +17,7 @@
 
     - name: Restart the member
       ansible.builtin.include_role:
-        name: pragmatica.aether.aether_step
+        name: pragmatica.aether.aether_roll
         tasks_from: restart.yml
         apply: {become: true}
       when: aether_node_id | default(inventory_hostname) == aether__to_restart

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Builds the host's step for role aether_step, and says that it begins."""
+"""Builds the host's step for role aether_roll, and says that it begins."""
 
 from __future__ import annotations
 

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: pauses
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.3.0
-  short_description: Part of role aether_step - whether aether_pause comes before the step of a host
+  short_description: Part of role aether_roll - whether aether_pause comes before the step of a host
   description:
     - False for the first step, and while a cluster forms.
   positional: host, play

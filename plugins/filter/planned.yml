@@ -23,6 +23,10 @@ DOCUMENTATION:
       description: If given, no hosts unless the plan says the same about a full restart.
       type: bool
       version_added: 0.5.0
+    together:
+      description: If given, no hosts unless the plan says the same about nodes that must start at the same time.
+      type: bool
+      version_added: 0.9.0
 EXAMPLES: |
   - name: Change the members, one at a time
     hosts: "{{ hostvars | default({}) | pragmatica.aether.planned }}"

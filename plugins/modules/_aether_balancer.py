@@ -10,7 +10,7 @@ module: _aether_balancer
 short_description: Private - take a member out of its load balancers, or put it back
 version_added: 0.7.0
 description:
-  - Role C(aether_step) runs it on the member's host. Any version may change it.
+  - Role C(aether_roll) runs it on the member's host. Any version may change it.
 options:
   name:
     description: The member.

@@ -9,7 +9,7 @@ module: _aether_notes
 short_description: Private - write or remove notes of a step on a host
 version_added: 0.8.0
 description:
-  - Role C(aether_step) runs it. Everybody may read the files. Any version may change it.
+  - Role C(aether_roll) runs it. Everybody may read the files. Any version may change it.
 options:
   notes:
     description: The files, in the order in which they are written.

@@ -10,7 +10,7 @@ module: _aether_step
 short_description: Private - build a host's step from the plan and the inventory
 version_added: 0.7.0
 description:
-  - Role C(aether_step) reads the result. It runs on the controller. Any version may change it.
+  - Role C(aether_roll) reads the result. It runs on the controller. Any version may change it.
 options:
   restart:
     description: Build a restart that changes no file, and needs no plan.

@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Finds an order of restarts, joins and stops in which every running member keeps its quorum, no partition leaves two sides that both commit,
     and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
-  - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_step) carries out a host's step.
+  - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_roll) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
   - On Aether 1.0.0-rc4, V(start), V(replace) and V(restart) replace one member after the other, each under a fresh id. V(add), V(remove), V(upgrade)
     and V(full_restart) bootstrap the cluster, with 3, 5, 7 or 9 members, and so does V(start) after a halt. V(adopt) and O(keep_lists) are refused.

@@ -136,6 +136,16 @@ class HostResults:
         """That after packages were installed."""
         return self._result("aether__java_now")
 
+    @property
+    def verified_release(self) -> str:
+        """That of the JAR which role aether_install has verified for the host."""
+        return str(self._variables.get("aether__wanted_release") or "")
+
+    @property
+    def signed_certificate(self) -> str:
+        """The one that role aether_tls has signed for the node's next start."""
+        return str(self._variables.get("aether__node_certificate") or "")
+
     # --- the preflight
 
     @property

@@ -19,8 +19,8 @@ import pytest
 from lab import FILES
 
 THREE, FOUR, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4"], ["n1", "n2", "n3", "n4", "n5"]
-CHANGE = "aether_step : Change the member"
-DRAIN = "aether_step : Drain the member"
+CHANGE = "aether_roll : Change the member"
+DRAIN = "aether_roll : Drain the member"
 # Waits until the gossip port is free, and takes it.
 SQUATTER = """
 import socket, time

@@ -147,7 +147,7 @@ def test_an_unreachable_host_does_not_keep_the_lock(lab, controllers):
 
 @pytest.mark.fault("the restart of a member", "SIGTERM of ansible-playbook: the next job, in another container, gets the lock")
 def test_sigterm_in_the_middle_of_a_change_returns_the_lock(lab, controllers):
-    result = lab.play_until("rolling_restart", THREE, "TASK [pragmatica.aether.aether_step : Change the member", lambda process: process.terminate())
+    result = lab.play_until("rolling_restart", THREE, "TASK [pragmatica.aether.aether_roll : Change the member", lambda process: process.terminate())
     assert result.code == 99 and locks(lab) == [], result.tail()
     code, text = controllers.run("next", elsewhere=True)
     assert code == 0 and ("out", "next") in controllers.inside(), text

@@ -16,7 +16,7 @@ def test_a_restart_with_a_drain_leaves_no_note(lab):
     before = lab.started("n2")
     drain = {"aether_drain": "always", "aether_make_room": True}
     result = lab.play("rolling_restart", THREE, "--limit", "n2", **drain)
-    assert "pragmatica.aether.aether_step : Drain the member: n2" in result.changes
+    assert "pragmatica.aether.aether_roll : Drain the member: n2" in result.changes
     assert lab.started("n2") != before
     assert lab.pool.exec("n2", "test", "-e", NOTE, check=False).returncode == 1
     assert list(lab.folder.glob("state/*/drain-*")) == []

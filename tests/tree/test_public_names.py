@@ -213,7 +213,8 @@ def test_no_result_is_gone():
 
 def test_a_play_can_read_each_default_that_a_role_had():
     for role, names in RELEASED["defaults_of_role"].items():
-        text = (ROOT / "roles" / role / "defaults" / "main.yml").read_text(encoding="utf-8")
+        owner = "aether_roll" if role == "aether_step" else role  # which imports it
+        text = (ROOT / "roles" / owner / "defaults" / "main.yml").read_text(encoding="utf-8")
         assert set(names) - set(yaml.safe_load(text)) == set(), role
 
 

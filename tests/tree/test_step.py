@@ -55,7 +55,7 @@ def test_nothing_adds_keys_to_a_step_or_reads_it_untyped():
     assert matches(r"step \| (?:ansible.builtin.)?combine", YAML) == set()
 
 
-@pytest.mark.parametrize("role", ["aether_keeper", "aether_plan", "aether_step"])
+@pytest.mark.parametrize("role", ["aether_keeper", "aether_plan", "aether_roll"])
 def test_the_role_has_at_most_ten_derived_variables(role):
     variables = yaml.safe_load((ROOT / "roles" / role / "vars/main.yml").read_text("utf-8"))
     assert len(variables) <= 10

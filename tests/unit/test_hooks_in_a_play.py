@@ -52,7 +52,7 @@ ansible_python_interpreter={sys.executable}
 - include_tasks: reboot.yml
 """,
     "hooks/first.yml": "- {raw: 'true', delegate_to: localhost}",
-    "hooks/reboot.yml": "- include_role: {name: lb}",  # role aether_step has such a file, too
+    "hooks/reboot.yml": "- include_role: {name: lb}",  # role aether_roll has such a file, too
     "hooks/roles/beside/tasks/main.yml": "- debug: {msg: '=beside'}",
     "roles/lb/tasks/main.yml": "- {raw: 'true', delegate_to: 127.0.0.1, notify: reload}",
     "roles/lb/handlers/main.yml": """

@@ -296,7 +296,7 @@ def test_a_plan_by_the_lists_on_disk():
 
 
 def test_three_members_become_five_and_three_again(monkeypatch):
-    """Every step is done as role aether_step does it, on hosts that start simulated nodes."""
+    """Every step is done as role aether_roll does it, on hosts that start simulated nodes."""
     monkeypatch.setattr(arrival, "OUT_OF_SYNC_AFTER", 0.3)
     states = {"restart": "restarted", "join": "started", "stop": "stopped"}
     with SimCluster(3) as made:

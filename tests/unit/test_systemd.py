@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd imp
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-ROLE = Path(__file__).resolve().parents[2] / "roles" / "aether_step"
+ROLE = Path(__file__).resolve().parents[2] / "roles" / "aether_roll"
 ANALYZE = shutil.which("systemd-analyze")
 # Characters with a meaning for systemd are as likely as all others together.
 TEXT = st.text(

@@ -39,7 +39,9 @@ class HostPlan:
     starts_node: bool
     release_from: str  # the member's host with a release that this one lacks
     release: str
-    writes_files: bool  # those of a node that is adopted, that release, or certificates
+    takes_over: bool  # a node that was installed by hand
+    installs: bool  # the JAR that the variables name
+    needs_certificates: bool
     has_node: bool  # one runs or starts here
     new_hosts: Sequence[str]  # of new members, and of the successor of one that is replaced
 
@@ -65,6 +67,9 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     own_steps = [step for step in plan.steps if step.host == variables.host]
     starts_node = any(step.action != "stop" for step in own_steps)
     copying = next((step for step in own_steps if step.release_from), None)
+    brings_jar = bool(results.verified_release) and not variables.get("aether_release")
+    # In check mode a new host gets neither the folder nor the library for its key.
+    stays_bare = variables.get("ansible_check_mode") and not state.peers
     return HostPlan(
         cluster=cluster,
         hook_files=hook_files,
@@ -81,7 +86,9 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         starts_node=starts_node,
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",
-        writes_files=change == "adopt" or bool(copying) or bool(variables.get("aether_tls")),
+        takes_over=starts_node and change == "adopt" and variables.host in results.adopted_nodes,
+        installs=starts_node and change != "adopt" and brings_jar,
+        needs_certificates=starts_node and bool(variables.get("aether_tls")) and not stays_bare,
         has_node=state.active or starts_node,
         new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
     )

@@ -13,7 +13,7 @@ from ...module_utils.cluster.plan import Step
 from ...module_utils.generations.nodes import NODES, api_of
 from ..inventory.variables import HostVariables, Variables
 from ..inventory.window import window
-from ..run_state import PLAN, RunState
+from ..run_state import PLAN, RegisteredPlan, RunState
 
 TEXT = (
     "It is outside of aether_window (%s). Left to do: %s. Run the same command when the window is"
@@ -78,6 +78,7 @@ def planned(
     steps: Any = None,
     variable: str = PLAN,
     anew: bool | None = None,
+    together: bool | None = None,
 ) -> list[str]:
     """``hostvars | default({}) | planned`` -> the hosts with a step in the newest plan, in order.
 
@@ -85,11 +86,14 @@ def planned(
     host that was reached. Empty as long as there is no plan, as in a syntax check.
     ``steps``: kinds such as ``to_add``. Only release 0.1.0 had these, and ``variable``.
     ``anew``: empty, too, unless the plan says the same about forming anew.
+    ``together``: likewise, about nodes that must start at the same time.
     """
     run = RunState.of_newest_plan(hostvars, variable=variable)
     if run is None or anew not in (None, run.plan.anew):
         return []
     plan = run.plan
+    if together not in (None, starts_together(plan)):
+        return []
     if steps:
         kinds = [steps] if isinstance(steps, str) else steps
         host_of = {step.node: step.host for step in plan.steps}
@@ -105,7 +109,10 @@ def planned(
 def starts_at_once(hostvars: Any) -> int:
     """See starts_at_once.yml."""
     run = RunState.of_newest_plan(hostvars)
-    if run is None or NODES[api_of(run.plan.generation, run.plan.api)].FORMS_IN_TURN:
-        return 1
-    actions = {step.action for step in run.plan.steps}
-    return len(run.plan.steps) if actions == {"form"} else 1
+    return len(run.plan.steps) if run and starts_together(run.plan) else 1
+
+
+def starts_together(plan: RegisteredPlan) -> bool:
+    """Tell whether the plan forms a cluster whose nodes do not wait long for each other."""
+    forms = {step.action for step in plan.steps} == {"form"}
+    return forms and not NODES[api_of(plan.generation, plan.api)].FORMS_IN_TURN

@@ -7,7 +7,7 @@ argument_specs:
     short_description: Install a verified Aether version beside the earlier ones
     description:
       - A running node is not affected. After a crash it starts the same version again.
-      - Role C(aether_step) moves the link C(current) when it starts or restarts the node.
+      - Role C(aether_roll) moves the link C(current) when it starts or restarts the node.
     options:
       aether_jar:
         type: str

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# systemd refuses to start the service as long as this file is there. Role aether_step removes it.
+# systemd refuses to start the service as long as this file is there. Role aether_roll removes it.
 - name: Stop the old node and block the service
   pragmatica.aether.aether_service:
     service: "{{ aether__old_service }}"

@@ -113,7 +113,7 @@
 
 - name: Finish the step that an earlier run began
   ansible.builtin.include_role:
-    name: pragmatica.aether.aether_step
+    name: pragmatica.aether.aether_roll
     tasks_from: finish.yml
   when: aether__host_plan.finishes_step
 
@@ -122,28 +122,6 @@
   run_once: true
   when: aether__plan.plan.copies_jars and aether_tls_before is not defined  # else the saved state brings them
 
-# Slow tasks that do not affect a running node are done here, on all hosts at the same time.
-- name: Prepare the hosts on which a node starts
-  when: aether__host_plan.starts_node
-  block:
-    - name: Install the release
-      ansible.builtin.import_role:
-        name: pragmatica.aether.aether_install
-        tasks_from: install.yml
-      when:
-        - aether__wanted_release is defined and aether_release | length == 0  # else the hosts have it
-        - aether_change != 'adopt'
-
-    - name: Take a node over, or copy a release or certificates
-      ansible.builtin.include_tasks: files.yml
-      when: aether__host_plan.writes_files
-
-- name: Keep needrestart from restarting the nodes
-  ansible.builtin.import_role:
-    name: pragmatica.aether.aether_install
-    tasks_from: needrestart.yml
-  when: aether__host_plan.has_node
-
-- name: Prepare the step of the old host
-  ansible.builtin.include_tasks: hand_over.yml
-  when: aether__host_plan.hands_over
+- name: Prepare a node that was installed by hand
+  ansible.builtin.include_tasks: take_over.yml
+  when: aether__host_plan.takes_over

@@ -20,8 +20,9 @@
 
     - name: Carry out the host's step
       ansible.builtin.include_role:
-        name: pragmatica.aether.aether_step
+        name: pragmatica.aether.aether_roll
         rolespec_validate: false  # check_inventory.yml has done that
+      vars: {aether__only_step: true}
 
     - name: Keep the old node from starting again
       ansible.builtin.import_tasks: fence.yml

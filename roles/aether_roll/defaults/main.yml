@@ -13,7 +13,7 @@ aether_drain: never
 aether_make_room: false
 aether_drain_allow: []
 aether_sync_attempts: 8
-aether_ready_timeout: 60
+aether_ready_timeout: "{{ 120 if aether__built.step.api | default('') == 'rc4' else 60 }}"
 aether_node_id: "{{ inventory_hostname }}"
 aether_cluster_port: 8090
 aether_management_port: 8080

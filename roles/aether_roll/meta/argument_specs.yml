@@ -178,7 +178,7 @@ argument_specs:
       aether_ready_timeout:
         type: float
         default: 60
-        description: Seconds from a start until the node is a member in sync.
+        description: Seconds from a start until the node is a member in sync. On 1.0.0-rc4 the default is 120.
       aether_purge:
         type: bool
         default: false

@@ -4,5 +4,5 @@
 ---
 argument_specs:
   main:
-    short_description: Removed - use the roles aether_plan and aether_step
+    short_description: Removed - use the roles aether_plan and aether_roll
     description: The role fails. It changes nothing.

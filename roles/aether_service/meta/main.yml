@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Removed - use the roles aether_plan and aether_step
+  description: Removed - use the roles aether_plan and aether_roll

@@ -6,4 +6,4 @@
   ansible.builtin.fail:
     msg: >-
       The role aether_service is gone. To write a node's configuration, use the play rolling_restart, or in a play of your own
-      the roles aether_plan and aether_step, as playbooks/change_members.yml does. No changes were made. [former_name]
+      the roles aether_plan and aether_roll, as playbooks/change_members.yml does. No changes were made. [former_name]

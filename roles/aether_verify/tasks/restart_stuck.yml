@@ -10,7 +10,7 @@
 
 - name: Restart the first of them outside the load balancer
   ansible.builtin.include_role:
-    name: pragmatica.aether.aether_step
+    name: pragmatica.aether.aether_roll
     tasks_from: restart.yml
     apply: {become: true}
   when:

@@ -5,4 +5,4 @@
 - name: Find out how the run ends
   pragmatica.aether._aether_end:
   run_once: true
-  register: aether__end
+  register: aether__ending

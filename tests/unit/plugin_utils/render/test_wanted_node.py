@@ -69,7 +69,7 @@ UNUSED = {
 
 def variables_of_a_node():
     names = {"aether_address", "aether_cluster_name", "aether_instance", "aether_release"}
-    for role in ("aether_install", "aether_tls", "aether_step"):
+    for role in ("aether_install", "aether_tls", "aether_roll"):
         specs = yaml.safe_load((ROOT / "roles" / role / "meta/argument_specs.yml").read_text())
         names.update(specs["argument_specs"]["main"]["options"])
     return sorted(names - set(FILES))

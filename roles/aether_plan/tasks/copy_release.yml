@@ -2,10 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Prepare a node that was installed by hand
-  ansible.builtin.include_tasks: take_over.yml
-  when: aether_change == 'adopt' and inventory_hostname in aether__adoption.members
-
 # The members run another release than the inventory names, and this host lacks it.
 - name: Fetch the release from a member
   ansible.builtin.fetch:
@@ -18,7 +14,6 @@
   become: false
   delegate_to: "{{ aether__host_plan.release_from or inventory_hostname }}"
   throttle: 1  # several hosts may fetch the same file
-  when: aether__host_plan.release_from is truthy and not ansible_check_mode
 
 - name: Copy the release to the host
   ansible.builtin.copy:
@@ -27,13 +22,3 @@
     mode: "0644"
     directory_mode: "0755"
   vars: *folders
-  when: aether__host_plan.release_from is truthy and not ansible_check_mode
-
-- name: Write the certificates of the node
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_tls
-    tasks_from: certificates.yml
-  when:
-    - aether_tls | default(false) | bool
-    # In check mode a new host lacks the folder and the library that these tasks need.
-    - not ansible_check_mode or aether__host.peers | default([]) | length > 0

@@ -1,0 +1,65 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Find out what the plan has left
+  ansible.builtin.import_tasks: run_end.yml
+
+- name: Wait until the cluster is complete
+  ansible.builtin.import_tasks: complete.yml
+
+- name: Find members that only a restart helps
+  ansible.builtin.import_tasks: run_end.yml
+
+# A new cluster without a leader may need the restart of several members, one after the other.
+- name: Restart members that only a restart helps
+  ansible.builtin.include_tasks: restart_stuck.yml
+  loop: "{{ [4, 3, 2, 1, 0] if aether__run_end.stuck else [0] }}"  # Ansible is slow to skip an empty loop
+  loop_control: {loop_var: aether__restarts_left}
+  when: aether__run_end.stuck is truthy
+
+# Those of this run, and those that had to wait until the cluster was up.
+- name: End the drains of this change
+  pragmatica.aether.aether_drain:
+    state: settled
+    members: "{{ aether__run_end.members or omit }}"
+    retired: "{{ aether__run_end.retired or omit }}"
+  run_once: true
+  register: aether__drains_ended
+  when: aether__run_end.ends_drains
+
+- name: Look at the members and the slices
+  ansible.builtin.import_tasks: read_status.yml
+
+- name: Repair the routes after a change
+  ansible.builtin.include_tasks: repair_routes.yml
+  when: aether__run_end.repairs_routes
+
+# However else a run ends, a callback returns the lock.
+- name: Return the cluster's lock
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_lock
+    tasks_from: free.yml
+
+- name: Check that requests and messages reach every slice
+  ansible.builtin.fail:
+    msg: |-
+      Requests or messages do not reach every slice:
+      {% for sentence in aether__run_end.lost_routes %}
+      - {{ sentence }}
+      {% endfor %}
+      The play status shows which play helps. [lost_routes]
+  run_once: true
+  when: aether__run_end.lost_routes is truthy
+
+- name: Check that every slice is active
+  ansible.builtin.assert:
+    that: aether__run_end.has_enough_instances
+    success_msg: "{{ aether__run_end.closing_lines }}"
+    fail_msg: |-
+      Not every slice is active:
+      {% for sentence in aether__run_end.unsettled %}
+      - {{ sentence }}
+      {% endfor %}
+      The play status shows which play helps. [not_settled]
+  run_once: true
