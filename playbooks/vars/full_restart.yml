@@ -6,9 +6,11 @@
 aether__has_hook: "{{ aether_change == 'full_restart' and aether_restart_hook | default('') | length > 0 }}"
 aether__maintains: "{{ aether__is_planned_restart and aether_reboot | default('', true) | length > 0 }}"
 aether__is_planned_restart: "{{ aether_change == 'full_restart' and not aether_recover | default(false) | bool }}"
-# Relative to the working folder, or to this playbook.
-aether__hooks: ["{{ aether_restart_hook | default('') }}", "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"]
-aether__hook: "{{ aether__hooks | map('expanduser') | select('file') | map('realpath') | first | default('') }}"
+# It may also be relative to this playbook.
+aether__hooks:
+  - "{{ lookup('pragmatica.aether._file', aether_restart_hook | default('')) }}"
+  - "{{ playbook_dir }}/{{ aether_restart_hook | default('') }}"
+aether__hook: "{{ aether__hooks | select('file') | map('realpath') | first | default('') }}"
 aether__service: "{{ aether_service_name | default('aether') }}"
 aether__step: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).step }}"
 # Otherwise no node runs, and the state comes from the keepers. Then there is no way back.

@@ -67,7 +67,7 @@ class ActionModule(ActionBase):
         if "clock" in result:  # a task of the play would wait for the slowest host
             result["clock"].update(sent=sent, received=time.time())
         if "ports" in result:  # later tasks do not know the variables that the role was given
-            result["wants"] = wanted(inventory.here)
+            result["wants"] = wanted(inventory.variables_of(inventory.here.host))
         return result
 
 

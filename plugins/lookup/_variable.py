@@ -17,6 +17,14 @@ options:
   _terms:
     description: The name of the variable.
     required: true
+  host:
+    description: Another host, on which the task would have the value.
+    type: str
+    version_added: 0.9.0
+  default:
+    description: The value of a variable that is unset or empty.
+    type: raw
+    version_added: 0.9.0
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -44,7 +52,10 @@ from ..plugin_utils.legacy.names import name_in_use
 class LookupModule(LookupBase):
     def run(self, terms: Any, variables: Any = None, **options: Any) -> list[Any]:
         host = str(variables.get("inventory_hostname", ""))
-        here = HostVariables({host: variables}, host, self._templar.template)
+        if "host" in options:
+            here = HostVariables(variables["hostvars"], str(options["host"]))
+        else:
+            here = HostVariables({host: variables}, host, self._templar.template)
         values = [here.get(name_in_use(str(name), here)) for name in terms]
         omit = variables.get("omit")  # None since ansible-core 2.19, which has the same effect
-        return [omit if value is None else value for value in values]
+        return [options.get("default", omit) if value is None else value for value in values]

@@ -103,7 +103,7 @@ def stems(pattern):
 def present_names():
     """Kind -> names."""
     return {
-        "variable": {*options(), *VARIABLES} - {"ansible_host"},
+        "variable": {*options(), *VARIABLES} - {"ansible_host", "ansible_ssh_host"},
         "play": stems("playbooks/*.yml"),
         "role": stems("roles/*"),
         "module": stems("plugins/modules/aether_*.py") | routed("modules"),

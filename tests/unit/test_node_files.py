@@ -97,6 +97,8 @@ def test_a_node_that_leaves_keeps_its_files_unless_they_are_purged():
 
 
 def templated(value):
+    if isinstance(value, dict):
+        return {name: templated(entry) for name, entry in value.items()}
     return "1g" if value == "{{ half }}" else value
 
 

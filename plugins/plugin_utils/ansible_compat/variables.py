@@ -15,6 +15,7 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible.utils import vars as ansible_vars
 
+from .running_task import running_task
 from .support import lacking
 
 
@@ -40,7 +41,10 @@ def is_from_ansible(hostvars: Any) -> bool:
 
 def raw_variables(hostvars: Any, host: str) -> Any:
     """Those of a host with their templates. Rendering all is slow, and fails if one is broken."""
-    return hostvars.raw_get(host) if is_from_ansible(hostvars) else hostvars[host]
+    if not is_from_ansible(hostvars):
+        return hostvars[host]
+    running = running_task()
+    return running.of_host(host) if running else hostvars.raw_get(host)
 
 
 def rendered_in_task(hostvars: Any, host: str, task: Any) -> Rendered:

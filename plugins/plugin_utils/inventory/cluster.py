@@ -4,7 +4,7 @@
 
 """Finds the cluster in the inventory: its members, their endpoints, and the keys for them.
 
-It reads only inventory variables. With ``--limit``, other hosts have no gathered facts.
+It reads only variables. With ``--limit``, other hosts have no gathered facts.
 """
 
 from __future__ import annotations
@@ -34,6 +34,7 @@ REFUSED = "The inventory is refused: %s."
 MEMBER_VARIABLES = (
     "aether_address",
     "ansible_host",
+    "ansible_ssh_host",
     "aether_cluster_port",
     "aether_instance",
     "aether_management_port",
@@ -87,7 +88,7 @@ class Inventory:
 
     ``task_vars``: the task's variables; ``template``: renders a value of them. ``here``: the
     variables of the task, the play and the current host, each in its type. ``variables_of(host)``:
-    the same of any host, from ``hostvars``.
+    the same on any host, without the defaults of the collection's roles.
     """
 
     def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any] = plain):
@@ -120,7 +121,10 @@ class Inventory:
         return group if host in self.groups.get(group, ()) else ""
 
     def _group_of(self, host: str) -> str:
-        return cluster_group(self.variables_of(host).get("aether_group"), self.groups, host)
+        own = self.variables_of(host).get("aether_group")
+        if own or self.groups.get(GROUP) or HostResults(self.here).stage:
+            return cluster_group(own, self.groups, host)
+        return self.group  # only the play names a cluster
 
     def access(self) -> Data:
         """The connection options that all members share: API, keys, TLS and time limits.
@@ -203,7 +207,7 @@ def member_of(variables: HostVariables) -> Member:
     ``peer``: ``ID:ADDRESS:PORT``. ``socket``: ``ADDRESS:PORT``, a peer in the dialect runbook.
     """
     identity = variables.get("aether_node_id") or variables.host
-    address = variables.get("aether_address") or variables.get("ansible_host") or variables.host
+    address = variables.get("aether_address") or _ansible_address(variables) or variables.host
     port = value_of("aether_cluster_port", variables)
     management_port = value_of("aether_management_port", variables)
     scheme = "https" if variables.get("aether_tls") else "http"
@@ -217,6 +221,17 @@ def member_of(variables: HostVariables) -> Member:
         "peer": "%s:%s:%d" % (identity, address, port),
         "socket": "%s:%d" % (address, port),
     }
+
+
+def _ansible_address(variables: HostVariables) -> str | None:
+    """Where both names are set, ansible_host counts: running clusters have it in their peer lists.
+
+    Vagrant writes the older name with a forwarded port, at which no peer reaches the host.
+    """
+    older = variables.get("ansible_ssh_host")
+    has_port = "ansible_ssh_port" in variables or "ansible_port" in variables
+    is_forwarded = has_port and older in ("127.0.0.1", "localhost")
+    return variables.get("ansible_host") or (None if is_forwarded else older)
 
 
 def wrong_members(found: Sequence[Member]) -> dict[str, str]:

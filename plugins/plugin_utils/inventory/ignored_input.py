@@ -15,7 +15,8 @@ from typing import Any
 
 import yaml
 
-from .variables import ROOT, options
+from .paths import ROOT
+from .variables import options
 
 COLLECTION = "pragmatica.aether."
 # From which likeness on an unknown variable is a typing error: aether_heep, not aether_shop_heap.

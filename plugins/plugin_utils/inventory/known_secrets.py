@@ -20,7 +20,7 @@ def known_secrets(inventory: Inventory, results: bool = True) -> set[str]:
     """``results``: also look into what tasks have registered. Ansible warns when that is read."""
     own = {name: value for name, value in os.environ.items() if name not in ("PWD", "OLDPWD")}
     found = set(secret_values("", own))
-    for variables in inventory.nodes:
+    for variables in (inventory.here, *inventory.nodes):  # for a callback, only here has the play's
         # The collection's own variables may have a password inside, such as aether_jar_url.
         for name in [n for n in variables if n.startswith("aether_") or NAMED.search(n)]:
             if name.startswith(PRIVATE) and not results:

@@ -16,6 +16,7 @@ QUOTED = re.compile(r"""(["'])([^"']*)\1""")
 CHECKSUM = re.compile(r"(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])", re.I)
 # Blanks and quotes may be a part of these, and of the values in a dictionary.
 EXACT = re.compile(r"aether_\w*(secret|api_keys?|passphrase|_options|_arguments|_copy)")
+OMIT = "__omit_place_holder__"  # how ``omit`` begins before ansible-core 2.19
 
 
 def without_additions(name: str, value: Any) -> Any:
@@ -24,16 +25,22 @@ def without_additions(name: str, value: Any) -> Any:
 
 
 def _cleaned(value: Any, is_exact: bool) -> Any:
+    if _is_omit(value):
+        return None
     if isinstance(value, dict):
-        return {key: _cleaned(entry, True) for key, entry in value.items()}
+        return {key: _cleaned(entry, True) for key, entry in value.items() if not _is_omit(entry)}
     if isinstance(value, list):
-        return [_cleaned(entry, is_exact) for entry in value]
+        return [_cleaned(entry, is_exact) for entry in value if not _is_omit(entry)]
     if not isinstance(value, str) or "\n" in value.strip(BLANKS):
         return value
     if is_exact:
         return value.strip(OF_FILES) or value
     quoted = QUOTED.fullmatch(value.strip(BLANKS))
     return (quoted[2] if quoted else value).strip(BLANKS)
+
+
+def _is_omit(value: Any) -> bool:
+    return isinstance(value, str) and value.startswith(OMIT)
 
 
 def checksum(text: str) -> str:

@@ -17,7 +17,6 @@ from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from functools import cache, wraps
 from itertools import product
-from pathlib import Path
 from typing import Any, Callable
 
 from ansible.errors import AnsibleError, AnsibleFilterError
@@ -36,12 +35,14 @@ from ..plain import plain
 from .instance import instance_settings
 from .java_options import java_options
 from .normalize import checksum, without_additions
+from .paths import ROOT, with_located_files
+from .sources import set_by_user, visible_on
 from .window import checked_pause, checked_window
 
 Specs = dict[str, Data]
 Variables = Mapping[str, Any]
 
-ROOT = Path(__file__).resolve().parents[3]
+ADDRESSES = ("ansible_host", "ansible_ssh_host")
 FACTS = re.compile(
     r"\bansible_(facts|default_ipv[46]|all_ipv[46]_addresses|mem\w+_mb|processor|hostname|fqdn"
     r"|nodename|(eth|en|bond|br|vlan|team)\w*)"
@@ -85,7 +86,7 @@ def options() -> Specs:
 
     An entry of the latter has the play as ``play``. Each of its ``aliases`` is a variable, too.
     """
-    found: Specs = {"ansible_host": {"type": "str", "play": ""}}
+    found: Specs = {name: {"type": "str", "play": ""} for name in ADDRESSES}
     for path in sorted(ROOT.glob("roles/*/meta/argument_specs.yml")):
         for role in yaml_load(path.read_text("utf-8"))["argument_specs"].values():
             found.update(role.get("options", {}))
@@ -138,13 +139,14 @@ def typed(name: str, value: Any) -> Any:
     for names, pattern, words in PATTERNS:
         if re.fullmatch(names, name) and not pattern.fullmatch(str(found)):
             raise ValueError(words)
-    return FORMS.get(name, plain)(found)
+    return with_located_files(name, FORMS.get(name, plain)(found))
 
 
 def value_of(name: str, variables: Variables) -> Any:
     """The variable ``name`` in its type, or its default if it is empty."""
+    value = variables.get(name)
     try:
-        value = typed(name, variables.get(name))
+        value = plain(value) if isinstance(variables, HostVariables) else typed(name, value)
     except ValueError as error:
         raise ValueError("%s is not usable. %s" % (name, error)) from None
     return options()[name].get("default") if value is None else value
@@ -276,7 +278,7 @@ def refusing(function: Callable[..., Any]) -> Callable[..., Any]:
 
 
 class HostVariables(UserDict[str, Any]):
-    """The variables of one host, each in its type.
+    """The variables that the running task has, or would have, on one host, each in its type.
 
     Reading one that cannot be used raises AnsibleError. ``lacks_facts``: whether one that was read
     needs facts of the host that were not gathered. Without ``facts``, none were.
@@ -291,13 +293,13 @@ class HostVariables(UserDict[str, Any]):
         self.host, self._template = host, template
         self._typed: Data = {}
         if is_from_ansible(hostvars):
-            # Templates see the variables of other hosts here, too, as they do in a task.
-            self.data = dict(raw_variables(hostvars, host), hostvars=hostvars)
+            visible = visible_on(hostvars, host)
             if not facts:
-                known = self.data.get("ansible_facts") or {}
+                known = visible.get("ansible_facts") or {}
                 for name in ("ansible_facts", *("ansible_" + fact for fact in known)):
-                    self.data.pop(name, None)
-            self._template = Templar(loader=loader_of(hostvars), variables=self.data).template
+                    visible.pop(name, None)
+            self.data = set_by_user(visible)
+            self._template = Templar(loader=loader_of(hostvars), variables=visible).template
         else:
             self.data = hostvars.get(host) or {}
         self.of_instance: Data = {}
@@ -306,7 +308,7 @@ class HostVariables(UserDict[str, Any]):
             self.data = {**self.data, **self.of_instance}
 
     def __getitem__(self, name: str) -> Any:
-        wrong = None if name in self._typed else self.wrong(name)
+        wrong = self.wrong(name)
         if wrong:
             text = "%s of %s %s." % (name, self.host, wrong)
             raise AnsibleError(with_code(text, "bad_inventory"))
@@ -314,11 +316,11 @@ class HostVariables(UserDict[str, Any]):
 
     def wrong(self, name: str) -> str | None:
         """Why the value cannot be used. None if it can, or if there is none."""
-        if name not in self.data:
+        if name not in self.data or name in self._typed:
             return None
         value = self.data[name]
         try:
-            value = self._template(value)
+            value = self.rendered(name)
             self._typed[name] = typed(name, value)
         except ValueError as error:
             shown = "not usable" if is_secret(name) else repr(plain(value))
@@ -332,13 +334,17 @@ class HostVariables(UserDict[str, Any]):
             self._typed[name] = None
         return None
 
+    def rendered(self, name: str) -> Any:
+        """Return the value as a template gets it. Ansible allows ``omit`` only in a container."""
+        return self._template({name: self.data[name]}).get(name)
+
     def additions(self, names: Iterable[str]) -> Data:
         """Those variables whose templates give more than their values, with these values."""
         found = {}
         for name in names:
             is_template = isinstance(self.data.get(name), str) and not is_secret(name)
             is_template = is_template and "{{" in self.data[name] and self[name] is not None
-            if is_template and has_additions(name, self._template(self.data[name])):
+            if is_template and has_additions(name, self.rendered(name)):
                 found[name] = self[name]
         return found
 

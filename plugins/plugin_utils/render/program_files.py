@@ -23,7 +23,8 @@ from ...module_utils.host.written_files import pack
 from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
 from ..inventory.cluster import Member
-from ..inventory.variables import ROOT, Variables, value_of
+from ..inventory.paths import ROOT
+from ..inventory.variables import Variables, value_of
 from .node_files import secret_file, secrets
 from .units import KEEPER as KEEPER_UNIT
 from .units import UNIT, restart_limit, unit

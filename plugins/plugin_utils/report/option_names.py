@@ -20,7 +20,8 @@ from ansible.module_utils.common.yaml import yaml_load
 
 from ...module_utils.api.connection import CONNECTION_SPEC
 from ...module_utils.basics.errors import Data
-from ..inventory.variables import ROOT, options
+from ..inventory.paths import ROOT
+from ..inventory.variables import options
 
 OPTION = re.compile(
     r"aether_\w+: \w+"  # the value of a variable is no option

@@ -21,6 +21,7 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
 from ...module_utils.host.locking import DEFAULT_PATH
 from ..ansible_compat.remote_host import RemoteHost
+from ..inventory.variables import HostVariables
 from ..run_state import HostResults
 from .heartbeat import Heartbeat
 from .lifetime import dead as is_dead
@@ -69,6 +70,10 @@ def _taking_over(lock: Data, visit: Callable[[Data], Data]) -> Data:
         lock["instead_of"].append(other)
 
 
+def _node_id(hostvars: Any, host: str) -> str:
+    return HostVariables(hostvars, host).get("aether_node_id") or host
+
+
 def lock_verdict(
     hostvars: Mapping[str, Any],
     hosts: Sequence[str],
@@ -90,7 +95,7 @@ def lock_verdict(
         for answer in result.get("results", [dict(result, item=host or play_hosts[0])]):
             if "held" in answer:  # else it could not be asked, or the first host has refused
                 answers[str(answer["item"])] = answer
-    living = [h for h in hosts if str(hostvars[h].get("aether_node_id", h)) not in dead]
+    living = [host for host in hosts if not dead or _node_id(hostvars, host) not in dead]
     # "none" for a host that was unreachable.
     boots = {host: answers.get(host, {}).get("boot", "none") for host in living}
     found = {"inside": False, "hosts": boots, "at": time.time()}

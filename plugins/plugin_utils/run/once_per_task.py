@@ -15,6 +15,7 @@ from collections.abc import Callable
 from functools import wraps
 from typing import Any
 
+from ..ansible_compat.running_task import running_task
 from ..ansible_compat.variables import is_from_ansible
 from ..plain import plain
 
@@ -32,7 +33,8 @@ def once_per_task(function: Callable[..., Any]) -> Callable[..., Any]:
         is_task = multiprocessing.parent_process() is not None
         if not (is_task and is_from_ansible(hostvars)):
             return function(hostvars, *given, **named)
-        question = repr(plain([given, named]))
+        running = running_task()
+        question = repr(plain([given, named, running and running.loop_variables]))
         if question not in found:
             found[question] = function(hostvars, *given, **named)
         return found[question]

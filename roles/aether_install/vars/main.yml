@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 aether__brings_jar: "{{ aether_release | default('') | length == 0 and (aether_jar ~ aether_jar_url) | length > 0 }}"
+aether__jar: "{{ lookup('pragmatica.aether._file', aether_jar) }}"
 # The checksum names the release on the hosts, because two builds may have one version (docs/product.md 1).
-aether__sha256: "{{ aether_jar | pragmatica.aether.jar_checksum(aether_jar_url, aether_jar_sha256) }}"
+aether__sha256: "{{ aether__jar | pragmatica.aether.jar_checksum(aether_jar_url, aether_jar_sha256) }}"
 aether__downloaded: "{{ aether_download_dir }}/aether-node-{{ aether__wanted_release }}.jar"
-# Without realpath, Ansible would look for it beside the playbook.
-aether__local_jar: "{{ aether__downloaded if aether_jar_url | length > 0 else aether_jar | expanduser | realpath }}"
+aether__local_jar: "{{ aether__downloaded if aether_jar_url | length > 0 else aether__jar }}"
 aether__release_dir: "{{ aether_install_dir }}/releases/{{ aether__wanted_release }}"
 aether__release_jar: "{{ aether__release_dir }}/aether-node.jar"
 aether__release_paths: "{{ aether__all_folders | map(attribute='path') | list + [aether__release_jar] }}"

@@ -25,13 +25,13 @@ aether_monitoring_scrape_path: /etc/prometheus/aether_scrape.yml
 aether_monitoring_timeout: 4
 aether_monitoring_listen: 127.0.0.1
 aether_monitoring_config_dir: /etc/aether-monitoring
-aether_monitoring_api: "{{ hostvars[aether__first_node].aether_api | default('auto') }}"
-aether_monitoring_api_key: "{{ hostvars[aether__first_node].aether_api_key | default(aether__key_of_plays) }}"
-aether_monitoring_cluster_secret: "{{ hostvars[aether__first_node].aether_cluster_secret | default('') }}"
-aether_monitoring_ca_path: "{{ hostvars[aether__first_node].aether_ca_path | default('') }}"
-aether_monitoring_client_cert: "{{ hostvars[aether__first_node].aether_client_cert | default('') }}"
+aether_monitoring_api: "{{ lookup(aether__read, 'aether_api', host=aether__first_node, default='auto') }}"
+aether_monitoring_api_key: "{{ lookup(aether__read, 'aether_api_key', host=aether__first_node, default=aether__key_of_plays) }}"
+aether_monitoring_cluster_secret: "{{ lookup(aether__read, 'aether_cluster_secret', host=aether__first_node, default='') }}"
+aether_monitoring_ca_path: "{{ lookup(aether__read, 'aether_ca_path', host=aether__first_node, default='') }}"
+aether_monitoring_client_cert: "{{ lookup(aether__read, 'aether_client_cert', host=aether__first_node, default='') }}"
 aether_monitoring_keeper_port: "{{ aether__keeper_port if aether__has_keeper | bool else 0 }}"
-aether_monitoring_client_key: "{{ hostvars[aether__first_node].aether_client_key | default('') }}"
+aether_monitoring_client_key: "{{ lookup(aether__read, 'aether_client_key', host=aether__first_node, default='') }}"
 aether_monitoring_cpu_warning: 0.7
 aether_monitoring_cpu_critical: 0.9
 aether_monitoring_cpu_low: 0.3

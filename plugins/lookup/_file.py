@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+name: _file
+short_description: Private - the absolute path of a file on the controller
+version_added: 0.9.0
+description:
+  - Looks in the working directory, and then beside the user's role or playbook and in its C(files).
+    Any version may change this.
+options:
+  _terms:
+    description: The path as the user has written it.
+    required: true
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Run the hook
+  ansible.builtin.include_tasks: "{{ lookup('pragmatica.aether._file', aether_before_member) }}"
+"""
+
+RETURN = r"""
+_raw:
+  description: The path. That of a missing file is in the working directory.
+  type: list
+  elements: str
+"""
+
+import os
+from typing import Any
+
+from ansible.plugins.lookup import LookupBase
+
+from ..plugin_utils.inventory.paths import located
+
+
+class LookupModule(LookupBase):
+    def run(self, terms: Any, variables: Any = None, **options: Any) -> list[str]:
+        paths = (os.path.expanduser(located(str(term or ""))) for term in terms)
+        return [os.path.realpath(path) if path else "" for path in paths]
