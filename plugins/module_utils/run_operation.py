@@ -4,7 +4,7 @@
 
 """Runs an operation (a module of operations/) and turns its outcome into a task's result.
 
-The action plugin ``aether_info`` calls :func:`run_operation` on the controller. A module that is
+The class ``OperationAction`` calls :func:`run_operation` on the controller. A module that is
 shipped to a host holds its documentation and one call of :func:`run_module`.
 """
 

@@ -25,7 +25,7 @@ Set them in the inventory, or with `-e`.
 
 ## Nodes and clusters
 
-All roles share these variables. Ansible checks them before a role runs.
+All roles share these variables. The playbooks check them before they change anything.
 
 """
 
