@@ -30,7 +30,7 @@ def pytest_configure(config):
     for path in (COLLECTIONS, *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
-    for plugin in ("unit_clock", "retries", "without_root"):
+    for plugin in ("unit_clock", "retries", "without_sandbox"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.
     settings.register_profile("patient", settings.default, deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -12,7 +12,11 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   publish:
+    needs: test
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: galaxy

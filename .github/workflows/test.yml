@@ -11,6 +11,7 @@ name: Test
   schedule:
     - cron: "17 4 * * 1"
   workflow_dispatch:
+  workflow_call:  # before a release
 
 permissions:
   contents: read
@@ -68,7 +69,7 @@ jobs:
           persist-credentials: false
       - name: Run the quickstart
         run: sudo bin/quickstart && sudo bin/quickstart --down
-      - name: Run the tests that need no root
+      - name: Run the tests and the quickstart without root
         run: bin/test
 
   pre-release:

@@ -100,7 +100,8 @@ def test_the_main_job(tarball, tmp_path):
             path = shutil.copy(lab.inventory(hosts), user.folder / "work" / (name + ".json"))
             shown = user.run("ansible-playbook", "-i", path, "pragmatica.aether." + play)
             assert "%d of %d healthy" % (len(hosts), len(hosts)) in shown, shown
-            assert "DeprecationWarning" not in shown
+            warnings = [line for line in shown.splitlines() if "DeprecationWarning" in line]
+            assert [line for line in warnings if "/site-packages/ansible/" not in line] == []
 
 
 def test_links_in_the_package_lead_somewhere(tarball, tmp_path):

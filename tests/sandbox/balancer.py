@@ -16,6 +16,8 @@ import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from hosts_rootfs import install_packages
+
 CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
 KEEPER_PORT = 9186
 GREEN_PORT = ":8270"  # with aether_instance: green
@@ -27,9 +29,7 @@ FIRST_CHECKS = 1.5  # seconds; until its first check, a server counts as up
 def program(name: str) -> str:
     """Installs Debian's package of that name if the program is missing."""
     if not shutil.which(name):
-        apt = ["apt-get", "-qq", "-o", "DPkg::Lock::Timeout=300"]
-        subprocess.run([*apt, "update"], check=False)
-        subprocess.run([*apt, "install", "--no-install-recommends", name], check=True)
+        install_packages([name])
     return name
 
 

@@ -168,8 +168,15 @@ class Requests(Repeated):
     def elapsed(self) -> float:
         return time.monotonic() - self._began
 
-    def __enter__(self):
+    def start_balancer(self) -> None:
         self._balancer = self._stack.enter_context(haproxy(self.members))
+
+    def destination(self) -> str:
+        """HOST:PORT for the next request."""
+        return self._balancer
+
+    def __enter__(self):
+        self.start_balancer()
         # A request that hangs must not slow down the others.
         self._workers = self._stack.enter_context(ThreadPoolExecutor(max_workers=120))
         self._began = time.monotonic()
@@ -189,6 +196,6 @@ class Requests(Repeated):
     def _request(self, ask: Ask) -> None:
         began = round(self.elapsed, 2)
         clock = time.strftime("%H:%M:%S")
-        answer = ask.send(self._balancer)
+        answer = ask.send(self.destination())
         if not ask.accepts(answer):
             self.failures.append((began, f"{clock} {answer.server or '-'} {ask.path} {answer}"))

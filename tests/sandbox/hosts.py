@@ -27,7 +27,8 @@ from typing import Iterable, Iterator, Optional, Sequence
 
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 
-from hosts_rootfs import CACHE, PATH, SandboxError, build, cgroup_root, ensure_machine, jar, javac, locked, require_root, rootfs, run, say, ssh_key, write  # noqa: E402
+from hosts_rootfs import CACHE, PATH, SandboxError, build, ensure_machine, jar, javac, locked, require_sandbox, rootfs, run, say, ssh_key, write  # noqa: E402
+from privileges import IP_FORWARD, cgroup_root  # noqa: E402
 
 __all__ = ["CACHE", "CLI", "Pool", "SandboxError", "build", "jar", "javac", "main", "pools", "rootfs", "ssh_key", "wait_for"]  # what tests and the quickstart use
 
@@ -36,7 +37,6 @@ LOCK = Path("/run/lock/aether-sandbox.lock")  # held while resources are made or
 INIT = Path(__file__).resolve().parent / "hosts_init.py"
 PYTHON = Path(__file__).resolve().parent / "compiled" / "sitecustomize.py"
 CLI = Path(__file__).resolve().parent / "node" / "aether-cli"  # of the simulated node with the runbook's API
-IP_FORWARD = Path("/proc/sys/net/ipv4/ip_forward")
 NETWORKS = ["10.77.%d" % n for n in range(10, 250)]
 FIRST_OCTET = 11  # .1 is the controller, this machine
 DISK_SIZE = "4G"  # at most; a tmpfs takes what is written
@@ -87,6 +87,7 @@ class Pool:
 
     def __init__(self, name: str):
         check_name(name, "pool")
+        require_sandbox()
         self.name = name
         self.path = RUN / name
         self.cgroup = cgroup_root() / "aether-sandbox" / name
@@ -327,7 +328,6 @@ class Pool:
 
     def down(self) -> None:
         """Remove the pool and everything that belongs to it; nothing happens when there is none."""
-        require_root()
         with locked(LOCK):
             if self.exists:
                 self._remove()

@@ -3,7 +3,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What the sandbox's hosts need of this machine: packages, cgroup2, and the root file system that they share.
+"""What the sandbox's hosts need of this machine: packages, and the root file system that they share.
 
 The root is a Debian with systemd, sshd and a JDK, unpacked once into the cache (``AETHER_SANDBOX_CACHE``, by default
 ``~/.cache/aether-sandbox``). Hosts only read it; each writes to a layer of its own.
@@ -22,6 +22,8 @@ import tempfile
 import time
 from pathlib import Path
 from typing import Iterator
+
+from privileges import missing_privilege
 
 CACHE = Path(os.environ.get("AETHER_SANDBOX_CACHE") or Path.home() / ".cache" / "aether-sandbox")
 SUITE = os.environ.get("AETHER_SANDBOX_SUITE") or "trixie"  # the first Debian with a JDK 25
@@ -69,8 +71,8 @@ class SandboxError(Exception):
     """One sentence: what, where, what to do."""
 
 
-class NeedsRoot(SandboxError):
-    """A test that raises it is skipped."""
+class NoSandbox(SandboxError):
+    """This machine allows no hosts. A test that raises it is skipped."""
 
 
 def say(text: str) -> None:
@@ -97,31 +99,31 @@ def locked(path: Path) -> Iterator[None]:
 # --- the machine ------------------------------------------------------------------------------------------------------
 
 
-def require_root() -> None:
-    if os.geteuid() != 0:
-        raise NeedsRoot("The sandbox's hosts need root, because they are made of namespaces and mounts: run the same command with sudo.")
+def why_no_sandbox() -> str:
+    """Return a sentence if this machine cannot have hosts, else an empty text."""
+    if missing_privilege():
+        return f"Sandbox hosts need {missing_privilege()}."
+    if missing_packages() and not shutil.which("apt-get"):
+        return f"Sandbox hosts need {', '.join(missing_packages())}, and there is no apt-get to install that."
+    return ""
+
+
+def require_sandbox() -> None:
+    if reason := why_no_sandbox():
+        raise NoSandbox(reason)
 
 
 def ensure_machine() -> None:
-    """Root, cgroup2, and the packages; those that are missing are installed."""
-    require_root()
-    cgroup_root()
-    ensure_packages()
+    """The privileges and the packages; those that are missing are installed."""
+    require_sandbox()
+    install_packages(missing_packages())
 
 
-def cgroup_root() -> Path:
-    """Where cgroup2 is mounted: alone, or beside version 1."""
-    for line in Path("/proc/mounts").read_text(encoding="utf-8").splitlines():
-        _source, target, kind = line.split()[:3]
-        if kind == "cgroup2":
-            return Path(target)
-    raise SandboxError(
-        "No cgroup2 is mounted on this machine; mount it: mkdir -p /sys/fs/cgroup/unified && mount -t cgroup2 cgroup2 /sys/fs/cgroup/unified"
-    )
+def missing_packages() -> list[str]:
+    return sorted({package for needed, package in PACKAGES.items() if shutil.which(needed, path=PATH) is None and not Path(needed).is_file()})
 
 
-def ensure_packages() -> None:
-    missing = sorted({package for needed, package in PACKAGES.items() if shutil.which(needed, path=PATH) is None and not Path(needed).is_file()})
+def install_packages(missing: list[str]) -> None:
     if not missing:
         return
     if shutil.which("apt-get") is None:

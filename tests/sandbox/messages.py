@@ -60,8 +60,11 @@ class Ledger:
 class Messages(Repeated):
     """Publishes by GET ``path`` through the members in turn, while a ``with`` block runs."""
 
+    made = 0  # in this process; a test that has made one is not retried
+
     def __init__(self, members: Sequence[str], path: str):
         super().__init__(members, EVERY)
+        Messages.made += 1
         self.path = path
         self.ledger = Ledger()
         self._numbers = itertools.count()

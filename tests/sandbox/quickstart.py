@@ -10,58 +10,25 @@ import argparse
 import json
 import secrets
 import shutil
-import subprocess
 import sys
-import tempfile
-import time
 from pathlib import Path
 from typing import List, Optional
 
 sys.path.insert(0, str(Path(__file__).resolve().parent))
 import hosts as sandbox  # noqa: E402
+import quickstart_local  # noqa: E402
 from client import REQUESTS_PER_SECOND, Ask, Requests  # noqa: E402
 from example_shop import build_shop  # noqa: E402
+from hosts_rootfs import why_no_sandbox  # noqa: E402
+from quickstart_steps import FIVE, ROOT, THREE, Progress, play  # noqa: E402
 
-ROOT = Path(__file__).resolve().parents[2]
 HOME = ROOT / ".dev" / "quickstart"
 SHOP = HOME / "shop.toml"
 APPLICATION_PORT = 8070
 POOL = "quickstart"
+NEED_HOSTS = ("api", "release", "tls", "jar", "blueprint")  # options
 V1, RUNBOOK = "v1", "runbook"
 APRIL, RC4 = "april-candidate", "rc4"
-THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-
-
-class Progress:
-    """Lines with the seconds since the start."""
-
-    def __init__(self):
-        self.start = time.monotonic()
-
-    def step(self, text: str) -> None:
-        print("[%3.0f s] %s" % (time.monotonic() - self.start, text), flush=True)
-
-
-def play(inventory: Path, playbook: str, *arguments: str, brief: bool = False) -> None:
-    """Run a playbook as a user would. ``brief``: only its finished steps are shown. If it fails, everything is."""
-    command = ["ansible-playbook", "-i", str(inventory.relative_to(ROOT)), playbook, *arguments]
-    print("$ " + " ".join(command), flush=True)
-    hidden = []
-    with tempfile.TemporaryFile("w+", encoding="utf-8") as output:
-        # The finished steps are on stderr, among the lines about what a play waits for.
-        with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=output if brief else None, stderr=subprocess.PIPE, text=True) as process:
-            for line in process.stderr:
-                if line.lstrip().startswith("Step " if brief else ("Step ", "Starting step ")):
-                    print("  " + line.strip(), flush=True)
-                else:
-                    hidden.append(line)
-        if process.returncode:
-            output.seek(0)
-            print(output.read() + "".join(hidden))
-            sys.exit(
-                "quickstart: %s ended with %d; what it says is above. Run bin/quickstart again to go on, or bin/quickstart --down to begin anew."
-                % (playbook, process.returncode)
-            )
 
 
 def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str, tls: bool, release: str) -> tuple[Path, Path]:
@@ -155,7 +122,7 @@ def grow_under_traffic(pool: sandbox.Pool, inventory: Path, paths: list[str], op
     if not requests.failed:
         return count
     if options.release == RC4:
-        return f"1.0.0-rc4 stops all nodes to grow. The play switchover avoids that.\n{count}"
+        return f"1.0.0-rc4 stops all nodes to grow. The playbook switchover avoids that.\n{count}"
     return f"The first failed request: {requests.failures[0][1]}\n{count}"
 
 
@@ -171,6 +138,7 @@ def up(options) -> None:
         sys.exit("quickstart: the hosts run another release than %s; take them down first: bin/quickstart --down" % options.release)
     is_rc4 = options.release == RC4  # its nodes need a secret also without TLS
     secret = ((found or {}).get("aether_cluster_secret") or secrets.token_urlsafe(24)) if tls or is_rc4 else ""
+    print("Hosts: five with systemd and ssh, in network namespaces. They share this machine's kernel and processors.")
     progress = Progress()
     progress.step("Prepare %s and the hosts' root file system" % (options.jar or "a simulated aether-node.jar"))
     sandbox.build()
@@ -209,7 +177,9 @@ To remove the hosts, run 'bin/quickstart --down'.
 
 
 def down(options) -> None:
-    sandbox.Pool(POOL).down()
+    if not why_no_sandbox() or (sandbox.RUN / POOL).exists():
+        sandbox.Pool(POOL).down()
+    quickstart_local.down()
     shutil.rmtree(HOME, ignore_errors=True)
     print("quickstart: the hosts and their files are gone.")
     if options.cache:
@@ -228,6 +198,7 @@ def main(argv: List[str]) -> int:
     parser.add_argument("--jar", metavar="PATH", help="a real aether-node.jar instead of the simulated node")
     parser.add_argument("--blueprint", metavar="FILE", help="the blueprint (TOML) to give the cluster; with --jar its artifacts must be resolvable")
     parser.add_argument("--path", help="with --blueprint: a route to GET while the cluster grows")
+    parser.add_argument("--local", action="store_true", help="nodes as local processes, as on a machine that allows no sandbox hosts")
     parser.add_argument("--down", action="store_true", help="remove the hosts and every file of the quickstart")
     parser.add_argument("--cache", action="store_true", help="with --down: also what was kept for next time")
     options = parser.parse_args(argv)
@@ -243,9 +214,22 @@ def main(argv: List[str]) -> int:
         path = getattr(options, name)
         if path and not Path(path).is_file():
             parser.error("--%s: there is no file '%s'" % (name, path))
+    why_local = "You have asked for --local." if options.local else why_no_sandbox()
+    if why_local and not options.down:
+        for name in NEED_HOSTS:
+            if getattr(options, name) not in (parser.get_default(name), False):
+                sys.exit(f"quickstart: --{name} works only on sandbox hosts. {why_local}")
     try:
-        down(options) if options.down else up(options)
-    except sandbox.SandboxError as error:
+        if options.down:
+            down(options)
+        elif why_local:
+            quickstart_local.up(why_local)
+        else:
+            up(options)
+    except KeyboardInterrupt:
+        print("quickstart: interrupted. You can run it again.", file=sys.stderr)
+        return 130
+    except (sandbox.SandboxError, OSError) as error:
         print("quickstart: %s" % error, file=sys.stderr)
         return 1
     return 0

@@ -154,7 +154,10 @@ class Sampler:
     leader to miss and a member is known by its endpoint only. ``context``: for https, with a certificate to show.
     """
 
+    made = 0  # in this process; a test that has made one is not retried
+
     def __init__(self, endpoints: Mapping[str, str] | Iterable[str], api_key: Optional[str] = None, baseline: Optional[Sequence[str]] = None, time_factor: float = 1.0, successors: Optional[Mapping[str, str]] = None, api: str = V1, context: Optional[ssl.SSLContext] = None):
+        Sampler.made += 1
         if not isinstance(endpoints, Mapping):
             endpoints = dict(entry.split("=", 1) for entry in endpoints)
         self.endpoints = dict(endpoints)

@@ -13,7 +13,6 @@ from pathlib import Path
 
 import hosts as sandbox
 import pytest
-from hosts_rootfs import require_root
 from quickstart import HOME, POOL
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -36,7 +35,6 @@ def run(command: str) -> str:
 
 @pytest.fixture(autouse=True)
 def taken_down():
-    require_root()
     if sandbox.Pool(POOL).exists:
         pytest.fail("This test would remove your quickstart. Run bin/quickstart --down first.")
     yield

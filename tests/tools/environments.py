@@ -105,8 +105,7 @@ def requirements(path):
 def core(version: str, release: str = "") -> Environment:
     """``release``: of Python, by default the oldest on this machine that this core supports."""
     release = release or python_for(version)
-    bounds = [line for line in requirements(ROOT / "tests" / "requirements.txt") if line.startswith("cryptography")]
-    return Environment("core-%s-python-%s" % (version, release), ["ansible-core~=" + CORES[version][0], *bounds, *requirements(ROOT / "requirements.txt")], python(release))
+    return Environment("core-%s-python-%s" % (version, release), ["ansible-core~=" + CORES[version][0], *requirements(ROOT / "requirements.txt")], python(release))
 
 
 def tools() -> Environment:

@@ -18,6 +18,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
+from hosts_rootfs import why_no_sandbox
 from outcome import Outcome, read_outcome
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -26,10 +28,12 @@ QUORUM = "ansible_collections.pragmatica.aether.plugins.module_utils.cluster.loo
 FAULTS = "docs/faults.md"
 SANITY = "tests/ecosystem/test_quick_sanity.py"
 RUNBOOK = "tests/scenarios/test_molecule.py::test_the_main_job"
+QUICKSTART = "tests/scenarios/test_quickstart_local.py"
+MAIN_JOB = (RUNBOOK, QUICKSTART) if why_no_sandbox() else (RUNBOOK,)
 SWITCHOVER = (
     "tests/faults/test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
 )
-SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK)
+SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK, "--ignore=" + QUICKSTART)
 LARGE = "tests/unit/test_large_cluster.py"
 
 
@@ -97,8 +101,8 @@ PARTS = (
     ),
     Part(
         "runbook",
-        "the scaling runbook in Molecule, on sandbox hosts",
-        (RUNBOOK, "-v"),
+        "the scaling runbook: in Molecule on sandbox hosts, else as the quickstart",
+        (*MAIN_JOB, "-v"),
         settings=(RETRY_MARKED,),
     ),
     Part(
@@ -115,6 +119,12 @@ PARTS = (
         (SANITY, "--timeout=3600"),
         always=False,
         beside=True,
+    ),
+    Part(
+        "quickstart",
+        "bin/quickstart without privileges",
+        (QUICKSTART, "-v"),
+        always=False,
     ),
     Part(
         "switchover",

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""bin/test retries only what is marked, and counts what it has retried or skipped."""
+"""bin/test retries no verdict, and counts what it has retried or skipped."""
 
 from __future__ import annotations
 
@@ -23,46 +23,108 @@ from simnode.testing import SimCluster
 ROOT = Path(__file__).resolve().parents[2]
 SAMPLE = """
 import pytest
-from hosts_rootfs import NeedsRoot
+from hosts_rootfs import NoSandbox
+from messages import Messages
+from sampler import Sampler
 
-def test_pure(request):
-    assert getattr(request.node, "execution_count", 1) == 2
+racing = pytest.mark.retry("it races")
 
-@pytest.mark.retry("it races")
-def test_marked(request):
-    assert request.node.execution_count == 2
+@pytest.fixture
+def at_first(request):
+    def fail(error):
+        if getattr(request.node, "execution_count", 1) == 1:
+            raise error
+    return fail
 
-@pytest.mark.retry("it races")
-def test_broken():
-    assert False
+@pytest.fixture
+def slow_hosts(at_first):
+    at_first(AssertionError("they have not booted"))
+
+@pytest.fixture
+def judged_afterwards(at_first):
+    yield
+    at_first(AssertionError("lost"))
+
+@pytest.fixture
+def watched_set_up(at_first):
+    Sampler({})
+    at_first(AssertionError("lost"))
 
 @pytest.fixture
 def hosts():
-    raise NeedsRoot()
+    raise NoSandbox("Sandbox hosts need more.")
+
+@racing
+def test_set_up(slow_hosts):
+    pass
+
+@racing
+def test_timeout(at_first):
+    at_first(TimeoutError())
+
+@racing
+def test_two_timeouts():
+    raise TimeoutError()
+
+def test_timeout_without_a_mark(at_first):
+    at_first(TimeoutError())
+
+@racing
+def test_verdict(at_first):
+    at_first(AssertionError("lost"))
+
+@racing
+def test_verdict_in_the_set_up(watched_set_up):
+    pass
+
+@racing
+def test_verdict_after_a_timeout(at_first, judged_afterwards):
+    at_first(TimeoutError())
+
+@racing
+def test_verdict_in_the_teardown(judged_afterwards):
+    pass
+
+@racing
+def test_timeout_before_messages_are_judged(at_first):
+    Messages(["127.0.0.1:1"], "/").close()
+    at_first(TimeoutError())
 
 def test_on_hosts(hosts):
-    assert False
+    pass
 """
 
 
-def test_retries_and_skips_are_counted_and_named(tmp_path):
-    (tmp_path / "test_it.py").write_text(SAMPLE)
-    plugins = ["-ppytest_rerunfailures", "-pretries", "-pwithout_root"]
+def outcome_of_sample(folder, *options, **more_settings):
+    (folder / "test_it.py").write_text(SAMPLE)
+    plugins = ["-ppytest_rerunfailures", "-pretries", "-pwithout_sandbox"]
     settings = {
         "AETHER_RETRY": "1",
         "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
         "PYTHONPATH": os.pathsep.join(sys.path),
+        **more_settings,
     }
-    command = [sys.executable, "-m", "pytest", *plugins, "--junitxml=report.xml"]
-    done = subprocess.run(command, cwd=tmp_path, env=settings)
-    outcome = read_outcome(tmp_path / "report.xml", done.returncode)
-    assert str(outcome) == "1 passed, 2 failed, 2 retried, 1 skipped"
+    command = [sys.executable, "-m", "pytest", *plugins, *options, "--junitxml=report.xml"]
+    done = subprocess.run(command, cwd=folder, env=settings)
+    return read_outcome(folder / "report.xml", done.returncode)
+
+
+def test_only_set_ups_and_timeouts_are_retried_and_named(tmp_path):
+    outcome = outcome_of_sample(tmp_path, "--tb=line")
+    assert str(outcome) == "2 passed, 7 failed, 3 retried, 1 skipped"
     assert outcome.remarks() == [
-        "Retried 2: it races",
-        "  test_it::test_broken, test_it::test_marked",
-        "Skipped 1: needs root, for the sandbox hosts",
+        "Retried 3: it races",
+        "  test_it::test_set_up, test_it::test_timeout, test_it::test_two_timeouts",
+        "Skipped 1: Sandbox hosts need more.",
         "  test_it",
     ]
+
+
+@pytest.mark.processes
+def test_ci_may_not_skip_the_sandbox(tmp_path):
+    exported = re.findall(r"^export (\w+)=(\w+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    outcome = outcome_of_sample(tmp_path, "-k", "on_hosts", **dict(exported))
+    assert str(outcome) == "0 passed, 1 failed, 0 retried, 0 skipped"
 
 
 def test_a_run_without_a_report_has_failed(tmp_path):

@@ -311,13 +311,15 @@ def with_application(_node: str) -> str:
     return APPLICATION % free_ports()[1]
 
 
-def free_ports() -> Tuple[int, int]:
+def free_ports(span: Optional[int] = None) -> Tuple[int, int]:
     """A UDP port whose gossip port is free too, and a TCP port.
 
     Nobody else is given them between this look and the node's start: the system hands out other ports, and each process that tests
     has its own here. A node that found its port taken would be asked in vain, or a stranger would answer for it.
     """
-    first = _FIRST + _SPAN * int(os.environ.get("PYTEST_XDIST_WORKER", "gw2")[2:])
+    if span is None:
+        span = int(os.environ.get("PYTEST_XDIST_WORKER", "gw2")[2:])
+    first = _FIRST + _SPAN * span
     while True:
         number = next(_NEXT) % _NODES
         port, management = first + number // 100 * 200 + number % 100, first + 2 * _NODES + number
