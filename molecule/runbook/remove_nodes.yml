@@ -5,6 +5,15 @@
 - name: List five members
   ansible.builtin.import_playbook: five_members.yml
 
+- name: Drain the members that leave, as the runbook says
+  hosts: spare
+  serial: 1
+  gather_facts: false
+  tasks:
+    - name: Drain the member
+      pragmatica.aether.aether_drain:
+        name: "{{ inventory_hostname }}"
+
 - name: Shrink to three members
   ansible.builtin.import_playbook: ../../playbooks/remove_node.yml
   vars:

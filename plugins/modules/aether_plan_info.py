@@ -221,6 +221,7 @@ plan:
     - C(remaining), those notes that still hold after the last step.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
+    - C(ran), the wanted number of instances of each slice that runs now.
     - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,
       each step has the C(node_id) that its node starts with.
   returned: always

@@ -48,6 +48,7 @@ class RegisteredPlan:
     retired: Sequence[str] | None = None
     moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
+    ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
     notes: Sequence[str] = ()
     remaining: Sequence[str] = ()

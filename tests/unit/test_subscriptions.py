@@ -232,7 +232,7 @@ def test_a_drain_before_a_stop_costs_no_subscription(by):
         with connect(cluster) as writing, every_subscription_kept(cluster):
             writing.observe()
             if by == "a step":
-                assert eviction.Eviction(writing, member, 5, 0).run() == ""
+                assert eviction.Eviction(writing, member, writing.members, 0).run() == ""
             else:
                 with own_drain.drained(host):
                     pass
@@ -254,7 +254,7 @@ def test_a_step_that_cannot_protect_a_subscription_does_not_drain():
         member = cluster.hosts("mail")[-1]
         with connect(cluster) as writing, every_subscription_kept(cluster):
             writing.observe()
-            assert "hides the override" in eviction.Eviction(writing, member, 3, 0).run()
+            assert "hides the override" in eviction.Eviction(writing, member, writing.members, 0).run()
         assert member in cluster.hosts("mail")
 
 

@@ -70,6 +70,7 @@ class MemberStep(Step):
     counts_probes: bool = False
     after_hook: str = ""
     hook_action: str = ""  # aether_action
+    returns_to_balancer: bool = False
     waits_for_balancer: bool = False
 
     # For a run that resumes

@@ -17,7 +17,7 @@ def why_no_member(
 ) -> list[str]:
     """Sentences about what the node lacks to be a member in sync. Empty when it is one.
 
-    ``among``: ids of the members whose views count. Members that leave may never connect to it.
+    ``among``: ids of the members whose views count.
     ``unlisted``: whether the node may be missing in the lifecycle lists.
     """
     view, member = look.view(node), look.members[node]

@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from ..basics.causes import with_members
+from ..basics.names import base
 from .look import NO_VIEW, Look
 from .model import ACTIVE
 from .report import short, some
@@ -97,6 +98,18 @@ def autoscaled(before: Numbers, look: Look, room: int) -> dict[str, int]:
         if count == least and former <= room and (is_capped or count > room):
             found[artifact] = count
     return found
+
+
+def active_counts(look: Look) -> dict[str, int]:
+    """Return the wanted number of each slice that has an active instance."""
+    layout = look.layout
+    return {a: count for a, count in layout.targets.items() if count and layout.active(a)}
+
+
+def vanished(before: Iterable[str], now: Iterable[str]) -> list[str]:
+    """List the slices of which no version is left."""
+    left = set(map(base, now))
+    return sorted(artifact for artifact in before if base(artifact) not in left)
 
 
 def not_activated(look: Look) -> list[str]:

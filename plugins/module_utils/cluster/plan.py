@@ -61,6 +61,7 @@ class Step:
     release: str = ""
     release_from: str = ""
     running: tuple[str, ...] = ()
+    ran: tuple[str, ...] = ()  # the slices that ran before the first step
 
     # Each member's peer list before this step, for an API that shows none.
     disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
@@ -96,6 +97,7 @@ class Want:
     ``unreachable``: their hosts cannot be reached. ``limited``: those that --limit leaves out.
     ``gone``: these never come back.
     ``hung``: these stop before the first step, and so count as down.
+    ``once_drained``: those of ``remove`` that were drained since their start.
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
     every 19 s, because their gossip goes to the former address (docs/product.md 2).
@@ -125,6 +127,7 @@ class Want:
     limited: Sequence[str] = ()
     gone: Sequence[str] = ()
     hung: Sequence[str] = ()
+    once_drained: Sequence[str] = ()
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
     last_ids: Sequence[str] = ()

@@ -117,6 +117,18 @@ REFUSALS = {
     "out_of_sync": (
         "%s is out of sync, and a node that starts could take its state. Run the play again."
     ),
+    "cut_off": (
+        "%s is to leave, and has lost its connection to another member. Run the playbook again: it"
+        " then stops or restarts that member first."
+    ),
+    "vanished": (
+        "%s ran before this change, and does not run any more. The playbook status names the cause."
+        " Keepers restore an application that the cluster has removed; without them, run deploy."
+    ),
+    "writes_hang": (
+        "The cluster decides no write. Start the members that are down. If all run, restart the"
+        " service of the one that has run longest: %s. Then run the playbook again."
+    ),
     "leader_list": "The leader's peer list does not name the new node. Run the play again.",
     "split": "A split network could then have two sides that both commit. Run the play again.",
     "starting": (

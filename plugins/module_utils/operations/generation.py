@@ -57,6 +57,11 @@ class Members(Protocol[Session_contra]):
     def delivery(self, session: Session_contra, routing: Routing) -> Delivery:
         """Find what keeps messages from the slices of the last look."""
 
+    def once_drained(
+        self, session: Session_contra, look: Look, members: Sequence[str]
+    ) -> list[str]:
+        """Find those of these running members that were drained since their start."""
+
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""
 

@@ -13,6 +13,7 @@ from ..basics.errors import AetherError
 from ..basics.waiting import SOON, Polled
 from ..cluster.routes import Routing, routing_of
 from ..cluster.stale_calls import StaleCall
+from .repair_log import INTACT, RepairLog
 from .session import Session
 from .via_leader import ask_members
 
@@ -27,7 +28,10 @@ def read_routing(session: Session) -> Routing:
     if not (session.dialect.TOPOLOGY and look.layout.targets):
         return Routing()
     answers, unread = ask_members(session, look.reliable_ids, session.dialect.member_routes)
-    return with_delivery(session, routing_of(look, answers, unread))
+    routing = with_delivery(session, routing_of(look, answers, unread))
+    if not (routing.unreachable_slices() or routing.delivery.stale_calls or routing.unread):
+        RepairLog(session.folder).note(INTACT)
+    return routing
 
 
 def with_delivery(session: Session, routing: Routing) -> Routing:

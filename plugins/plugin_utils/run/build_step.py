@@ -39,7 +39,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     tries_scratch_node = _tries_scratch_node(planned, variables)
     graceful = _graceful(variables) if planned.action != "form" and _gets_traffic(run) else None
     leaves_balancer = graceful is not None and planned.node in planned.running
-    waits_for_balancer = leaves_balancer and planned.action != "stop"
+    stays_out = planned.action == "restart" and _leaves(run)
+    waits_for_balancer = leaves_balancer and planned.action != "stop" and not stays_out
     before_hook = _hook(run, "aether_before_member", variables)
     after_hook = _hook(run, "aether_after_member", variables)
     hook_action = _hook_action(planned, variables)
@@ -70,6 +71,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         counts_probes=bool(variables.get("aether_check_path")),
         after_hook=after_hook,
         hook_action=hook_action,
+        returns_to_balancer=graceful is not None and not stays_out,
         waits_for_balancer=waits_for_balancer,
         built_at=utc(),
         unfinished_at_start=UnfinishedStep(hook_action, noted_parts | own_parts).as_line(),
@@ -119,10 +121,30 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
         after_hook=after_hook,
         # A member that was to leave, and still runs, needs its traffic back.
         hook_action="start" if is_member and note.action == "stop" else note.action,
+        returns_to_balancer=graceful is not None,
         waits_for_balancer=graceful is not None,
         unfinished_at_start=note.as_line(),
         unfinished_at_end=replace(note, parts=note.parts - own_parts).as_line(),
     )
+
+
+def early_leave(run: RunState, variables: Variables) -> Graceful | None:
+    """Return how a member that is removed leaves the load balancer before others restart.
+
+    None if it does that in its own step.
+    """
+    steps = run.plan.steps
+    has_restarts = any(step.action == "restart" for step in steps)
+    if not (has_restarts and _leaves(run) and _gets_traffic(run)) or steps[0].host == run.host:
+        return None
+    graceful = _graceful(variables)
+    return graceful if graceful and graceful.keeper_port else None
+
+
+def _leaves(run: RunState) -> bool:
+    """Tell whether the host's node is in sync now, and no member after the plan."""
+    leaving = set(run.plan.baseline).difference(run.plan.members)
+    return any(step.host == run.host and step.node in leaving for step in run.plan.steps)
 
 
 def _first_step_goes_first(run: RunState) -> bool:

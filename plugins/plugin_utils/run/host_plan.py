@@ -9,10 +9,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ...module_utils.cluster.member_step import Graceful
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
 from ..run_state import HostResults, RegisteredPlan, RunState
+from .build_step import early_leave
 
 
 @dataclass(frozen=True)
@@ -36,6 +38,7 @@ class HostPlan:
     saves_or_asks: bool
     updates_keeper: bool
     finishes_step: bool  # one that an earlier run began
+    leaves_balancer: Graceful | None  # how, if its member is removed after others restart
     starts_node: bool
     release_from: str  # the member's host with a release that this one lacks
     release: str
@@ -83,6 +86,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         saves_or_asks=plan.anew or plan.save or asks,
         updates_keeper=needs_keepers and state.active and _stops_one_at_a_time(plan),
         finishes_step=bool(state.unfinished_step),
+        leaves_balancer=early_leave(run, variables),
         starts_node=starts_node,
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",

@@ -6,10 +6,17 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ansible import constants as C
+
 from ...module_utils.basics.causes import once_each
+from ...module_utils.cluster.placement import vanished
+from ...module_utils.cluster.refusals import found
+from ...module_utils.cluster.report import short
+from ...module_utils.operations.repair_log import RepairLog
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import RunState
@@ -59,6 +66,9 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
     asks_keepers = value_of("aether_keeper", variables) and not is_dry_run
     table = closing_table(run, variables, is_paused=bool(run.steps_left))
     warning = [] if is_settled else ["", WITHHELD]
+    # A change is done although the product withholds an instance. The table names it.
+    has_minimum = is_settled or (run.is_planned and bool(status.get("has_minimum")))
+    gone = [] if is_dry_run else vanished_slices(run)
     return RunEnd(
         is_planned=run.is_planned,
         members=members_at_end(run),
@@ -73,9 +83,8 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         status_timeout=0 if is_dry_run or health.get("settled") else SETTLE_TIMEOUT,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
         lost_routes=[] if is_dry_run and run.is_planned else problems,
-        # A change is done although the product withholds an instance. The table names it.
-        has_enough_instances=is_settled or (run.is_planned and bool(status.get("has_minimum"))),
-        unsettled=unsettled(run),
+        has_enough_instances=has_minimum and not gone,
+        unsettled=[*gone, *unsettled(run)],
         closing_lines=[*table, *last_notes(run, variables), *warning],
     )
 
@@ -95,6 +104,27 @@ def unsettled(run: RunState) -> list[str]:
     return once_each(run.own.status.get("unsettled", ()))
 
 
+def vanished_slices(run: RunState) -> list[str]:
+    """Say which slices ran before the change, and have no active instance now."""
+    gone = vanished(run.plan.ran, _active_instances(run))
+    return [refusal.sentence for refusal in found(vanished=gone)]
+
+
+def smaller_slices(run: RunState) -> list[str]:
+    """Say which slices run less often than they did. The autoscaler may have lowered them."""
+    active = _active_instances(run)
+    return [
+        f"{short(artifact)} wanted {count} instances before, and runs {active[artifact]}."
+        for artifact, count in run.plan.ran.items()
+        if 0 < active[artifact] < count
+    ]
+
+
+def _active_instances(run: RunState) -> Counter[str]:
+    by_member = run.own.status.get("slices") or {}
+    return Counter(artifact for artifacts in by_member.values() for artifact in artifacts)
+
+
 def changes_members(run: RunState) -> bool:
     return run.plan.change in ("add", "remove", "replace") and bool(run.plan.steps)
 
@@ -109,4 +139,11 @@ def left_to_do(run: RunState, variables: Variables) -> list[str]:
 
 def last_notes(run: RunState, variables: Variables) -> list[str]:
     """The lines below the last table."""
-    return [*run.plan.remaining, *left_to_do(run, variables), *closing_notes(run, variables)]
+    repairs = RepairLog(C.DEFAULT_LOCAL_TMP).sentences(since=run.plan.at) if run.is_planned else []
+    return [
+        *run.plan.remaining,
+        *left_to_do(run, variables),
+        *closing_notes(run, variables),
+        *smaller_slices(run),
+        *repairs,
+    ]

@@ -18,7 +18,7 @@
     state: in
     graceful: "{{ aether__member_step.graceful }}"
     wait: "{{ aether__member_step.waits_for_balancer }}"
-  when: aether__member_step.graceful is truthy
+  when: aether__member_step.returns_to_balancer
 
 - name: Remove the note of the unfinished step, except what this run cannot finish
   pragmatica.aether._aether_notes:

@@ -168,6 +168,14 @@ class V1(Api):
         except EndpointTrouble:
             return set()
 
+    def lifecycle_requests(self, client: Client, endpoint: Endpoint) -> dict[str, float]:
+        """Read when this member was last asked to drain or activate each node."""
+        return {
+            event.inner("details").node("nodeId"): _moment_of(event)
+            for event in self._events(client, endpoint)
+            if event.text("type") == "NODE_LIFECYCLE_CHANGED"
+        }
+
     def activate(self, node: str) -> Write:
         """Put ``node`` back on duty (docs/product.md 5)."""
         return "POST", "/api/node/activate/" + node, None
@@ -223,6 +231,11 @@ def _second_of(event: Fields) -> int:
         return seconds_of(f"{whole_seconds}Z")
     except ValueError:
         raise event.unfit("a time", "timestamp") from None
+
+
+def _moment_of(event: Fields) -> float:
+    fraction = re.search(r"\.[0-9]+", event.text("timestamp"))
+    return _second_of(event) + (float(fraction[0]) if fraction else 0.0)
 
 
 v1 = V1()

@@ -16,7 +16,9 @@ from dataclasses import replace
 from ...basics.findings import Finding
 from ...cluster.full_restart import plan_full_restart
 from ...cluster.look import Look
+from ...cluster.membership import unseen_by
 from ...cluster.model import LOCKED
+from ...cluster.placement import vanished
 from ...cluster.plan import Plan, Step, Want, start_in_turn
 from ...cluster.quorum import majority, needed
 from ...cluster.refusals import (
@@ -30,8 +32,9 @@ from ...cluster.refusals import (
     wrong_size,
 )
 from ...cluster.situation import Situation, shown_only_by
+from .leaving import connected_steps, leaving_during
 from .lost_majority import oldest_without_leader, regain_majority, started_together
-from .ordering import Change, find_steps, unsafe
+from .ordering import Change, unsafe
 
 
 def plan_changes(look: Look, want: Want) -> Plan:
@@ -99,7 +102,7 @@ def _change(cluster: Situation) -> list[Step]:
     # Each node that starts proposes the lowest id of its own peer list (docs/product.md 2).
     leader = min(members.intersection(present), default="")
     spare = len(running) - max(map(needed, running.values()))
-    steps = find_steps(running, change, leader) if spare >= 0 else None
+    steps = connected_steps(cluster, change, leader) if spare >= 0 else None
     if steps is None:
         raise Refused(*found(no_order=spare > 0, no_margin=spare <= 0))
     steps = [replace(step, reason=_reason(cluster, step, leader, steps)) for step in steps]
@@ -140,6 +143,7 @@ def _reason(cluster: Situation, step: Step, leader: str, steps: Sequence[Step]) 
     if listed != set(step.peers):
         return "%s restarts with %s." % (node, peers)
     reasons = {
+        "remove": " before it leaves: otherwise the members that stay would not connect to it",
         "replace": ": its peer list has an old address of another member",
         "adopt": " with the collection's unit, and the same Aether version and configuration",
         "upgrade": " with the Aether version and the configuration of the inventory",
@@ -165,8 +169,10 @@ def check_step(look: Look, step: Step) -> list[Finding]:
         return found(no_majority=look.why_not("majority"))
     problem = unsafe(lists, step, look.leader or min(lists))
     rest = [s for s in look.able if s.id != node]
-    # Members that leave may lose their quorum.
-    losing = [s for s in rest if s.id in step.peers and not s.holds_without(frozenset([node]))]
+    leaving = leaving_during(look, step)
+    members = {*step.peers, *leaving}
+    losing = [s for s in rest if s.id in members and not s.holds_without(frozenset([node]))]
+    cut_off = [i for i in leaving if set(unseen_by(look, i)) - {node}]
     if node in lists and (losing or 2 * len(rest) <= len(look.able)):
         problem = "no_margin"
     others = [
@@ -177,4 +183,6 @@ def check_step(look: Look, step: Step) -> list[Finding]:
         **{problem: True} if problem else {},
         only_copy=[node] if is_only else (),
         out_of_sync=others,
+        cut_off=cut_off if step.action == "restart" else (),
+        vanished=vanished(step.ran, look.layout.targets) if step.drain and look.reliable else (),
     )

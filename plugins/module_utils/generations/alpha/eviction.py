@@ -10,13 +10,13 @@ settles its drains. So the restarted member is empty, and takes the slices of th
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
-from ...basics.waiting import wait_for
-from ...cluster.drain_plan import Counts
+from ...basics.waiting import Polled, wait_for
+from ...cluster.drain_plan import GONE, Counts
 from ...cluster.extra_instances import wanted_counts
 from ...cluster.model import Instance
 from ...cluster.placement import LOADED, wanted_numbers
@@ -25,27 +25,30 @@ from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
 from .intents import intents_of
 from .missing_instances import align_blueprints
-from .moves import INSTANCE_TIMEOUT, Moves, without_room
+from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
 from .route_guard import RouteGuard
 
 ATTEMPTS = 3  # the autoscaler may take the room again
+FEWEST = 2  # instances of a slice
+STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 
 
 class Eviction:
-    """``room``: how many members stay. ``timeout``: seconds for a drain, 0 for the default.
+    """``staying``: the members that stay. ``timeout``: seconds for a drain, 0 for the default.
 
     ``lowered``: the counts that this run has lowered so far, also in earlier steps.
     """
 
-    def __init__(self, session: Session, node: str, room: int, timeout: float):
+    def __init__(self, session: Session, node: str, staying: Collection[str], timeout: float):
         self.session = session
         self.node = node
-        self.room = room
+        self.room = len(staying)
         self.timeout = timeout
         self.intents = intents_of(session)
         self.moves = Moves(session, node)
-        self.guard = RouteGuard(session, self.moves, self.intents)
+        leaving = set(session.members).difference(staying) if staying else ()
+        self.guard = RouteGuard(session, self.moves, self.intents, spared=leaving)  # see leaving.py
         self.lowered: Counts = {}
         for note in sorted(self.intents.all(), key=lambda intent: intent["since"]):
             if not note["hold"]:
@@ -88,8 +91,7 @@ class Eviction:
 
     def _evict(self) -> None:
         for _attempt in range(ATTEMPTS):
-            self.session.observe()
-            counts = without_room(self.moves.leaders_view(), self.node)
+            counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
             self._allow(counts)
@@ -108,6 +110,30 @@ class Eviction:
             self.session.observe()
             self.guard.repair()
         raise AetherError("not_drained", "No other member stays free for its slices.")
+
+    def _counts_with_room(self) -> dict[str, int]:
+        """Find the counts to lower. None goes below two because of a stale entry, which passes."""
+
+        def blocking_entries() -> list[Instance]:
+            view = self.moves.leaders_view()
+            too_few = [a for a, count in without_room(view, self.node).items() if count < FEWEST]
+            return [entry for a in too_few for entry in view.placed[a] if entry.state in GONE]
+
+        def poll() -> Polled:
+            entries = blocking_entries()
+            shown = some([f"{short(e.artifact)} is {e.state} on {e.node}" for e in entries])
+            return not entries, f"{shown}, so no member is free. That can last six minutes."
+
+        self.session.observe()
+        entries = blocking_entries()
+        if entries:
+            will_expire = all(entry.state == "UNLOADING" for entry in entries)
+            usual = STALE_FOR if will_expire else PATIENCE
+            waited = self.session.wait(poll, self.timeout or usual)
+            if not waited.met:
+                raise AetherError("not_drained", waited.last)
+            self.session.observe()
+        return without_room(self.moves.leaders_view(), self.node)
 
     def _allow(self, counts: Mapping[str, int]) -> None:
         """Note how to undo these counts, and lower the minimums that forbid them."""

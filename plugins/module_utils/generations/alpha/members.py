@@ -20,6 +20,7 @@ from ...operations.members.quorum_check import restarts_for_slices
 from ...operations.session import Session
 from . import drain, missing_instances
 from .changes import plan_changes
+from .leaving import once_drained
 from .lost_majority import oldest_without_leader
 from .lost_subscriptions import read_delivery
 from .lowered_counts import lowered_counts
@@ -48,6 +49,9 @@ class Members:
 
     def delivery(self, session: Session, routing: Routing) -> Delivery:
         return read_delivery(session, routing)
+
+    def once_drained(self, session: Session, look: Look, members: Sequence[str]) -> list[str]:
+        return once_drained(session, look, members)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)

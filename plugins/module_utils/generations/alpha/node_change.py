@@ -19,12 +19,21 @@ from ...basics.causes import explain, in_words
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import with_defaults
-from ...basics.waiting import FIRST_PAUSE, Polled
+from ...basics.waiting import FIRST_PAUSE, Lasting, Polled
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.membership import is_silent_but_connected
-from ...cluster.placement import Numbers, autoscaled, given_up, only_on, replaced, wanted_numbers
+from ...cluster.placement import (
+    GIVEN_UP_AFTER,
+    Numbers,
+    autoscaled,
+    given_up,
+    only_on,
+    replaced,
+    wanted_numbers,
+)
 from ...cluster.quorum import needed
+from ...cluster.refusals import found
 from ...operations.applications.jars import upload_again
 from ...operations.applications.slice_jars import has_all_jars, provide
 from ...operations.ending import finished_first
@@ -38,6 +47,7 @@ from ...operations.members.arrival import (
     wait_until_gone,
 )
 from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
+from ...operations.members.hanging_writes import writes_hang
 from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
 from ...operations.members.start import verify_access, verify_start
@@ -50,6 +60,7 @@ from .api import v1
 from .autoscaling import undo_autoscaling
 from .changes import check_step
 from .eviction import Eviction
+from .leaving import leaving_during
 from .route_guard import RouteGuard
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
@@ -67,6 +78,7 @@ SETTLE_TIMEOUT = 30.0
 ACTIONS = {"started": "join", "restarted": "restart", "stopped": "stop"}
 NO_LEADER = "%s No member has a leader. The end of this run restarts members until one leads."
 NOT_DRAINED = "%s stops without a complete drain, so some requests may fail. %s"
+RESTART_IT = "Restart the service of the member that leaves, and run the playbook again."
 ADVICE = (
     "%s has its previous configuration and JAR again (%s), and is in sync. To continue, correct"
     " the inventory and run the same play again, without aether_since. To roll back, run"
@@ -206,7 +218,7 @@ class NodeChange:
         session, step = self.session, self.step
         if not (step.graceful and session.dialect.CAN_APPLY) or session.check_mode:
             return None
-        return Eviction(session, self.name, len(step.peers), step.graceful.timeout)
+        return Eviction(session, self.name, step.peers, step.graceful.timeout)
 
     def prepare(self) -> None:
         """Provide the JARs, and start instances that the product has given up.
@@ -241,24 +253,30 @@ class NodeChange:
             return False  # in check mode the earlier steps did not happen
         refusals: list[Finding] = []
         began = time.monotonic()
+        gone = Lasting()
 
         def poll() -> Polled:
             nonlocal refusals
+            hanging = step.drain and writes_hang(session)  # it may be slow, so it comes first
             look = session.look()
             # Without a plan the node keeps its peer list. If it is down, the inventory's counts.
             peers = look.peer_lists.get(node, look.listed)
             refusals = check_step(look, replace(step, peers=step.peers or tuple(peers)))
             if step.action != "join":  # a member that is down may start at any time
                 refusals += migrating(session)
+            if hanging and not refusals and (step.action, node) != ("restart", look.oldest):
+                refusals += found(writes_hang=look.oldest)
             last = only_on(look, node)
             if last and not refusals and time.monotonic() - began < SLICES_TIMEOUT:
                 text = "%s runs the only instance of %s: another one must start first"
                 return session.check_mode, text % (node, ", ".join(last))
-            return not refusals, in_words(refusals)
+            # Keepers restore an application only after this run.
+            is_gone = gone.has_lasted(any(r.code == "vanished" for r in refusals), GIVEN_UP_AFTER)
+            return is_gone or not refusals, in_words(refusals)
 
-        is_safe = session.wait(poll, 0.0 if session.check_mode else GATE_TIMEOUT).met
+        has_ended = session.wait(poll, 0.0 if session.check_mode else GATE_TIMEOUT).met
         look = session.last
-        if not is_safe:
+        if refusals or not has_ended:
             raise self.refused(refusals)
         self.had_leader = self.is_led(look)
         self.was_connected = self.is_connected(look)
@@ -406,6 +424,8 @@ class NodeChange:
                 self.session.say(NO_LEADER % reason)
                 return arrival
             cause = "" if arrival.is_dropped else arrival.restart
+            if before == cause == "cut_off":
+                raise AetherError("cut_off", f"{reason} {RESTART_IT}", node=node)
             is_blocked = before == cause == "unconnected" and action != "form"
             # Each further start would keep the whole cluster down for longer.
             is_blocked |= self.step.all_stopped and before == cause != "out_of_sync"
@@ -437,7 +457,9 @@ class NodeChange:
             # later than that, and after the last step the play verifies the cluster.
             unlisted = step.count > 0 and not led
             timeout = timeout if self.had_leader else min(timeout, FORMING_AFTER)
-            return wait_for_sync(session, node, timeout, step.peers, unlisted=unlisted)
+            leaving = leaving_during(session.last, step)
+            members = (*step.peers, *leaving)
+            return wait_for_sync(session, node, timeout, members, None, unlisted, leaving)
         patience = self.params["timeout"] or CONNECTED_TIMEOUT
         arrival = wait_for_peers(session, node, step.earlier, patience)
         among = (*step.earlier, node)

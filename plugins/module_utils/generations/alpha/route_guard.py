@@ -50,14 +50,22 @@ SIDE_EFFECTS = (
 
 
 class RouteGuard:
-    """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``."""
+    """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``.
+
+    ``spared``: members that it never drains on its own account.
+    """
 
     def __init__(
-        self, session: Session, moves: Moves | None = None, intents: Intents | None = None
+        self,
+        session: Session,
+        moves: Moves | None = None,
+        intents: Intents | None = None,
+        spared: Collection[str] = (),
     ):
         self.session = session
         self._moves = moves or Moves(session)
         self._intents = intents or intents_of(session)
+        self._spared = {self._moves.node, *spared}
         self._failed_drains: Counter[str] = Counter()
         self._moved_at = NEVER
         self._seconds_left = MOVES_WITHIN
@@ -351,7 +359,7 @@ class RouteGuard:
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
-        drainable = untried - {self._moves.node} if may_drain else set()
+        drainable = untried - self._spared if may_drain else set()
         return self._tables.planner(look.layout.on_duty & drainable, leaving)
 
     def _follow(

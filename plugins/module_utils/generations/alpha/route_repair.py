@@ -15,6 +15,7 @@ from collections.abc import Collection, Mapping
 from ...basics.waiting import Lasting
 from ...cluster.extra_instances import Extra, wanted_counts
 from ...cluster.routes import Routing, hosts_of
+from ...operations.repair_log import RepairLog
 from ...operations.routes import confirmed_routing
 from ...operations.session import Session
 from .missing_instances import align_blueprints
@@ -55,13 +56,12 @@ class RouteRepair:
         untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
         blocked = list(filter(planner.is_blocked, untreated))
         if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
-            damage = _damage(planner.routing, blocked)
-            self._session.say(f"replace an instance to repair {damage}")
+            self._announce("replace an instance", _damage(planner.routing, blocked))
             self._replace(blocked)
             return blocked
         due = list(filter(planner.can_add, untreated))
         if due:
-            self._session.say(f"start one more instance to repair {_damage(planner.routing, due)}")
+            self._announce("start one more instance", _damage(planner.routing, due))
             self.add(planner.order_of_adding(due, starting))
         return due
 
@@ -144,6 +144,10 @@ class RouteRepair:
             align_blueprints(self._session, wanted_counts(still_lowered))
             self._session.observe()
         self._tables.note(self._tables.noted(), minimums={})
+
+    def _announce(self, remedy: str, damage: str) -> None:
+        self._session.say(f"{remedy} to repair {damage}")
+        RepairLog(self._session.folder).note(damage)
 
     def _note(self, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None) -> None:
         """Note what people want, before these counts are set."""

@@ -55,6 +55,9 @@ class Members:
     def delivery(self, session: Session, routing: Routing) -> Delivery:
         return Delivery(subscriptions.lost_subscriptions(session))
 
+    def once_drained(self, session: Session, look: Look, members: Sequence[str]) -> list[str]:
+        return []  # a drain ends the process
+
     def stuck(self, look: Look) -> str | None:
         return None
 

@@ -36,7 +36,8 @@ class Arrival:
     """How a started node came up.
 
     ``restart``: why only a restart helps: ``out_of_sync``, ``alone`` (it sees no other node),
-    ``unconnected`` (it does not see all that run) or ``not_ready``. Else empty.
+    ``unconnected`` (it does not see all that run), ``cut_off`` (the same, of a member that leaves)
+    or ``not_ready``. Else empty.
     """
 
     look: Look | None = None
@@ -60,11 +61,12 @@ def wait_for_sync(
     among: Collection[str] = (),
     patience: float | None = None,
     unlisted: bool = False,
+    leaving: Collection[str] = (),
 ) -> Arrival:
     """Wait until ``node`` is a member in sync, or only a restart helps, or the time is over.
 
     ``among``, ``unlisted``: see why_no_member. ``patience``: seconds for which a ready node may be
-    out of sync.
+    out of sync. ``leaving``: those of ``among`` that it connects to at once, or never.
     """
     is_activated, restart, stuck, apart = False, "", Lasting(), Lasting()
 
@@ -80,6 +82,9 @@ def wait_for_sync(
         if stuck.has_lasted(is_stuck, patience or OUT_OF_SYNC_AFTER):
             restart = "out_of_sync"
             return True, " ".join(lacks)
+        if is_apart and unseen.issubset(leaving):
+            restart = "cut_off"
+            return True, f"{node} does not connect to {', '.join(sorted(unseen))}, which leaves."
         if is_apart and unseen <= session.ask(node, session.dialect.peers_since_start):
             restart = "unconnected"
             return True, "%s has lost its connections to %s." % (node, ", ".join(sorted(unseen)))

@@ -19,6 +19,7 @@ from ...basics.waiting import Polled
 from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.model import View
+from ...cluster.placement import active_counts
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...cluster.standby import standby_notes, standby_of, standby_refusals
@@ -91,12 +92,11 @@ def run(params: Options, session: Session) -> Data:
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
-    running = [artifact for artifact in look.layout.targets if look.layout.active(artifact)]
     refusals = [
         *other_releases(hosts, steps),
         *drifted.refusals,
         *of_cluster,
-        *lost_jars(running, adopted),
+        *lost_jars(list(active_counts(look)), adopted),
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps),
         *standby_refusals(hosts, steps),
@@ -170,7 +170,9 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if impossible := generation.members.refusals(want):
             raise refused(impossible)
         resumed = replace(want, restarted_within=within, unmaintained=unmaintained(began, hosts))
-        order = generation.members.order(look, replace(resumed, crosses=crosses))
+        drained = generation.members.once_drained(session, look, want.remove)
+        resumed = replace(resumed, crosses=crosses, once_drained=drained)
+        order = generation.members.order(look, resumed)
         order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.
         ended = {v.id for v in look.views if v.id in session.places and _is_down(v)}
@@ -234,6 +236,7 @@ def _as_data(
             "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
             "everyone": [host.host for host in hosts if host.is_reached],
             "baseline": list(look.with_state),
+            "ran": active_counts(look),
             "leader": look.leader,
             "refusals": [r.as_data() for r in plan.refusals],
             "notes": list(plan.notes),

@@ -12,6 +12,7 @@ from statistics import mode
 
 from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.placement import active_counts
 from ...cluster.plan import Step, Want
 from ..generation import Members
 from .resume import canary
@@ -52,6 +53,7 @@ def steps_for(
                 release=release,
                 release_from=_source(release, host, hosts),
                 running=tuple(sorted(running)),
+                ran=tuple(active_counts(look)),
             )
         )
         running = running - {node} if stops else running | {node}

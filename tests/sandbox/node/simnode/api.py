@@ -264,7 +264,7 @@ class Api:
             self.check_budget(peer)
         if state not in allowed:
             return {"success": False, "nodeId": peer, "state": state, "message": "Cannot %s from %s (must be %s)" % (verb, state, " or ".join(allowed))}
-        await self.write({"lifecycle/" + peer: dict(entry, state=target, at=wall_ms())})
+        await self.write({"lifecycle/" + peer: dict(entry, state=target, at=wall_ms(), host="")})
         node.event("NODE_LIFECYCLE_CHANGED", "Node %s lifecycle: %s" % (peer, target), {"nodeId": peer, "transition": target, "requestedBy": "api"})
         return {"success": True, "nodeId": peer, "state": target, "message": "Transition to %s initiated" % target}
 

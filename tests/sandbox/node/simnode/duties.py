@@ -227,10 +227,11 @@ class Duties:
 
     def _is_meeting(self) -> bool:
         """A real node is connected to the nodes on duty before it leads. This one dials only twice a second."""
-        on_duty = {peer for peer, entry in self.node.store.items("lifecycle/") if entry["state"] == "ON_DUTY"}
+        on_duty = {peer for peer, entry in self.node.store.items("lifecycle/") if entry["state"] == "ON_DUTY" and entry["host"]}
         return self.node.now() < self._meets_until and not on_duty <= set(self.node.members())
 
     def _meet(self, peer, entry):
-        """Nodes on duty are dialled although they are not in the peer list."""
-        if entry["state"] == "ON_DUTY" and peer != self.node.id and self.node.settings.api != RUNBOOK:
+        """Nodes on duty are dialled although they are not in the peer list, unless a request has erased their address."""
+        is_known = entry["host"] and peer != self.node.switches.misses_peer
+        if entry["state"] == "ON_DUTY" and is_known and peer != self.node.id and self.node.settings.api != RUNBOOK:
             self.node.network.add(peer, entry["host"], entry["port"])

@@ -33,6 +33,7 @@ class Switches:
     bare_majority_hangs: bool = False  # nothing is decided while no more nodes are connected than a majority needs
     lost_vote: bool = False  # this node waits for a vote that is lost: nobody decides anything until it restarts
     unled: bool = False  # it missed the vote about the leader, and knows none until it restarts
+    misses_peer: str = ""  # it does not dial this node unless its peer list has it
     never_ready: bool = False
     boot_delay: float = 0.0  # added to the start-up time
     hang_writes: str = ""  # before | after: a write never answers, and is not / is applied

@@ -71,7 +71,7 @@ def test_a_member_stops_only_when_nobody_calls_it():
         cluster.set(caller, misses_removals=1)
         with connect(cluster) as writing:
             writing.observe()
-            assert eviction.Eviction(writing, member, 5, 0).run() == ""
+            assert eviction.Eviction(writing, member, writing.members, 0).run() == ""
         assert not cluster.nodes[caller].switches.misses_removals
         assert member not in cluster.hosts("mail")
         assert losing(cluster) == []

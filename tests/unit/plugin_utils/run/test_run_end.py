@@ -1,0 +1,36 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A run succeeds only if what ran before it still runs."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
+
+CART, TAX = "org.example:cart:1.0.0", "org.example:tax:1.0.0"
+
+
+def end_with(**slices):
+    """The cluster calls itself settled: it has all that it wants now."""
+    plan = {"steps": [], "members": ["n1", "n2"], "ran": {CART: 2, TAX: 1}}
+    status = {"settled": True, "has_minimum": True, "slices": slices}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}}
+    return build_run_end(RunState(hostvars, "n1"), {})
+
+
+@pytest.mark.parametrize("left, gone", [([], f"{CART}, {TAX}"), ([CART], TAX)])
+def test_slice_that_has_vanished_fails_the_run(left, gone):
+    end = end_with(n1=left, n2=left)
+    assert not end.has_enough_instances
+    assert end.unsettled[0].startswith(f"{gone} ran before this change")
+
+
+def test_another_version_is_the_same_slice():
+    assert end_with(n1=[CART, "org.example:tax:1.1.0"], n2=[CART]).has_enough_instances
+
+
+def test_lower_count_is_named():
+    end = end_with(n1=[CART], n2=[TAX])
+    assert end.has_enough_instances
+    assert "cart wanted 2 instances before, and runs 1." in end.closing_lines
