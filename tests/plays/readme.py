@@ -14,7 +14,7 @@ from contextlib import ExitStack
 
 from client import failure
 from lab import ROOT
-from messages import Messages, publish_through_each
+from messages import EVERY, Messages, publish_through_each
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import core, oldest_core
@@ -26,6 +26,7 @@ ALWAYS = re.compile(r"/var/lib/(aether|aether-state|private|systemd)(/|$)|/root(
 SHOWN = ("/api/blueprints", "/api/thresholds", "/api/config/overrides")
 # The part "again" of bin/test sets it.
 IS_THOROUGH = bool(os.environ.get("AETHER_PLAYS_AGAIN"))
+WHILE_AN_INSTANCE_STARTS = round(2 / EVERY)  # the messages of two seconds
 PLACEHOLDER, CART = "GROUP:ARTIFACT:VERSION", "org.example:cart:1.0.0"
 
 
@@ -97,11 +98,25 @@ class ReadmePlay:
     def _application_ports(self, hosts):
         return [f"{self.lab.ips[host]}:8070" for host in hosts if self.lab.pool.powered(host)]
 
+    def _may_be_lost(self, witness):
+        """The messages that the table in docs/site/subscriptions.md does not promise."""
+        ledger = witness.ledger
+        if self.name in ("full_restart", "recover"):
+            return ledger.since_downtime()[:WHILE_AN_INSTANCE_STARTS]
+        if self.name == "replace_node":
+            (subscriber,) = self.lab.topics[witness.path]
+            new_member = witness.members[-1]
+            at_risk = ledger.since_first_answer(new_member)
+            lost = [message for message in ledger.lost(subscriber) if message in at_risk]
+            return lost[:WHILE_AN_INSTANCE_STARTS]
+        return []
+
     def _judge_messages(self, witness):
         subscribers = self.lab.topics[witness.path]
-        during = witness.ledger.complaints(subscribers)
-        count = len(witness.ledger.acknowledged)
-        print(f"    witness: {' '.join(during) or f'all {count} messages arrived'}", flush=True)
+        ledger = witness.ledger
+        during = ledger.complaints(subscribers, self._may_be_lost(witness))
+        all_arrived = f"all {len(ledger.acknowledged)} messages arrived"
+        print(f"    witness: {' '.join(ledger.complaints(subscribers)) or all_arrived}", flush=True)
         afterwards = publish_through_each(witness.members, witness.path).complaints(subscribers)
         assert not afterwards, f"After {self.name}: {afterwards}"
         assert not during, f"During {self.name}: {during}"

@@ -21,10 +21,10 @@ import os
 import socket
 import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
-from urllib.parse import urlencode
+from urllib.parse import parse_qs, urlencode
 
 from client import Repeated, send
 from hosts import Pool
@@ -41,14 +41,32 @@ class Ledger:
     acknowledged: dict[str, str] = field(default_factory=dict)
     arrived: dict[str, list[str]] = field(default_factory=dict)
 
-    def complaints(self, subscribers: Sequence[str]) -> list[str]:
+    def lost(self, subscriber: str) -> list[str]:
+        arrived = set(self.arrived.get(subscriber, ()))
+        return [message for message in self.acknowledged if message not in arrived]
+
+    def since_downtime(self) -> list[str]:
+        """Return the messages after the longest series of failed requests."""
+        messages = list(self.acknowledged)
+        numbers = [int(parse_qs(message)["number"][0]) for message in messages]
+        gaps = [later - earlier for earlier, later in itertools.pairwise([-1, *numbers])]
+        return messages[gaps.index(max(gaps)) :] if gaps else []
+
+    def since_first_answer(self, member: str) -> list[str]:
+        """Return the messages from the first one that ``member`` has acknowledged."""
+        for index, sent in enumerate(self.acknowledged.values()):
+            if sent.endswith(f" on {member}"):
+                return list(self.acknowledged)[index:]
+        return []
+
+    def complaints(self, subscribers: Sequence[str], excused: Container[str] = ()) -> list[str]:
         """Return a sentence for each subscriber that lacks an acknowledged message."""
         if not self.acknowledged:
             return ["No request succeeded, so no message was judged."]
         sentences = []
         for subscriber in subscribers:
-            arrived = set(self.arrived.get(subscriber, ()))
-            lost = [sent for message, sent in self.acknowledged.items() if message not in arrived]
+            missing = self.lost(subscriber)
+            lost = [self.acknowledged[message] for message in missing if message not in excused]
             if lost:
                 sentences.append(
                     f"{subscriber} lost {len(lost)} of {len(self.acknowledged)} messages,"

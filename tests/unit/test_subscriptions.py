@@ -254,7 +254,9 @@ def test_a_step_that_cannot_protect_a_subscription_does_not_drain():
         member = cluster.hosts("mail")[-1]
         with connect(cluster) as writing, every_subscription_kept(cluster):
             writing.observe()
-            assert "hides the override" in eviction.Eviction(writing, member, writing.members, 0).run()
+            assert (
+                "hides the override" in eviction.Eviction(writing, member, writing.members, 0).run()
+            )
         assert member in cluster.hosts("mail")
 
 

@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from messages import Messages, publish_through_each
+from messages import Ledger, Messages, publish_through_each
 from routed import routed_cluster
 
 TOPICS = {"publishers": "cart=orders", "subscribers": "mail=orders audit=orders"}
@@ -26,3 +26,15 @@ def test_it_names_the_subscriber_that_lost_messages():
         assert complaint.startswith("mail lost 2 of 2 messages")
         (complaint,) = publish_through_each(ports, "/none").complaints(["audit"])
         assert complaint.startswith("No request succeeded")
+
+
+def test_a_loss_is_excused_only_in_its_period():
+    members = {0: "n1", 2: "n1", 9: "n1", 10: "n6", 11: "n1"}
+    acknowledged = {f"number={number}": f"{number} s on {on}" for number, on in members.items()}
+    ledger = Ledger(acknowledged, {"cart": ["number=0", "number=11"]})
+    assert ledger.complaints(["cart"], ledger.since_downtime()) == [
+        "cart lost 1 of 5 messages, from 2 s on n1 to 2 s on n1."
+    ]
+    assert ledger.complaints(["cart"], ledger.since_first_answer("n6")) == [
+        "cart lost 2 of 5 messages, from 2 s on n1 to 9 s on n1."
+    ]
