@@ -48,7 +48,9 @@ every play:
     description: Where the other nodes and the controller reach a node; by default C(ansible_host), else the inventory name.
   aether_api_key:
     type: str
-    description: The API key that the plays show, from a vault; by default what the environment variable C(AETHER_API_KEY) has.
+    description: >-
+      The API key of the playbooks, from a vault. By default the environment variable C(AETHER_API_KEY), else, without
+      C(aether_cluster_secret), the first key of C(aether_api_keys) with the role ADMIN.
   aether_ca_path:
     type: path
     description: A file on the controller with the authorities that certificates of the nodes are verified with; not needed with O(aether_cluster_secret).

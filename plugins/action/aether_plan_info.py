@@ -9,6 +9,7 @@ from __future__ import annotations
 from ..module_utils.basics.errors import Data
 from ..module_utils.cluster.host import read_hosts
 from ..module_utils.saving.restart_journal import UNFINISHED, interrupted
+from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.hosts.facts import for_plan
 from ..plugin_utils.hosts_action import HostsAction
@@ -17,7 +18,9 @@ from ..plugin_utils.inventory.cluster import Inventory
 
 class ActionModule(HostsAction):
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
-        return for_plan(inventory, check=True, change=arguments.get("change", ""))
+        hosts = for_plan(inventory, check=True, change=arguments.get("change", ""))
+        problems = certificate_problems(self, inventory, arguments, hosts)
+        return [{**host, "certificate_problem": problems.get(host["host"], "")} for host in hosts]
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         prepared = super().prepared(arguments, inventory)

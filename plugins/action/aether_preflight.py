@@ -7,11 +7,26 @@
 from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.credentials.proof import certificate_problems
 from ..plugin_utils.hosts.facts import for_preflight
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.key_rotation import lockout
+from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(HostsAction):
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
-        return for_preflight(inventory)
+        hosts = for_preflight(inventory)
+        if HostResults(inventory.here).plan():  # that has judged the credentials
+            return hosts
+        problems = certificate_problems(self, inventory, arguments, hosts)
+        can_be_asked = any(host["facts"] and host["facts"]["active"] for host in hosts)
+        for host in hosts:
+            problem = problems.get(host["host"])
+            if not (problem or host["errors"] or can_be_asked):
+                generation = host["jar"].get("release", {}).get("generation", "")
+                problem = lockout(inventory, inventory.variables_of(host["host"]), generation)
+            if problem:
+                host["errors"].append(problem)
+        return hosts

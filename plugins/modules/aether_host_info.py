@@ -251,6 +251,13 @@ secret_digest:
   returned: always
   type: str
   version_added: 0.6.0
+credentials:
+  description:
+    - What the running node has started with. C(authorities) and C(chain) are certificates as PEM,
+      and C(key_digests) has the sha256 of each API key. Empty if no node runs.
+  returned: always
+  type: dict
+  version_added: 0.9.0
 fenced:
   description: Whether the node was replaced by one on another host, so that its service must not
     start.

@@ -130,6 +130,13 @@ options:
       changed.
     type: str
     default: ""
+  for_next_start:
+    description:
+      - The node keeps running with the files that O(files) replace. The call that starts it next
+        reports them as changed, and O(former=true) then restores them, too.
+    type: bool
+    default: false
+    version_added: 0.9.0
   former:
     description: Instead of writing O(files), restore the files and the version that the last call
       of this module replaced. With O(snapshot), restore those of the snapshot.
@@ -343,7 +350,7 @@ ARGUMENT_SPEC = {
     "lock": {"type": "dict", "options": LOCK},
     **options("path", absent=[], install_dir="/opt/aether"),
     **options(service="aether", node_id="", release="", former=False, soon=False, report=True),
-    **options(process="", purge=False),
+    **options(process="", purge=False, for_next_start=False),
     **options(cluster_port=8090, management_port=8080, timeout=30.0, settle=0.5),
 }
 

@@ -122,8 +122,9 @@ from ansible.module_utils.basic import AnsibleModule
 from ..module_utils.api.redaction import Redactor, secret_values, split_unit
 from ..module_utils.basics.files import read_json
 from ..module_utils.basics.options import options
-from ..module_utils.generations.nodes import NODES, api_of
+from ..module_utils.generations.nodes import NODES, api_of, api_started_with
 from ..module_utils.host import service
+from ..module_utils.host.belonging import peers_of
 from ..module_utils.host.liveness import hangs
 from ..module_utils.host.machine import existing, free_mb, read_text
 from ..module_utils.host.node_jar import of_jar
@@ -208,7 +209,10 @@ def main() -> None:
         files["threads.txt"] = thread_dump(module, main_process(state))
     wanted = {"node": given["node_id"], "cluster_port": given["cluster_port"]}
     release = of_jar(start["jar"])
-    found = NODES[api_of(release.generation if release else "")].check_start(start, wanted)
+    generation = release.generation if release else ""
+    peers = peers_of(" ".join(start["command"]))
+    api = api_started_with(generation, peers) if peers else api_of(generation)
+    found = NODES[api].check_start(start, wanted)
     redactor = Redactor(secrets)
     folders = [given["data_dir"], given["install_dir"], folder, "/var/log", "/tmp", "/"]
     module.exit_json(

@@ -145,7 +145,7 @@ def test_a_key_is_rotated_in_two_steps(shop):
     assert "set aether_graceful: true" in play("rolling_restart", [OLD], OLD)
     play("monitoring", [OLD], OLD)
     assert "wrong for n1, n2, n3. Set" in play("rolling_restart", [NEW], NEW, ok=False)
-    assert "lock out the plays" in play("rolling_restart", [NEW], OLD, ok=False)
+    assert "lock out the playbooks" in play("rolling_restart", [NEW], OLD, ok=False)
     play("rolling_restart", [OLD, NEW], OLD)
     assert "lock out the exporter on lb." in play("rolling_restart", [NEW], NEW, ok=False)
     play("monitoring", [NEW], NEW)

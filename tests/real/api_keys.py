@@ -6,11 +6,17 @@
 
 from __future__ import annotations
 
+import json
+import re
 import secrets
+import urllib.error
 import urllib.request
 
 import client
-from lab import Lab
+import judge
+import yaml
+from cluster import Cluster
+from lab import ROOT, Lab
 from sampler import Sampler
 
 HEADER = "X-API-Key"
@@ -41,3 +47,44 @@ class LabWithKey(Lab):
 
     def witness(self, ids: dict[str, str] | None = None, **options) -> Sampler:
         return super().witness(ids, api_key=self.api_key, **options)
+
+
+def keys_of_the_manual(cluster: Cluster) -> None:
+    """the manual's aether_api_keys, and nothing else about keys, forms a cluster of three"""
+    page = (ROOT / "docs/site/configure-an-application.md").read_text(encoding="utf-8")
+    example = yaml.safe_load(re.search(r"```yaml\n(aether_api_keys:.*?)```", page, re.S)[1])
+    vault = {name: secrets.token_hex(16) for name in ("vault_admin_key", "vault_office_key")}
+    unset = {"aether_api_key": ""} if isinstance(cluster.lab, LabWithKey) else {}
+    variables = cluster.lab.folder / "keys.json"
+    variables.write_text(
+        json.dumps(example | vault | unset | {"aether_keeper": True}), encoding="utf-8"
+    )
+    cluster.wipe()
+    members = cluster.with_new("n1", "n2", "n3")
+    result = cluster.play("site", members, "-e", f"@{variables}")
+    if result.code:
+        faults = [judge.reason(result.output)]
+    else:
+        key = vault["vault_admin_key"]
+        faults = [fault for host in members.values() for fault in faults_of(cluster.lab, host, key)]
+    cluster.judged(
+        "`site`: form 3 with `aether_api_keys` alone", "; ".join(faults) or "well", result.seconds
+    )
+
+
+def faults_of(lab: Lab, host: str, key: str):
+    def status(headers):
+        request = urllib.request.Request(lab.url(host) + "/api/status", headers=headers)
+        try:
+            with urllib.request.urlopen(request, timeout=5) as response:
+                return json.load(response)
+        except urllib.error.HTTPError:
+            return {}
+
+    if status({}):
+        yield f"{host} answers without a key"
+    shown = status({HEADER: key})
+    if shown.get("leader") not in lab.hosts or len(shown["cluster"]["nodes"]) != 3:
+        yield f"{host} shows no cluster of three with a leader"
+    if key not in lab.pool.exec(host, "cat", "/etc/aether-keeper/secrets.env", check=False).stdout:
+        yield f"the keeper of {host} lacks the key"

@@ -26,6 +26,7 @@ import subscriptions
 import switchover
 import unloading
 from adopt import adopt
+from api_keys import keys_of_the_manual
 from bad_restart import restart_refused, restart_undone
 from bad_version import bad_version
 from cluster import BLUEPRINT_PLAY, Cluster, ScenarioFailed
@@ -313,6 +314,7 @@ SCENARIOS = {
         hardened_hosts,
         behind_a_jump_host,
         adopt,
+        keys_of_the_manual,
         form,
         blueprint,
         scale,

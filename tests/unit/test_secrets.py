@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction im
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.operation_action import OperationAction
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.connections import use_pipelining
 from fakes import parameters
+from pki import Issued
 from hypothesis import given
 from hypothesis import strategies as st
 from test_host_facts import inventory
@@ -97,10 +98,11 @@ def test_a_key_that_is_open_to_others_is_found_by_preflight_and_before_a_configu
 
 
 def test_a_key_in_a_variable_is_not_taken_for_a_path():
-    pem = "-----BEGIN PRIVATE KEY-----\nMHc=\n"
-    tls = {"aether_tls": True, "aether_tls_key": pem, "aether_tls_cert": "c", "aether_tls_ca": "a"}
+    own = Issued("n1")
+    pem = own.key_file().decode()
+    tls = {"aether_tls": True, "aether_tls_key": pem, "aether_tls_cert": own.pem.decode(), "aether_tls_ca": own.pem.decode()}
     (entry,) = for_preflight(inventory({"n1": dict(tls, aether_api="runbook")}))
-    assert entry["errors"] == [] and "MHc=" not in str(entry)
+    assert entry["errors"] == [] and pem.splitlines()[1] not in str(entry)
 
 
 def test_what_an_operation_returns_on_the_controller_has_no_secret_in_it():

@@ -107,13 +107,18 @@ def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
         authority, chain = certificates(secret)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.load_verify_locations(cadata=authority.decode())
+    load_chain(context, chain)
+    return context
+
+
+def load_chain(context: ssl.SSLContext, chain: bytes) -> None:
+    """Give the context certificates and their key, as PEM."""
     # The library only reads files, so this uses one in memory, where the system has that.
     in_memory = hasattr(os, "memfd_create")
     with open(os.memfd_create("chain"), "wb") if in_memory else tempfile.TemporaryFile() as file:
         file.write(chain)
         file.flush()
         context.load_cert_chain("/dev/fd/%d" % file.fileno())
-    return context
 
 
 def by_hand(times: tuple[float, float] | None) -> Data:
@@ -160,7 +165,7 @@ def times_of(path: str) -> tuple[float, float] | None:
     try:
         with open(path, "rb") as file:
             texts = CERTIFICATE.findall(file.read()) if x509 else []
-        periods = [_validity(x509.load_pem_x509_certificate(text)) for text in texts]
+        periods = [validity(x509.load_pem_x509_certificate(text)) for text in texts]
     except (OSError, ValueError):
         return None
     if not periods:
@@ -169,7 +174,7 @@ def times_of(path: str) -> tuple[float, float] | None:
     return max(begins).timestamp(), min(ends).timestamp()
 
 
-def _validity(certificate: Any) -> tuple[datetime.datetime, datetime.datetime]:
+def validity(certificate: Any) -> tuple[datetime.datetime, datetime.datetime]:
     """Before cryptography 42, as on Debian 12 and Ubuntu 24.04, the times have no zone."""
     if hasattr(certificate, "not_valid_after_utc"):
         return certificate.not_valid_before_utc, certificate.not_valid_after_utc

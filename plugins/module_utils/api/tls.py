@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 import ssl
+from typing import NoReturn
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
@@ -29,9 +30,14 @@ MEANINGS = (
         " stop the service on its host and run site.yml",
     ),
     (
-        r"verify failed",
+        r"verify failed.*(issuer certificate|first certificate|self.signed|signature failure)",
         "its certificate comes from an unknown authority. Set 'ca_path', or the right"
         " 'cluster_secret'",
+    ),
+    (
+        r"verify failed: ([^(]*[^( ])",
+        r"OpenSSL refuses its certificate: \1. Get certificates without this fault, stop the"
+        " service on its host and run site.yml",
     ),
     (
         r"certificate[ _]required|handshake[ _]failure",
@@ -40,12 +46,19 @@ MEANINGS = (
     (
         r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|expired|revoked)"
         r"|unsupported[ _]certificate|decrypt[ _]error|access[ _]denied)",
-        "it refuses the client certificate, which comes from another authority or has expired",
+        "it refuses the client certificate, which comes from another authority or has expired."
+        " Use one that it accepts: members must trust a new authority first (step 1). If only this"
+        " node has wrong files, stop its service and run site.yml",
     ),
     (
         r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",
         "it uses plain HTTP. Write http:// in its endpoint",
     ),
+)
+TO_PEM = (
+    "It must be PEM, not encrypted by ansible-vault. Convert DER with 'openssl x509 -inform DER -in"
+    " FILE' or 'openssl pkey -inform DER -in FILE', and PKCS#12 with 'openssl pkcs12 -nodes"
+    " -in FILE'"
 )
 
 
@@ -63,22 +76,53 @@ def tls_context(
             "Set either 'cluster_secret', or 'ca_path', 'client_cert' and 'client_key', not both."
         )
         raise AetherError("bad_input", text)
-    try:
-        if cluster_secret:
-            context = minting.client_context(cluster_secret, minted_certificates)
-        else:
-            context = ssl.create_default_context(cafile=ca_path)
-        if not validate_certs:
-            context.check_hostname = False
-            context.verify_mode = ssl.CERT_NONE
-        if client_cert:
-            context.load_cert_chain(client_cert, client_key)
-    except OSError as error:
-        text = (
-            "The certificates cannot be used: %s. Check 'ca_path', 'client_cert' and 'client_key'."
-        )
-        raise AetherError("bad_input", text % error) from error
+    if cluster_secret:
+        context = minting.client_context(cluster_secret, minted_certificates)
+    else:
+        context = _trusting(ca_path)
+    if not validate_certs:
+        context.check_hostname = False
+        context.verify_mode = ssl.CERT_NONE
+    if client_cert:
+        try:
+            context.load_cert_chain(client_cert, client_key or None, _refuse_passphrase)
+        except OSError as error:
+            raise _unusable("'client_cert' or 'client_key'", error) from error
     return context
+
+
+def _trusting(ca_path: str | None) -> ssl.SSLContext:
+    """Verify in the same way on every Python.
+
+    From 3.13 on, the default demands extensions that ``openssl req -x509`` leaves out. An update of
+    Python would then lock the playbooks out of a running cluster.
+    """
+    try:
+        context = ssl.create_default_context(cafile=ca_path)
+    except OSError as error:
+        raise _unusable("'ca_path'", error) from error
+    context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+    context.verify_flags |= getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0)  # since Python 3.10
+    return context
+
+
+def _refuse_passphrase() -> NoReturn:
+    """OpenSSL would ask for it on the terminal, in every task."""
+    message = "'client_key' has a passphrase. Remove it with 'openssl pkey -in FILE -out NEW'."
+    raise AetherError("bad_input", message)
+
+
+def _unusable(options: str, error: OSError) -> AetherError:
+    reason = getattr(error, "reason", None) or ""
+    if not isinstance(error, ssl.SSLError):
+        problem = f"{options} cannot be read: {error.strerror}"
+    elif reason.endswith(("MISMATCH", "NO_CERTIFICATE_ASSIGNED")):
+        problem = "'client_key' is not the key of the first certificate in 'client_cert'"
+    elif "_TOO_" in reason:  # such as EE_KEY_TOO_SMALL
+        problem = f"OpenSSL refuses {options} ({reason}). Get a stronger certificate"
+    else:
+        problem = f"{options} lacks its certificate or key. {TO_PEM}"
+    return AetherError("bad_input", f"The certificates cannot be used: {problem}.")
 
 
 def tls_trouble(
@@ -95,8 +139,10 @@ def tls_trouble(
         return "it uses HTTPS. Write https:// in its endpoint" if uses_tls else ""
     if "ssl" not in text and "certificate" not in text:
         return ""
-    meanings = (meaning for pattern, meaning in MEANINGS if re.search(pattern, text))
-    return next(meanings, "TLS fails (%s)" % said)
+    for pattern, meaning in MEANINGS:
+        if match := re.search(pattern, text):
+            return match.expand(meaning)
+    return f"TLS fails ({said})"
 
 
 def _speaks_tls(url: str, timeout: float, way: Way | None) -> bool:

@@ -57,6 +57,7 @@ class HostState:
     command: Sequence[str] = ()
     running_jar: str = ""
     secret_digest: str = ""
+    credentials: Data = field(default_factory=dict)
     changed_since_start: Sequence[str] = ()
     # What earlier runs have left
     stale_lock: Data = field(default_factory=dict)

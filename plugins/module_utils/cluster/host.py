@@ -61,6 +61,7 @@ class Host:
     maintenance: str | None = None  # what rolling_reboot does here
     errors: Sequence[str] = ()  # about wrong variables
     lockout: str = ""  # why the new API keys would lock somebody out
+    certificate_problem: str = ""  # why its node must not start with the inventory's files
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> Host:

@@ -24,6 +24,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ..basics.errors import Data
+from .credentials import running_credentials
 from .file_access import as_user, hand_over, write_whole
 from .jar_folder import DAMAGED, LARGEST_TEXT, JarFolder, path_of
 from .notes import DRAINS, OF_JOBS
@@ -44,6 +45,9 @@ class Disk(JarFolder):
     def configuration(self) -> str:
         """The text of aether.toml. It may have secrets."""
         return Path(self.config, "aether.toml").read_text(encoding="utf-8", errors="replace")
+
+    def credentials(self) -> Data:
+        return running_credentials(self.service, self.config)
 
     def read_manifests(self, artifacts: Iterable[str]) -> dict[str, str]:
         """By artifact, a JAR with nothing but its manifests, in base64. Skips unreadable ones."""

@@ -21,6 +21,7 @@ from ..basics.host_state import HostState
 from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
+from .credentials import running_credentials
 from .disk import Disk
 from .liveness import hangs, keeper_hangs
 from .locking import DEFAULT_PATH, stale_lock
@@ -146,6 +147,7 @@ def inspect_host(module: Any) -> HostState:
         peers=peers_of(command),
         node_id=node_id_of(command),
         **what_runs(given, unit),
+        credentials=running_credentials(service, config_dir or given["config_dir"]),
         repositories=repositories_in(read_text(given["config_dir"] + "/aether.toml")),
         fenced=os.path.exists(UNIT % service + ".d/" + FENCE),
         stale_lock=stale_lock(given["lock_path"]),

@@ -24,6 +24,7 @@ from ..api.redaction import without_credentials
 from ..basics.errors import with_code
 from ..basics.files import read_json, replacing
 from ..basics.options import options, required
+from . import pending_files
 from .machine import read_text
 from .notes import FORMER
 from .obstacles import is_seen
@@ -126,8 +127,26 @@ class WrittenFiles:
         link, target = folder + "/current", "%s/releases/%s" % (folder, release)
         if release and os.path.realpath(link) != os.path.realpath(target):
             self.replace(link, {"link": target})
+        if self.given.get("for_next_start"):
+            if self.is_real:
+                pending_files.remember(self.given["service"], self.replaced)
+            return
+        self.include_pending()
         if self.changed:
             self.keep(self.replaced)
+
+    def include_pending(self) -> None:
+        """Files that were written for the next start are part of its change, and of a rollback."""
+        service = self.given["service"]
+        state = self.given["state"]
+        originals = pending_files.originals(service)
+        keeps_running = state != "restarted" and pending_files.invocation_of(service)
+        if originals and (keeps_running or state == "stopped"):
+            return
+        self.replaced.update(originals)
+        self.changed += [path for path in originals if path not in self.changed]
+        if self.is_real:
+            pending_files.forget(service)
 
     def refuse_obstacle(self, file: File) -> None:
         """Else a service would be left with some of its new files."""
@@ -150,6 +169,7 @@ class WrittenFiles:
     def take_snapshot(self, snapshot: Mapping[str, Any]) -> None:
         """Keep the files as they are on the disk, where they outlast a reboot and further calls."""
         path, files = snapshot["file"], {name: _former(name) for name in snapshot["paths"]}
+        files.update(pending_files.originals(self.given["service"]))
         kept = {"format": SNAPSHOT_FORMAT, "id": snapshot["id"], "note": snapshot["note"]}
         self.changed.append(path)
         if self.is_real:

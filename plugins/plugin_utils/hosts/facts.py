@@ -103,7 +103,9 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             with suppress(ValueError):  # the variables may fit only the generation that starts
                 member["wanted"] = wanted_node(variables, member["id"], seen, found)
         if "wanted" in member and changes_keys(seen, member["wanted"]):
-            member["lockout"] = lockout(inventory, variables)
+            member["lockout"] = lockout(inventory, variables, starts, is_rotation=True)
+        elif check and not errors and not any(look.get("active") for look in looks):
+            member["lockout"] = lockout(inventory, variables, starts)  # no member can be asked
     return found + [{**member, "retired": True} for member in retired]
 
 

@@ -25,6 +25,7 @@ from ...module_utils.basics.names import is_host, is_node_id
 from ..plain import plain
 from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
+from .default_key import default_key
 from .variables import HostVariables, Variables, of_nodes, options, value_of, wrong_variables
 
 Member = Data
@@ -131,7 +132,10 @@ class Inventory:
 
         The first member that has one counts for localhost, which lacks them.
         """
-        return self.options_of(CONNECTION_SPEC, *self.nodes)
+        access = self.options_of(CONNECTION_SPEC, *self.nodes)
+        if "api_key" not in access and (key := default_key([self.here, *self.nodes])):
+            access["api_key"] = key
+        return access
 
     def options_of(self, names: Iterable[str], *others: HostVariables) -> Data:
         """Those options of a module that the inventory has for the current host, or ``others``."""

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.api.admin_key import admin_key
+from ...module_utils.basics.release import RC4
 from ...module_utils.cluster.refusals import ROTATION
 from ...module_utils.host.configuration import values
 from ...module_utils.host.systemd import read_environment
@@ -22,32 +23,57 @@ from .cluster_group import own_group
 from .monitoring import secret_suffix
 from .variables import Variables
 
+NO_ACCESS = (
+    "aether_api_keys would lock out {}. Use keys of that list: the playbooks need the role OPERATOR"
+    " or ADMIN."
+)
+
 
 def changes_keys(seen: Mapping[str, Any], wanted: Mapping[str, Any]) -> bool:
-    """Whether a member's file of secrets differs from what the inventory makes of it."""
+    """Whether a member has started with another file of secrets than the inventory makes."""
     paths = [path for path in wanted["digests"] if path.endswith("/secrets.env")]
-    return bool(seen["peers"]) and any(seen["digests"][p] != wanted["digests"][p] for p in paths)
+    differs = any(seen["digests"][path] != wanted["digests"][path] for path in paths)
+    is_pending = any(path in seen.get("changed_since_start", ()) for path in paths)
+    return bool(seen["peers"]) and (differs or is_pending)
 
 
-def lockout(inventory: Inventory, variables: Variables) -> str:
-    """The refusal, without any key in it. Empty if all keep their access to this member."""
+def key_of_playbooks(inventory: Inventory) -> str:
+    return os.environ.get("AETHER_API_KEY") or inventory.access().get("api_key", "")
+
+
+def lockout(
+    inventory: Inventory, variables: Variables, generation: str, is_rotation: bool = False
+) -> str:
+    """The refusal, without any key in it. Empty if all have access to this member.
+
+    ``generation``: of the node, empty if unknown. ``is_rotation``: it runs with other keys.
+    """
     node = NodeFiles(variables)
     roles = {entry["key"]: entry.get("role") or "VIEWER" for entry in node["api_keys"]}
+    of_playbooks = key_of_playbooks(inventory)
+    derives_key = node["cluster_secret"] and generation in ("", RC4)
     in_config = any("api_keys" in path.replace("-", "_") for path, _value in values(node.wanted))
-    if not roles or in_config or "AETHER_API_KEYS" in node["extra_env"]:
+    if in_config or node["extra_env"].get("AETHER_API_KEYS"):
+        message = "aether_config or aether_extra_env has API keys. Set aether_api_key to one."
+        return "" if of_playbooks or derives_key else message
+    if not roles:
         return ""
-    if node["cluster_secret"]:  # without a key, all three use the one that follows from it
+    if derives_key:  # without a key, all three use the one that follows from the secret
         roles.update(dict.fromkeys(["", admin_key(node["cluster_secret"])], "ADMIN"))
-    of_plays = inventory.access().get("api_key") or os.environ.get("AETHER_API_KEY", "")
-    locked = ["the plays (aether_api_key)"] if roles.get(of_plays, "VIEWER") == "VIEWER" else []
-    if node["keeper"] and (node["keeper_api_key"] or of_plays) not in roles:
-        locked.append(
-            "the keepers" + (" (aether_keeper_api_key)" if node["keeper_api_key"] else "")
-        )
+    locked = []
+    if roles.get(of_playbooks, "VIEWER") == "VIEWER":
+        source = "AETHER_API_KEY" if os.environ.get("AETHER_API_KEY") else "aether_api_key"
+        locked.append(f"the playbooks ({source})")
+    of_keepers = node["keeper_api_key"] or inventory.access().get("api_key") or of_playbooks
+    if node["keeper"] and of_keepers not in roles:
+        source = " (aether_keeper_api_key)" if node["keeper_api_key"] else ""
+        locked.append(f"the keepers{source}")
+    if not is_rotation:
+        return NO_ACCESS.format(" and ".join(locked)) if locked else ""
     exporters = _exporter_keys(inventory).items()
-    locked += ["the exporter on %s" % host for host, key in exporters if key not in roles]
-    text = "The new aether_api_keys would lock out %s. %s"
-    return text % (" and ".join(locked), ROTATION) if locked else ""
+    locked += [f"the exporter on {host}" for host, key in exporters if key not in roles]
+    message = f"The new aether_api_keys would lock out {' and '.join(locked)}. {ROTATION}"
+    return message if locked else ""
 
 
 def _exporter_keys(inventory: Inventory) -> dict[str, str]:

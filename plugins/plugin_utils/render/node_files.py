@@ -27,6 +27,7 @@ from ...module_utils.host.running import SECRET_OPTIONS
 from ...module_utils.host.sections import Database
 from ...module_utils.host.shared_file import with_lines
 from ...module_utils.host.systemd import arguments, environment_lines, option_lines, plain_value
+from ..credentials.node_tls import has_tls_files, tls_texts
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
 from ..inventory.variables import Variables, value_of
@@ -90,6 +91,15 @@ class NodeFiles:
         return {"cluster_port": self["cluster_port"], "tls": self["tls"], "keys": self.has_keys}
 
     def files(self) -> list[Data]:
+        return [*self.files_from_variables(), *self.certificate_files()]
+
+    def certificate_files(self) -> list[Data]:
+        """Only a node with the runbook's API has them."""
+        if self.kind.HAS_CONFIG:
+            return []
+        return certificate_files(self.variables, self["user"], self.group)
+
+    def files_from_variables(self) -> list[Data]:
         if self.configuration.errors:
             raise ValueError(" ".join(self.configuration.errors))
         folder, owner = self["config_dir"], {"owner": self["user"], "group": self.group}
@@ -101,7 +111,6 @@ class NodeFiles:
         elif self._has_secret_in_toml():  # its name does not tell the product
             toml = {**secret_file(path, content), "group": self.group, "mode": "0640"}
         options = secret_file(self.options_path, option_lines(self.secret_options))
-        secret_lines = node_secrets(self["cluster_secret"], self["api_keys"])
         lines = environment_lines(dict(sorted(self.environment.items())))
         programs = self.kind.programs().items()
         return [
@@ -110,8 +119,8 @@ class NodeFiles:
             # The Maven repository that the product calls "local".
             {"path": self["data_dir"] + "/repository", "directory": True, "mode": "0750", **owner},
             *([toml] if content else []),
+            secrets_file(self.variables),
             # Others may have written lines of their own.
-            {**secret_file(folder + "/secrets.env", secret_lines), "shared": True},
             {**secret_file(folder + "/aether.env", lines), "shared": True},
             {**options, **owner, "shared": True},
         ]
@@ -148,6 +157,28 @@ class NodeFiles:
             restart_sec=str(max(self["restart_sec"], 30)),
             **self.kind.unit_fields(self, self.step),
         )
+
+
+def secrets_file(variables: Variables) -> Data:
+    path = value_of("aether_config_dir", variables) + "/secrets.env"
+    secret = value_of("aether_cluster_secret", variables)
+    lines = node_secrets(secret, value_of("aether_api_keys", variables))
+    return {**secret_file(path, lines), "shared": True}
+
+
+def certificate_files(variables: Variables, user: str, group: str) -> list[Data]:
+    if not has_tls_files(variables):
+        return []
+    folder = value_of("aether_config_dir", variables)
+    private = {"owner": user, "group": group, "mode": "0400"}
+    public = {
+        "group": "root" if value_of("aether_tls_own_ca", variables) else group,
+        "mode": "0644",
+    }
+    return [
+        {**secret_file(f"{folder}/{name}", text), **(private if name == "node.key" else public)}
+        for name, text in tls_texts(variables).items()
+    ]
 
 
 def taking_over(service: Data, runs: Variables) -> Data:

@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import Any
 
 from ...module_utils.basics.errors import Data
@@ -21,6 +22,8 @@ from ...module_utils.host.description import digest, permissions, unit_digests
 from ...module_utils.host.node_jar import generation_on
 from ...module_utils.host.running import text_of, without_secrets
 from ...module_utils.operations.members.comparison import USE_PORT
+from ..credentials.node_tls import Unavailable, is_due
+from ..credentials.trust import Party
 from ..inventory.variables import Variables, value_of
 from .node_files import NO_STEP, NodeFiles
 
@@ -51,14 +54,19 @@ def wanted_node(
     )
     node = NodeFiles(variables, step)
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
-    files = [file for file in node.files() if not file.get("directory")]
+    files = [file for file in node.files_from_variables() if not file.get("directory")]
+    renewed = {}
+    with suppress(Unavailable):  # those who only watch a cluster may lack its private keys
+        files += node.certificate_files()
+        if is_due(variables, Party.running(seen.get("credentials") or {})):
+            renewed[f"{node['config_dir']}/node.pem"] = "not signed yet"
     settings = unit_digests(node.unit())
     if len(endpoints) < len(peers) and "ExecStartPre" in seen.get("unit_digests", ()):
         # It lists members that the inventory lacks, which is a finding of its own.
         settings["ExecStartPre"] = seen["unit_digests"]["ExecStartPre"]
     return {
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
-        "digests": _digests(node, files),
+        "digests": {**_digests(node, files), **renewed},
         "unit_digests": settings,
         "permissions": {file["path"]: _permissions(file) for file in files if text_of(file)},
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",

@@ -16,7 +16,8 @@ from ...module_utils.host.maintenance import MARK
 from ...module_utils.host.running import text_of
 from ...module_utils.host.written_files import unpacked
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
-from ..inventory.variables import HostVariables, Variables, options, value_of
+from ..inventory.default_key import default_key
+from ..inventory.variables import Variables, options, value_of
 from ..render.program_files import keeper_files
 from ..run_state import HostResults, RunState
 from .run_end import members_at_end
@@ -45,7 +46,7 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
         return {"service": service, "state": "stopped", "enabled": False, "purge": purge}
     if before_change and not may_have_keeper(run):
         return None
-    files = keeper_files(_settings(variables, run), members, own["id"])
+    files = keeper_files(_settings(inventory, run), members, own["id"])
     if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
         return None
     started = {
@@ -107,13 +108,16 @@ def _members(inventory: Inventory, run: RunState, before_change: bool) -> list[M
     return [member for member in members if member["id"] in ids] if ids else members
 
 
-def _settings(variables: HostVariables, run: RunState) -> Variables:
+def _settings(inventory: Inventory, run: RunState) -> Variables:
     """The variables, with defaults that depend on the host or the cluster."""
+    variables = inventory.here
     host = needs_of_keeper(run) or HostResults(variables).keeper_inspection
     derived: Data = {
         "aether_cluster_name": cluster_name(variables),
         "aether_user_group": variables.get("aether_user_group") or host.get("default_group"),
     }
+    if not variables.get("aether_keeper_api_key"):
+        derived["aether_keeper_api_key"] = default_key([variables])
     python = value_of("aether_keeper_python", variables)
     if python == options()["aether_keeper_python"]["default"]:
         derived["aether_keeper_python"] = host.get("python")

@@ -50,7 +50,9 @@ argument_specs:
       aether_tls_ca:
         type: str
         default: ""
-        description: "The runbook's API only. The certificate of the authority: a file on the controller, or the PEM text."
+        description: >-
+          The runbook's API only. The authorities that the node trusts: a file on the controller, or the PEM text. By default the one in
+          O(aether_tls_own_ca).
       aether_tls_cert:
         type: str
         default: ""
@@ -66,7 +68,7 @@ argument_specs:
       aether_tls_own_ca:
         type: path
         default: ""
-        description: The runbook's API only. The folder of a private authority on the controller, which the play C(authority) makes. It replaces the files.
+        description: The runbook's API only. The folder of a private authority on the controller, from the playbook C(authority). It signs for the nodes.
       aether_tls_ca_passphrase:
         type: str
         default: ""
@@ -112,5 +114,5 @@ argument_specs:
     options: *options
   from_authority:
     short_description: Create a node's key on its host, and sign its certificate with the private authority
-    description: A part of C(main). Needs the collection C(community.crypto).
+    description: As C(main), with TLS and the runbook's API. Needs the collection C(community.crypto).
     options: *options

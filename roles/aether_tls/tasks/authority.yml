@@ -56,3 +56,10 @@
   vars:
     aether__owner: pragmatica.aether
     aether__path: "{{ aether__authority }}/client"
+
+- name: Write the certificate of the playbooks
+  ansible.builtin.copy:
+    content: "{{ aether__signed.certificate }}"
+    dest: "{{ aether__authority }}/client.pem"
+    mode: "0644"
+  when: aether__signed.certificate is defined

@@ -8,6 +8,7 @@
     path: "{{ aether__path }}.key"
     type: ECC
     curve: secp256r1
+    regenerate: never  # a node may run with it
     owner: "{{ aether__user | default(omit) }}"
     group: "{{ aether__group | default(omit) }}"
     mode: "{{ '0400' if aether__user is defined else '0600' }}"
@@ -49,10 +50,3 @@
     aether__soon: "{{ '%Y%m%d%H%M%SZ' | strftime(now().timestamp() + 86400 * aether_tls_renew_days | int, utc=true) }}"
   register: aether__signed
   when: aether__request.csr is defined
-
-- name: Write the certificate of {{ aether__owner }}
-  ansible.builtin.copy:
-    content: "{{ aether__signed.certificate }}"
-    dest: "{{ aether__path }}.pem"
-    mode: "0644"
-  when: aether__signed.certificate is defined

@@ -2,20 +2,31 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Ansible itself would write the secrets to a temporary file on the controller. Pipelining sends them through ssh, without any
-# temporary file.
-- name: Write the secrets of the node
-  pragmatica.aether.aether_service:
-    files:
-      - path: "{{ aether_config_dir }}/secrets.env"
-        secret_content: "{{ aether_cluster_secret | pragmatica.aether.node_secrets(aether_api_keys) | b64encode }}"
-        mode: "0600"
-        shared: true
-    report: false
-  vars:
-    ansible_pipelining: true
-    ansible_ssh_pipelining: true
+- name: Check the credentials of the node
+  pragmatica.aether._aether_credentials:
+    state: proven
+  register: aether__credentials
 
-- name: Write the certificates of the node
-  ansible.builtin.include_tasks: certificates.yml
-  when: aether_tls | bool and (aether_tls_own_ca ~ aether_tls_key) | length > 0
+# With any_errors_fatal instead, a serial play would continue after an unreachable host.
+- name: Stop if the credentials of another host are refused
+  ansible.builtin.fail:
+    msg: "No credentials were written, because those of another host are refused. [configuration]"
+  when: aether__proofs | selectattr('refused', 'defined') | length > 0
+
+- name: Write the credentials for the node's next start
+  when: not (aether__credentials.runs and aether__rolls)
+  block:
+    - name: Sign the certificate of the node
+      ansible.builtin.include_tasks: certificates.yml
+      vars:
+        aether__key_owner: "{{ aether__credentials.owner }}"
+        aether__key_group: "{{ aether__credentials.group }}"
+      when:
+        - aether_tls | bool and aether_tls_own_ca | length > 0
+        - aether__credentials.runs or not ansible_check_mode  # a new host lacks the library
+
+    - name: Write the secrets and certificates of the node
+      pragmatica.aether._aether_credentials:
+        state: written
+        owner: "{{ aether__credentials.owner }}"
+        group: "{{ aether__credentials.group }}"

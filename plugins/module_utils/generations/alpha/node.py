@@ -164,7 +164,7 @@ class RunbookNode(Node):
                 " With the API of the runbook, TLS uses files, and there are no API keys."
             )
         given = list(filter(None, files))
-        if own_ca and given:
+        if own_ca and any(files[1:]):  # aether_tls_ca may add the next authority
             yield "aether_tls_own_ca and certificate files are both set. Keep one of them."
         elif own_ca and not os.path.isfile(authority_key(own_ca)):
             yield (

@@ -24,7 +24,7 @@ from ...cluster.refusals import found
 from ...host.belonging import names_one_of
 from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
-from .comparison import is_disk_full
+from .comparison import is_disk_full, merged
 from .hosts import former_entries
 from .hung_nodes import hung
 
@@ -80,8 +80,26 @@ def obstacles(hosts: Sequence[Host], steps: Sequence[Step]) -> list[Finding]:
             refusals.append(Finding(obstacle["code"], text))
     lockouts = dict.fromkeys(host.lockout for host in starting if host.lockout)
     refusals += [Finding("key_lockout", sentence) for sentence in lockouts]
-    errors = dict.fromkeys(error for h in starting for error in h.errors)
-    return refusals + [Finding("configuration", error) for error in errors]
+    for error in dict.fromkeys(error for host in starting for error in host.errors):
+        ids = [host.id for host in starting if error in host.errors]
+        sentence = error if len(ids) == len(starting) else f"{', '.join(ids)}: {error}"
+        refusals.append(Finding("configuration", sentence))
+    return refusals
+
+
+def with_certificate_problems(
+    refusals: Sequence[Finding], hosts: Sequence[Host], steps: Sequence[Step]
+) -> list[Finding]:
+    """Add those of the nodes that start. They replace errors of TLS, which only say less."""
+    others = [refusal for refusal in refusals if refusal.code != "tls"]
+    is_locked_out = len(others) < len(refusals)  # then there may be no steps
+    starting = {step.node for step in steps if step.action != "stop"}
+    problems = merged(
+        Finding("certificate", host.certificate_problem, node=host.id)
+        for host in hosts
+        if host.certificate_problem and (is_locked_out or host.id in starting)
+    )
+    return [*problems, *others] if problems else list(refusals)
 
 
 def strangers(hosts: Sequence[Host]) -> list[str]:

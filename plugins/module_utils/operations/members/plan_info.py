@@ -36,7 +36,15 @@ from .hosts import disk_lists, wanted
 from .hung_nodes import safe_to_stop, stopped_first
 from .old_member import after_its_stop, with_next_leader
 from .other_releases import later_releases, other_releases
-from .plan_checks import interrupted, migrating, obstacles, running_twice, silent, too_busy
+from .plan_checks import (
+    interrupted,
+    migrating,
+    obstacles,
+    running_twice,
+    silent,
+    too_busy,
+    with_certificate_problems,
+)
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
@@ -102,6 +110,7 @@ def run(params: Options, session: Session) -> Data:
         *standby_refusals(hosts, steps),
         *running_twice(session, look, hosts),
     ]
+    refusals = with_certificate_problems(refusals, hosts, steps)
     warnings = later_releases(hosts, steps)
     more: Data = {"warnings": warnings} if warnings else {}
     if want.change != "full_restart":

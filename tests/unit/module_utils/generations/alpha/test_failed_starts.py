@@ -30,7 +30,7 @@ def host_with_fault(made, monkeypatch, name="n2", keys=None, **fault):
     return host
 
 
-@pytest.mark.parametrize("fault", ["hang", "never_ready"])
+@pytest.mark.parametrize("fault", [pytest.param("hang", marks=pytest.mark.slow), "never_ready"])
 def test_a_failed_restart_is_rolled_back_where_the_api_shows_no_leader(monkeypatch, fault):
     with SimCluster(3, api="runbook") as made:
         made.start_all()
@@ -39,6 +39,7 @@ def test_a_failed_restart_is_rolled_back_where_the_api_shows_no_leader(monkeypat
     assert "n2 has its previous configuration" in error.message and host.content == "old"
 
 
+@pytest.mark.slow
 def test_a_member_that_stays_silent_is_rolled_back_in_a_cluster_without_a_leader(monkeypatch):
     with SimCluster(3) as made:
         made.start_all()

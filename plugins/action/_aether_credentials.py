@@ -1,0 +1,76 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Proves the credentials of a node's next start, or writes them."""
+
+from __future__ import annotations
+
+import os
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.api.connection import CONNECTION_SPEC, environment_names
+from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.host.inspection import OPTIONS
+from ..plugin_utils.ansible_compat.connections import use_pipelining
+from ..plugin_utils.credentials.next_start import refusals
+from ..plugin_utils.credentials.proof import Proof
+from ..plugin_utils.hosts.disks import HostDisks
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.variables import refusing, value_of
+from ..plugin_utils.render.node_files import certificate_files, secrets_file
+
+
+class ActionModule(ActionBase):
+    @refusing
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        use_pipelining(self)
+        inventory = Inventory(task_vars, self._templar.template)
+        if self._task.args.get("state") == "written":
+            return self._write(inventory, task_vars)
+        return self._prove(inventory, task_vars)
+
+    def _prove(self, inventory: Inventory, task_vars: Any) -> Data:
+        variables = inventory.here
+        seen = self._on_host("aether_host_info", inventory.options_of(OPTIONS), task_vars)
+        if seen.get("failed"):
+            return seen
+        access = {**inventory.access(), **_from_environment()}
+        proof = Proof(inventory, access, {variables.host: seen}, HostDisks(self, inventory).ask)
+        if refusal := next(refusals(inventory, seen, proof), None):
+            message = f"No credentials were written on {variables.host}. {refusal.sentence}"
+            return {"failed": True, "refused": True, "msg": with_code(message, refusal.code)}
+        user = value_of("aether_user", variables)
+        group = variables["aether_user_group"] if seen["group_exists"] else seen["default_group"]
+        return {
+            "changed": False,
+            "runs": seen["active"],
+            # Until aether_install has run. The start of the node corrects it.
+            "owner": user if seen["user_exists"] else "root",
+            "group": group if seen["user_exists"] else "root",
+        }
+
+    def _write(self, inventory: Inventory, task_vars: Any) -> Data:
+        variables = inventory.here
+        given = self._task.args
+        certificates = certificate_files(variables, given["owner"], given["group"])
+        options = {
+            "service": value_of("aether_service_name", variables),
+            "files": [secrets_file(variables), *certificates],
+            "for_next_start": True,
+            "report": False,
+        }
+        return self._on_host("aether_service", options, task_vars)
+
+    def _on_host(self, module: str, options: Data, task_vars: Any) -> Data:
+        result = self._execute_module(f"pragmatica.aether.{module}", options, task_vars=task_vars)
+        result.pop("invocation", None)  # Java options may have passwords
+        return dict(result)
+
+
+def _from_environment() -> Data:
+    values = {option: os.environ.get(environment_names(option)[0]) for option in CONNECTION_SPEC}
+    return {option: value for option, value in values.items() if value}

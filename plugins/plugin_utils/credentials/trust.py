@@ -1,0 +1,72 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which authorities a certificate comes from.
+
+A handshake would tell that, too. But it needs the private key, and those of running members stay
+on their hosts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any
+
+from .formats import BadCredential, certificates_in
+
+with suppress(ImportError):  # ansible-core needs it, but ansible-test imports plugins without it
+    from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
+    from cryptography.x509 import Certificate
+
+
+@dataclass(frozen=True)
+class Party:
+    """One end of a connection. ``chain``: what it shows, its own certificate first."""
+
+    authorities: Sequence[Certificate]
+    chain: Sequence[Certificate]
+
+    @classmethod
+    def running(cls, credentials: Mapping[str, Any]) -> Party | None:
+        """Read what host/credentials.py reports. None unless a node runs with such files."""
+        texts = (credentials.get(part, "") for part in ("authorities", "chain"))
+        try:
+            return cls(*(certificates_in(text.encode(), "") for text in texts))
+        except BadCredential:
+            return None
+
+    def trusts(self, other: Party) -> bool:
+        """Dates do not count here: a certificate that has expired must be replaceable."""
+        return any(self.paths(other))
+
+    def can_succeed(self, previous: Party) -> bool:
+        """Whether it keeps every authority, and its certificate has the same root."""
+        roots = [path[-1] for path in previous.paths(previous)]
+        keeps_authorities = set(previous.authorities) <= set(self.authorities)
+        return keeps_authorities and Party(roots, previous.chain).trusts(self)
+
+    def paths(self, other: Party) -> Iterator[list[Certificate]]:
+        """List each way from the other's certificate to a root authority of this party."""
+        known = dict.fromkeys([*other.chain, *self.authorities])
+        paths = [[other.chain[0]]]
+        for path in paths:  # grows by each issuer
+            last = path[-1]
+            if last in self.authorities and last.issuer == last.subject:
+                yield path
+            else:
+                paths += [[*path, one] for one in known if one not in path and signs(one, last)]
+
+
+def signs(issuer: Certificate, certificate: Certificate) -> bool:
+    if certificate.issuer != issuer.subject:
+        return False
+    if not hasattr(certificate, "verify_directly_issued_by"):  # before cryptography 40
+        return True
+    try:
+        certificate.verify_directly_issued_by(issuer)
+    except (InvalidSignature, UnsupportedAlgorithm, TypeError, ValueError):
+        return False
+    return True
