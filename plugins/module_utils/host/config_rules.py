@@ -117,7 +117,7 @@ def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[
         yield (
             "aether_tls_own_ca, aether_tls_ca, aether_tls_cert or aether_tls_key is set, but with"
             " the API v1 the product ignores such files. Remove them: certificates come from"
-            " aether_cluster_secret."
+            " aether_cluster_secret. For nodes with the runbook's API, set aether_api to runbook."
         )
     if secret and (len(secret) < SHORTEST_SECRET or re.search(r"\$\{|\n", secret)):
         yield (
