@@ -292,6 +292,22 @@ has_states:
   returned: always
   type: bool
   sample: true
+saved_states:
+  description: The C(newest) state in O(state_dir) and its C(format), and the states that keepers
+    have C(passed_over). Empty without any. Any version may change their form.
+  returned: always
+  type: dict
+  version_added: 0.9.0
+keeper_collection:
+  description: The collection version that has installed the keeper. Empty before 0.9.0.
+  returned: always
+  type: str
+  version_added: 0.9.0
+boot_id:
+  description: A text that is equal for two hosts only if they are the same running system.
+  returned: always
+  type: str
+  version_added: 0.9.0
 unfinished_step:
   description: What an earlier run has left of the member's step, such as V(reboot after-hook).
   returned: always

@@ -421,6 +421,14 @@ def test_status_says_which_hosts_it_has_not_compared(shop):
     assert status["attention"] == []
 
 
+def test_site_does_not_take_a_wrong_variable_for_an_unchanged_one(shop):
+    shop.hosts["n2"].update(errors=["The key does not fit."], wanted={})
+    (note,) = shop.plan("start")["remaining"]
+    assert note == "n2: not compared with the inventory. The key does not fit. [configuration]"
+    hosts = read_hosts(shop.hosts.values())
+    assert [host.id for host in hosts if comparison.needs_restart(host, hosts)] == ["n2"]
+
+
 def test_a_variable_that_cannot_be_used_does_not_end_status():
     seen = {"active": True, **as_written("n1", ["n1:h:1"], {})}
     hosts = {"n1": {"aether__host": seen}, "n2": {"aether__host": seen, "aether_gc": "none"}}

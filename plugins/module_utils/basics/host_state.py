@@ -25,6 +25,7 @@ class HostState:
     group_exists: bool = False
     makes_group: bool = False
     default_group: str = "aether"
+    boot_id: str = ""
     machine: Data = field(default_factory=dict)
     paths: Mapping[str, str] = field(default_factory=dict)
     obstacles: Sequence[Mapping[str, str]] = ()
@@ -64,6 +65,8 @@ class HostState:
     has_drains: bool = False
     drains: Sequence[str] = ()
     has_states: bool = False
+    saved_states: Data = field(default_factory=dict)
+    keeper_collection: str = ""
     standby: Mapping[str, str] = field(default_factory=dict)
     last_id: str = ""
     full_restart: str = ""

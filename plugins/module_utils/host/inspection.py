@@ -17,6 +17,7 @@ from fnmatch import fnmatch
 from glob import glob
 from typing import Any
 
+from ..basics.files import read_json
 from ..basics.host_state import HostState
 from ..basics.options import options
 from . import machine, notes
@@ -35,6 +36,7 @@ from .running import what_runs
 from .runtimes import find_java, find_python
 from .sections import repositories_in
 from .standby import read_note
+from .state_history import survey
 from .unit import FENCE, UNIT, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
@@ -122,6 +124,8 @@ def inspect_host(module: Any) -> HostState:
     ports = configured_ports(service)
     is_active = unit["ActiveState"] in ("active", "reloading")
     disk = Disk(data_dir + "/repository", user, given["state_dir"], data=data_dir)
+    keeper = read_json(f"/etc/{given['keeper_service_name']}/keeper.json")
+    saved_states = survey(given["state_dir"], keeper.get("cluster")) if given["keeper"] else {}
     return HostState(
         java=java,
         java_version=java_version,
@@ -154,10 +158,13 @@ def inspect_host(module: Any) -> HostState:
         has_drains=os.path.exists(os.path.join(data_dir, notes.DRAINS)),
         drains=_drains_on(disk),
         has_states=os.path.exists(given["state_dir"]),
+        saved_states=saved_states,
+        keeper_collection=str(keeper.get("collection", "")),
         standby=vars(read_note(given["install_dir"])),
         other_nodes=other_nodes(service),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
+        boot_id=machine.boot_id(),
         machine={
             "cores": machine.cores(),
             "memory_mb": machine.memory_mb(),

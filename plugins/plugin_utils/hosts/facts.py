@@ -17,7 +17,6 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.api.redaction import without_credentials
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.release import refusal
 from ...module_utils.generations.nodes import api_of
@@ -25,6 +24,7 @@ from ...module_utils.host.node import Membership
 from ...module_utils.host.node_jar import generation_on, of_jar
 from ...module_utils.operations.members.steps import UPGRADES
 from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
+from ..inventory.download_url import download_problem, shown
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
@@ -86,6 +86,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             in_play=variables.host in inventory.play_hosts(),
             seen=seen if "active" in seen else {},
             wanted_release=(installed or jar["sha256"])[:12].lower(),
+            installed_id=generations.installed_id(seen),
             wanted_jar=named,
             wanted_generation=named.get("generation", ""),
             installed=bool(installed),
@@ -139,6 +140,7 @@ def for_status(inventory: Inventory) -> list[Data]:
         member.update(seen={}, not_seen=seen.get("not_seen", ""), in_play=True, retired=False)
         if "digests" not in seen:
             continue
+        member["installed_id"] = generations.installed_id(seen)
         try:
             jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
@@ -203,15 +205,12 @@ def jar_refusal(jar: str) -> str:
     return refusal("The JAR of the inventory is", of_jar(os.path.expanduser(jar)))
 
 
-def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
+def _jar_to_check(wants: Data, url: str, download: Mapping[str, Any]) -> Data:
     """The JAR with its ``release``. ``download``: the result of the task that downloads it."""
     jar = _jar(*(wants[name] for name in JAR))
     if wants["jar_url"] and download.get("failed"):
-        why = without_credentials(str(download.get("response") or download.get("msg"))).rstrip(".")
-        text = (
-            "The JAR cannot be downloaded from %s: %s. Correct aether_jar_url or aether_jar_sha256."
-        )
-        return {**jar, "problem": jar["problem"] or text % (wants["jar_url"], why)}
+        error = str(download.get("response") or download.get("msg"))
+        return {**jar, "problem": jar["problem"] or download_problem(url, error)}
     release = of_jar(
         os.path.expanduser(download.get("dest", "") if wants["jar_url"] else wants["jar"])
     )
@@ -239,7 +238,8 @@ def preflight_entry(
     results = HostResults(variables)
     look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
-    jar = _jar_to_check(wants, results.jar_download)
+    url = value_of("aether_jar_url", variables) if results.jar_download else ""
+    jar = _jar_to_check(wants, url, results.jar_download)
     named = jar["release"]["generation"] if "release" in jar else generation_on(look)
     # Most changes start a new node with the release of the members.
     plan = results.plan()
@@ -266,4 +266,4 @@ def wanted(variables: HostVariables) -> Data:
     for option in WANTED:
         name = "aether_" + option
         found[option] = value_of(name, {} if variables.wrong(name) else variables)
-    return {**found, "jar_url": without_credentials(found["jar_url"])}
+    return {**found, "jar_url": shown(found["jar_url"])}

@@ -10,11 +10,16 @@ import hashlib
 from collections import ChainMap
 from collections.abc import Mapping, Sequence
 
-from ...module_utils.basics.errors import Data
+from ansible.errors import AnsibleError
+from ansible.utils.display import Display
+
+from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.generations.session import Session
 from ...module_utils.host.maintenance import MARK
 from ...module_utils.host.running import text_of
 from ...module_utils.host.written_files import unpacked
+from ...module_utils.saving.saved import newer_format
+from ..collection_version import collection_version, is_newer
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
 from ..inventory.default_key import default_key
 from ..inventory.variables import Variables, options, value_of
@@ -46,6 +51,7 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
         return {"service": service, "state": "stopped", "enabled": False, "purge": purge}
     if before_change and not may_have_keeper(run):
         return None
+    _check_downgrade(variables.host, run.own.inspection or HostResults(variables).keeper_inspection)
     files = keeper_files(_settings(inventory, run), members, own["id"])
     if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
         return None
@@ -63,6 +69,21 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
     stale_mark = f"{value_of('aether_install_dir', variables)}/{MARK}"
     absent = [stale_mark] if run.is_planned else []
     return {**started, "timeout": START_TIMEOUT, "enabled": True, "absent": absent}
+
+
+def _check_downgrade(host: str, inspection: Variables) -> None:
+    """Refuse a keeper that could not read the saved state, and warn of any other older one."""
+    why = newer_format(inspection.get("saved_states") or {})
+    if why:
+        raise AnsibleError(
+            with_code(f"The keeper of {host} stays as it is: {why}", "newer_release")
+        )
+    installed = inspection.get("keeper_collection") or ""
+    if is_newer(installed):
+        Display().warning(
+            f"This run downgrades the keeper of {host} from {installed} to {collection_version()}."
+            " If that is not intended, upgrade the collection on this controller, and run keeper."
+        )
 
 
 def has_files(installed: Mapping[str, str], files: Sequence[Data]) -> bool:

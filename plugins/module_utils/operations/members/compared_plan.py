@@ -68,12 +68,24 @@ def drift(
     lacking = merged(f for f in found.findings if f.code == "missing_jar" and f.node not in leaving)
     copies = [finding.sentence + " This play copies it." for finding in lacking]
     notes = [_note(session, finding) for finding in merged(left)]
+    untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
+    notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]
     if at_stake:
         refusals += found.lost_jars
     else:
         notes += [_note(session, finding) for finding in found.lost_jars]
     is_moved = any(finding.code.startswith("former_address") for finding in left)
     return Drift(refusals, copies, notes, list(found.moved if is_moved else ()))
+
+
+def _not_compared(hosts: Sequence[Host]) -> list[Finding]:
+    """Wrong variables refuse only a start of the node. They must not pass for unchanged ones."""
+    return [
+        Finding("configuration", f"not compared with the inventory. {error}", node=host.id)
+        for host in hosts
+        if host.state.active
+        for error in host.errors
+    ]
 
 
 def _note(session: Session, finding: Finding) -> str:

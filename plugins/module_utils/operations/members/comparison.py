@@ -18,8 +18,10 @@ from ...cluster.quorum import majority
 from ...host.belonging import peers_of
 from ...host.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.running import NOT_OURS
+from ...saving.saved import newer_format
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session
+from .identities import identity_of
 from .start import is_api_open
 
 # Arguments that a plan chooses for one process, and not the inventory.
@@ -58,8 +60,10 @@ def compare(
     compared = [host for host in hosts if host.is_compared]
     strange = [finding for host in compared for finding in not_ours(host, look)]
     ours = [host for host in compared if host.id not in {f.node for f in strange}]
-    moved = sorted({node for host in ours for node in former_addresses(host, hosts)})
-    found = [finding for host in ours for finding in differences(host, hosts, len(moved))]
+    # No restart helps a host with another node, and its address may be the mistake.
+    known = [host for host in hosts if not identity_of(host).differs]
+    moved = sorted({node for host in ours for node in former_addresses(host, known)})
+    found = [finding for host in ours for finding in differences(host, known, len(moved))]
     if session.generation.node.GUARDED_PATH:
         found += [finding for host in ours for finding in of_access(session, look, host)]
     stock = Stock()
@@ -117,9 +121,11 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
     if is_disk_full(host):
         text = "the disk of aether_data_dir has less than %d MB free. Free some space."
         yield Finding("disk", text % NEEDED_MB, node=node)
+    if why := newer_format(state.saved_states):
+        yield Finding("newer_release", why, node=node)
     if not host.retired:  # no play starts its node again
         yield from of_release(host, hosts)
-    if not (state.active and state.command and state.peers):
+    if not (state.active and state.command and state.peers) or identity_of(host).differs:
         return
     for other, place in former_addresses(host, hosts).items():
         text = "the peer list has %s at an old address, %s." % (other, place)
@@ -134,7 +140,12 @@ def differences(host: Host, hosts: Sequence[Host], moved: int) -> Iterator[Findi
 
 
 def needs_restart(host: Host, hosts: Sequence[Host]) -> bool:
-    """Whether a restart with the same JAR would change the running node."""
+    """Whether a restart with the same JAR would change the running node.
+
+    Wrong variables count as a change, so that the plan refuses them.
+    """
+    if host.errors and host.state.active:
+        return True
     findings = differences(host, hosts, moved=0) if host.is_compared else ()
     return any(finding.code in ENDED_BY_A_START for finding in findings)
 

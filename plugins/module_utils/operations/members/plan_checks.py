@@ -19,8 +19,10 @@ from ...cluster.host import Host
 from ...cluster.load import Load, overload
 from ...cluster.look import Look
 from ...cluster.migrations import still_migrating
+from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
+from ...cluster.symptoms import wrong_identity
 from ...host.belonging import names_one_of
 from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
@@ -38,7 +40,23 @@ def silent(hosts: Sequence[Host], look: Look, plan: Plan) -> list[Finding]:
         return []
     hanging = hung(hosts, look)
     running = [host.id for host in hosts if host.id in unknown and host.state.active]
-    return found(hung=hanging, silent=[node for node in running if node not in hanging])
+    running = [node for node in running if node not in hanging]
+    answers = {view.name: _unusable_answer(look, view) for view in look.views}
+    unheard = [node for node in running if not answers.get(node)]
+    return [*filter(None, map(answers.get, running)), *found(hung=hanging, silent=unheard)]
+
+
+def _unusable_answer(look: Look, view: View) -> Finding | None:
+    """Say what an endpoint has answered instead of its member. No firewall is at fault then."""
+    if view.trouble is None:
+        return wrong_identity(look, view)
+    if view.trouble.kind in ("down", "hanging", "out_of_reach"):
+        return None
+    return Finding(
+        "silent",
+        f"{view.id}: the service runs, but its answer cannot be used. {view.trouble.text} Stop the"
+        " service only if the other members answer: it may have the only copy of the state.",
+    )
 
 
 def migrating(session: Session) -> list[Finding]:

@@ -30,6 +30,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NO_STEP,
     NodeFiles,
 )
+from pki import Issued, private_file
 
 UNIT = "/etc/systemd/system/aether.service"
 KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
@@ -57,8 +58,8 @@ EXCEPTIONS = {
         drain_allow drain_timeout graceful make_room purge ready_timeout sync_attempts""",
     "says how Java or a JAR gets to the host; which one runs is compared": """download_dir jar_url
         java_install java_package java_version keep_releases package_timeout""",
-    "counts when the next certificate is issued": """tls_ca_days tls_ca_name tls_ca_passphrase
-        tls_cryptography_package tls_days tls_renew_days""",
+    "says how and when a certificate is issued": """tls_ca_days tls_ca_name
+        tls_ca_passphrase tls_cryptography_package tls_days tls_renew_days""",
 }
 UNUSED = {
     "v1": {"aether_cluster_name"},
@@ -194,6 +195,32 @@ def test_a_new_jar_under_the_same_name_is_drift(member, tmp_path):
 )
 def test_options_count_with_their_order_and_hidden_values(member, words):
     assert member.drift(aether_java_options=words.split())
+
+
+def test_each_certificate_file_is_drift(monkeypatch, tmp_path):
+    authority = Issued("authority")
+    node = Issued("n1", authority)
+    files = {"ca": authority.pem, "cert": node.pem, "key": node.key_file()}
+    paths = {f"aether_tls_{name}": private_file(tmp_path / name, files[name]) for name in files}
+    member = Member(monkeypatch, {"aether_tls": True, **paths}, "runbook")
+    assert member.drift() == ""
+    (tmp_path / "cert").write_bytes(Issued("n1", authority, key=node.key).pem)
+    assert member.drift() == "/etc/aether/node.pem is not as the inventory says."
+    (tmp_path / "ca").write_bytes(authority.pem + Issued("next").pem)
+    assert "ca.pem" in member.drift()
+    renewed = Issued("n1", authority)
+    (tmp_path / "cert").write_bytes(renewed.pem)
+    (tmp_path / "key").write_bytes(renewed.key_file())
+    assert "node.key" in member.drift()
+
+
+def test_a_new_private_authority_is_drift(monkeypatch, tmp_path):
+    (tmp_path / "ca.pem").write_bytes(Issued("authority").pem)
+    variables = {"aether_tls": True, "aether_tls_own_ca": str(tmp_path)}
+    member = Member(monkeypatch, variables, "runbook")
+    assert member.drift() == ""
+    (tmp_path / "ca.pem").write_bytes(Issued("next").pem)
+    assert member.drift() == "/etc/aether/ca.pem is not as the inventory says."
 
 
 def test_the_port_that_a_booting_node_asks_on_other_members_counts(member):
