@@ -215,7 +215,9 @@ def test_each_certificate_file_is_drift(monkeypatch, tmp_path):
 
 
 def test_a_new_private_authority_is_drift(monkeypatch, tmp_path):
-    (tmp_path / "ca.pem").write_bytes(Issued("authority").pem)
+    authority = Issued("authority")
+    (tmp_path / "ca.pem").write_bytes(authority.pem)
+    private_file(tmp_path / "ca.key", authority.key_file())
     variables = {"aether_tls": True, "aether_tls_own_ca": str(tmp_path)}
     member = Member(monkeypatch, variables, "runbook")
     assert member.drift() == ""
