@@ -8,9 +8,9 @@
 - name: Refuse an inventory without the cluster
   ansible.builtin.import_playbook: require_cluster.yml
 
-# Once in each run, although several playbooks import this one.
+# For each playbook that the user imports, because each may have its own variables. Not again for its parts.
 - name: Check the inventory
-  hosts: "{{ aether__nodes | pragmatica.aether.unchecked(hostvars | default({})) }}"
+  hosts: "{{ aether__nodes | pragmatica.aether.unchecked(hostvars | default({}) if aether__is_part else {}) }}"
   strategy: linear
   any_errors_fatal: false
   timeout: 0
@@ -18,6 +18,7 @@
   tags: always
   vars:
     aether__nodes: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
+    aether__is_part: "{{ aether__stage is defined or (aether__ends_change is defined and aether_change is defined) }}"
     aether__needs_all: "{{ aether_change is defined or aether__new_hosts is defined }}"
   tasks:
     # A host that cannot be reached has no facts. Then the next task names the variables.

@@ -8,6 +8,7 @@
   ansible.builtin.import_playbook: check_inventory.yml
   vars:
     aether__new_hosts: true
+    aether__ends_change: true
 
 - name: Keep the cluster's state on the hosts
   hosts: "{{ [] if aether__postponed else aether__hosts | default(aether__nodes) }}"

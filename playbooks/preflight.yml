@@ -28,7 +28,8 @@
       vars:
         aether__lists_findings: true
       when:
-        - aether_jar_url | default('') | length > 0 and aether_jar | default('') | length == 0
+        - lookup('pragmatica.aether._variable', 'aether_jar_url', default='') | length > 0
+        - aether_jar | default('') | length == 0
         - aether_jar_sha256 | default('') is match('[0-9A-Fa-f]{64}$')
   roles:
     - role: pragmatica.aether.aether_preflight

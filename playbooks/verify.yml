@@ -7,6 +7,8 @@
 # At the end of a change, the minimum of each slice is enough.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
+  vars:
+    aether__ends_change: true
 
 - name: Verify the cluster
   hosts: "{{ aether__hosts | default(aether_group | default('aether_nodes')) }}"

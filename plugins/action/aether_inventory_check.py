@@ -18,18 +18,19 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils.ansible_compat.support import lacking
-from ..plugin_utils.ansible_compat.variables import extra_variables, raw_variables
+from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.inventory import ignored_input as check
 from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
-from ..plugin_utils.inventory.cluster_group import GROUP, cluster_group, given_by_command
+from ..plugin_utils.inventory.cluster_group import GROUP, given_by_command
 from ..plugin_utils.inventory.command_line import Command
 from ..plugin_utils.inventory.controller_files import role_folders, wrong_files
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.play_variables import wishes_of
-from ..plugin_utils.inventory.variables import EMPTY, corrected, options, wrong_variables
+from ..plugin_utils.inventory.translation import Translation
+from ..plugin_utils.inventory.variables import EMPTY, wrong_variables
 from ..plugin_utils.inventory.window import window
-from ..plugin_utils.legacy.names import CHANGE_OF, VARIABLES, hidden_names, present
+from ..plugin_utils.legacy.names import hidden_names
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.report.change_report import why_not_writable
 
@@ -90,11 +91,20 @@ class ActionModule(ActionBase):
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()
-            self._result["role_folders"] = role_folders(self._inventory, playbooks)
-            yield from self._former_names()
-            yield from self._two_names(playbooks)
-            yield from wrong_files(self._inventory, command.plays, given_by_command)
-            yield from self._of_inventory()
+            yield from self._of_variables(playbooks, command.plays)
+
+    def _of_variables(self, playbooks: Any, plays: list[str]) -> Iterator[str]:
+        groups = self._inventory.groups
+        others = [host for name in (RETIRED, "aether_monitoring") for host in groups.get(name, ())]
+        translation = Translation(self._inventory, [*self._hosts, *others])
+        self._result["role_folders"] = role_folders(self._inventory, playbooks)
+        yield from translation.translate_names()
+        self._warnings += translation.warnings
+        yield from self._two_names(playbooks)
+        yield from wrong_files(self._inventory, plays, given_by_command)
+        yield from self._of_inventory(translation)
+        yield from translation.replace_earlier_facts()
+        self._result["translated"] = translation.facts()
 
     def _note_folders(self, playbooks: Any) -> None:
         groups = self._inventory.groups.items()
@@ -112,34 +122,6 @@ class ActionModule(ActionBase):
         self._result["job"] = {"state_dir": job.place_of("aether-state"), "can_ask": job.can_ask}
         self._warnings += job.warnings_of(self._inventory.here, bool(self._change))
 
-    def _former_names(self) -> Iterator[str]:
-        """Variables with a former name or a typing error, on hosts that a play may use."""
-        inventory, groups = self._inventory, self._inventory.groups
-        others = [host for name in (RETIRED, "aether_monitoring") for host in groups.get(name, ())]
-        names = set()
-        former = {n: m for n, m in VARIABLES.items() if CHANGE_OF.get(n) in (None, self._change)}
-        for host in dict.fromkeys([*self._hosts, *others]):
-            given, variables = raw_variables(inventory.hostvars, host), inventory.variables_of(host)
-            names |= set(given)
-            found, group = present(former, variables), variables.get("aether_group") or ""
-            if cluster_group(group, groups, host, "aether_user_group" in given) != (group or GROUP):
-                found.values["aether_user_group"] = ("aether_group", group)
-                self._set(host, "aether_group", GROUP)
-                if "aether_cluster_name" not in given:  # else it would be that of the group
-                    self._set(host, "aether_cluster_name", "aether")
-            for name, (old, value) in found.values.items():
-                self._warnings.append("%s is called %s now. Use that name alone." % (old, name))
-                if name not in given:
-                    self._set(host, name, value)
-            self._warnings += found.notes
-            yield from (with_code(error, "former_name") for error in found.errors)
-            for name, value in corrected(given).items():
-                self._set(host, name, value)
-        for wrong, meant in check.typing_errors(names, {*options(), *VARIABLES}):
-            self._warnings.append(
-                "Nothing reads the variable %s. Did you mean %s?" % (wrong, meant)
-            )
-
     def _two_names(self, playbooks: Any) -> Iterator[str]:
         """What the command says must not lose against the inventory."""
         bare = (name for name in check.own_variables(playbooks) if not name.startswith("aether_"))
@@ -151,12 +133,7 @@ class ActionModule(ActionBase):
                 "former_name",
             )
 
-    def _set(self, host: str, name: str, value: Any) -> None:
-        """The play sets this variable for the plays that follow. It reads secrets itself."""
-        shown = {} if name == "aether_api_keys" and value else {"value": value}
-        self._result["translated"].append({"host": host, "name": name, **shown})
-
-    def _of_inventory(self) -> Iterator[str]:
+    def _of_inventory(self, translation: Translation) -> Iterator[str]:
         """Values that cannot be used, on all hosts. Only a change needs every variable."""
         inventory, changes = self._inventory, not self._task.check_mode
         hosts = [inventory.variables_of(host) for host in self._hosts]
@@ -170,12 +147,10 @@ class ActionModule(ActionBase):
             return
         if self._change:  # the preflight puts wrong members into its list
             members(inventory.hostvars, inventory.hosts)
-        for variables in hosts:
-            for name, value in variables.additions(names).items():
-                self._set(variables.host, name, value)
-        for variables in inventory.nodes:
-            for name, value in variables.of_instance.items():
-                self._set(variables.host, name, value)
+        for host in self._hosts:
+            translation.translate_values(host, names)
+        for host in inventory.hosts:
+            translation.translate_instance(host)
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]

@@ -103,6 +103,17 @@ class HostResults:
         return "aether__inventory" in self._variables
 
     @property
+    def translated(self) -> Sequence[Result]:
+        """The facts that the last checks of a playbook and of a role have set."""
+        checks = (self._result("aether__inventory"), self._result("aether__settings"))
+        return [fact for check in checks for fact in check.get("translated") or ()]
+
+    @property
+    def role_parameters(self) -> Sequence[Result]:
+        """The names of what earlier roles were given."""
+        return self._result("aether__settings").get("parameters") or []
+
+    @property
     def lock_answer(self) -> Result:
         return self._result("aether__lock")
 

@@ -12,9 +12,11 @@ import pytest
 from environments import CORES, ROOT, core
 
 sys.path.insert(0, str(ROOT / "tests" / "unit"))
+sys.path.insert(0, str(ROOT / "tests" / "unit" / "plugin_utils" / "inventory"))
 
 import test_inventory_check as checks  # noqa: E402
 import test_inventory_in_a_play as cases  # noqa: E402
+import test_sources as sources  # noqa: E402
 import test_support  # noqa: E402
 from simnode.testing import SimCluster  # noqa: E402
 
@@ -42,6 +44,17 @@ def test_nothing_is_ignored(version, tmp_path, monkeypatch):
     checks.test_former_variables_have_their_meaning(tmp_path)
     checks.test_all_reasons_are_in_one_message(tmp_path)
     checks.test_tags_that_leave_everything_out_are_refused(tmp_path)
+
+
+@pytest.mark.parametrize("version", [min(CORES), max(CORES)])
+def test_variables_count_wherever_they_are_set(version, tmp_path, monkeypatch):
+    monkeypatch.setattr(cases.Play, "playbook", str(core(version).path / "bin" / "ansible-playbook"))
+    project = sources.Project(tmp_path)
+    sources.test_every_variable_counts_in_every_place(project)
+    sources.test_paths_omit_and_loops(project)
+    sources.test_no_import_hides_the_variables_of_the_next(project)
+    for way in ("roles", "import_role", "include_role"):
+        sources.test_a_parameter_that_another_role_needs(project, way, {}, {"aether_user": "shop"}, "is given to aether_roll")
 
 
 @pytest.mark.parametrize("version", list(CORES))

@@ -10,7 +10,7 @@ filter no task, but each task has a process of its own, which knows it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, cached_property
 from pkgutil import resolve_name
 from typing import Any
@@ -27,6 +27,7 @@ class RunningTask:
         self.task = process._task
         self._manager = process._variable_manager
         self._task_vars = process._task_vars
+        self._is_current = True
         self.of_host = cache(self._of_host)
         self.on_host = cache(self._on_host)
 
@@ -35,7 +36,7 @@ class RunningTask:
         return self._task_vars["hostvars"].raw_get(host)
 
     def _on_host(self, host: str) -> dict[str, Any]:
-        if host == self._task_vars["inventory_hostname"]:
+        if self._is_current and host == self._task_vars["inventory_hostname"]:
             return dict(self._task_vars)
         return self.merged(host, self.task)
 
@@ -50,6 +51,43 @@ class RunningTask:
             _hosts_all=self._task_vars["ansible_play_hosts_all"],
         )
         return variables
+
+    def facts_set_on(self, host: str) -> dict[str, Any]:
+        """Return what set_fact, register and include_vars have set."""
+        manager = self._manager
+        return {**manager._vars_cache[host], **manager._nonpersistent_fact_cache[host]}
+
+    def forget_fact(self, host: str, name: str) -> None:
+        """Uncover what a set_fact hides. Other tasks still have it."""
+        self._manager._nonpersistent_fact_cache[host].pop(name, None)
+        self._is_current = False
+        self.of_host.cache_clear()
+        self.on_host.cache_clear()
+
+    @property
+    def above_facts(self) -> set[str]:
+        """The variables of a role that no set_fact can change: its parameters, and ``-e``."""
+        parameters = self.task._role.get_role_params(self.task.get_dep_chain())
+        return {*parameters, *self.task.get_include_params(), *self._manager._extra_vars}
+
+    @property
+    def play_id(self) -> str:
+        return str(self.task.play._uuid)
+
+    def calls_of_roles(self) -> list[tuple[str, Any]]:
+        """List the collection's roles that the play names, each with a task that has its variables.
+
+        Ansible does not know yet what is behind an include of the user's own tasks.
+        """
+        calls: dict[int, tuple[str, Any]] = {}
+        for task in _tasks_in(self.task.play.compile()):
+            own = [role for role in (*(task.get_dep_chain() or ()), task._role) if _is_ours(role)]
+            collection, _dot, included = str(getattr(task, "_role_name", "")).rpartition(".")
+            if own and not task.implicit:
+                calls.setdefault(id(own[0]), (own[0].get_name(include_role_fqcn=False), task))
+            elif collection == COLLECTION:
+                calls[id(task)] = (included, task)
+        return list(calls.values())
 
     @property
     def loop_variables(self) -> dict[str, Any]:
@@ -71,13 +109,24 @@ class RunningTask:
     @cached_property
     def _defaults(self) -> list[tuple[str, Any]]:
         roles = [*self.task.play.roles, *(self.task.get_dep_chain() or ()), self.task._role]
-        own = (role for role in roles if role and role._role_collection == COLLECTION)
-        return [entry for role in own for entry in role._default_vars.items()]
+        return [entry for role in filter(_is_ours, roles) for entry in role._default_vars.items()]
 
     @property
     def search_path(self) -> list[str]:
         """The folders in which ``copy`` would look for a file."""
         return [*self.task.get_search_path(), self._task_vars["playbook_dir"]]
+
+
+def _is_ours(role: Any) -> bool:
+    return role is not None and role._role_collection == COLLECTION
+
+
+def _tasks_in(entries: Iterable[Any]) -> Iterator[Any]:
+    for entry in entries:
+        if hasattr(entry, "block"):
+            yield from _tasks_in([*entry.block, *entry.always])
+        else:
+            yield entry
 
 
 _task_of = cache(RunningTask)

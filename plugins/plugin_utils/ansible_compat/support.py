@@ -44,7 +44,13 @@ IN_ACTION = (
     "_task._parent",
     "_task._uuid",
 )
-IN_HOSTVARS = ("_inventory.get_host", "_loader", "_variable_manager._extra_vars")
+IN_HOSTVARS = (
+    "_inventory.get_host",
+    "_loader",
+    "_variable_manager._extra_vars",
+    "_variable_manager._nonpersistent_fact_cache",
+    "_variable_manager._vars_cache",
+)
 
 
 def lacking(action: Any = None, hostvars: Any = None) -> str:

@@ -18,6 +18,7 @@ from ..legacy.names import name_in_use
 from ..run_state import HostResults
 from .cluster import Inventory
 from .play_variables import plays_for
+from .variables import HostVariables
 
 HOOKS = ("aether_before_member", "aether_after_member")
 WRITTEN = ("aether_release_file", "aether_capacity_file")
@@ -56,8 +57,13 @@ def missing_task_files(inventory: Inventory) -> Iterator[str]:
     names = list(HOOKS) if change else []
     if change == "full_restart" or HostResults(inventory.here).is_rolling_reboot:
         names.append("aether_maintenance_tasks")
+    return missing_files(inventory.nodes, names)
+
+
+def missing_files(nodes: Sequence[HostVariables], names: Sequence[str]) -> Iterator[str]:
+    """Refuse the files of tasks that these variables name, and that the controller lacks."""
     for name in names:
-        for path in (node.get(name) for node in inventory.nodes):
+        for path in (node.get(name) for node in nodes):
             if path and not os.path.isfile(os.path.expanduser(path)):
                 text = "No changes were made. The controller has no file %s. Correct %s."
                 yield with_code(text % (path, name), "no_hook")

@@ -81,6 +81,14 @@ SWITCHES = {
 
 
 @cache
+def of_role(role: str) -> Specs:
+    """The variables in the argument spec of a role."""
+    path = ROOT / "roles" / role / "meta" / "argument_specs.yml"
+    entries = yaml_load(path.read_text("utf-8"))["argument_specs"].values()
+    return {name: option for entry in entries for name, option in entry.get("options", {}).items()}
+
+
+@cache
 def options() -> Specs:
     """Every variable with its entry in a role's argument spec or in docs/variables.yml.
 
@@ -88,8 +96,7 @@ def options() -> Specs:
     """
     found: Specs = {name: {"type": "str", "play": ""} for name in ADDRESSES}
     for path in sorted(ROOT.glob("roles/*/meta/argument_specs.yml")):
-        for role in yaml_load(path.read_text("utf-8"))["argument_specs"].values():
-            found.update(role.get("options", {}))
+        found.update(of_role(path.parents[1].name))
     of_plays = yaml_load((ROOT / "docs" / "variables.yml").read_text("utf-8"))
     for play, entries in of_plays.items():
         for name, option in entries.items():
@@ -339,12 +346,21 @@ class HostVariables(UserDict[str, Any]):
         return self._template({name: self.data[name]}).get(name)
 
     def additions(self, names: Iterable[str]) -> Data:
-        """Those variables whose templates give more than their values, with these values."""
+        """Those variables whose templates give more than their values, with these values.
+
+        One that gives nothing, or ``omit``, gets its default.
+        """
         found = {}
         for name in names:
-            is_template = isinstance(self.data.get(name), str) and not is_secret(name)
-            is_template = is_template and "{{" in self.data[name] and self[name] is not None
-            if is_template and has_additions(name, self.rendered(name)):
+            is_template = isinstance(self.data.get(name), str) and "{{" in self.data[name]
+            if not is_template or is_secret(name):
+                continue
+            if self[name] is None and "default" in options()[name]:
+                with suppress(AnsibleError):  # nothing uses it, see SWITCHES
+                    default = _understood(name, "" if self.rendered(name) == "" else None)
+                    if default != self.rendered(name):
+                        found[name] = default
+            elif self[name] is not None and has_additions(name, self.rendered(name)):
                 found[name] = self[name]
         return found
 

@@ -2,12 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Without a JAR, the checksum fails here, before the host is changed.
+- name: Check the variables
+  ansible.builtin.import_tasks: settings.yml
+
 - name: Verify the JAR and look at the host
   ansible.builtin.import_tasks: look.yml
 
 - name: Install the release
   ansible.builtin.import_tasks: install.yml
+  when: aether__brings_jar
 
 - name: Keep needrestart from restarting the node
   ansible.builtin.import_tasks: needrestart.yml

@@ -5,6 +5,12 @@
 - name: Install Java
   when: aether__needs_java
   block:
+    - name: Keep the host's default Java
+      ansible.builtin.include_tasks: default_java.yml
+      when:
+        - aether_java_install | bool
+        - aether_java not in ['/bin/java', '/usr/bin/java', '/etc/alternatives/java']  # these ask for the default
+
     - name: Install the package {{ aether_java_package }}
       ansible.builtin.include_tasks:
         file: packages.yml
@@ -29,6 +35,6 @@
 
 - name: Create the group {{ aether_user_group }}
   ansible.builtin.group:
-    name: "{{ aether_user_group }}"
+    name: "{{ aether__user_group }}"
     system: true
   when: aether__needs_group

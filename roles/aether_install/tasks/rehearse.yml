@@ -5,7 +5,7 @@
 - name: Refuse a rehearsal without a JAR
   ansible.builtin.fail:
     msg: A rehearsal needs the JAR on the controller. Set aether_jar, or aether_jar_url with aether_jar_sha256. [jar]
-  when: (aether_jar ~ aether_jar_url) | length == 0
+  when: (aether__jar ~ aether__jar_url) | length == 0
 
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml

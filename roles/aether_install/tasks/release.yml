@@ -9,7 +9,7 @@
 - name: Create the user {{ aether_user }}
   ansible.builtin.user:
     name: "{{ aether_user }}"
-    group: "{{ omit if aether__made_with_user else aether_user_group }}"
+    group: "{{ omit if aether__made_with_user else aether__user_group }}"
     home: "{{ aether_data_dir }}"
     shell: /usr/sbin/nologin
     system: true

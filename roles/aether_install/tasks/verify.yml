@@ -14,7 +14,7 @@
       delegate_to: localhost
       run_once: true
       vars: {ansible_become: false}  # also if the inventory sets it
-  when: aether_jar_url | length > 0 and not ansible_check_mode
+  when: aether__jar_url | length > 0 and not ansible_check_mode
 
 - name: Refuse a release that the collection cannot operate
   ansible.builtin.fail:

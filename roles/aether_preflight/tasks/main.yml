@@ -3,10 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Checks the hosts before a node starts, and shows all findings in one list. Nothing is written on the hosts.
+- name: Check the variables
+  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
+
 - name: Look at the host
   pragmatica.aether.aether_preflight_info:
     listen: "{{ aether_preflight_listen }}"
-    askers: "{{ ansible_play_hosts | length }}"
+    askers: "{{ ansible_play_batch | length }}"
   register: aether__look
   ignore_unreachable: true  # reported as a finding
 

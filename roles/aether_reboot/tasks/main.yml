@@ -2,6 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Check the variables
+  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
+
 - name: Find the package manager
   ansible.builtin.include_tasks: system.yml
   when: aether_upgrade_packages | bool or aether_reboot == 'if_required'

@@ -1,0 +1,116 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Does for a role in a user's play what check_inventory.yml does for the playbooks."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from ansible.errors import AnsibleActionFail
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data, with_code
+from ..plugin_utils.ansible_compat.running_task import running_task
+from ..plugin_utils.ansible_compat.support import lacking
+from ..plugin_utils.core_version import too_old
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
+from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
+from ..plugin_utils.inventory.translation import Translation
+from ..plugin_utils.inventory.variables import value_of, wrong_variables
+
+# Templates of the roles read these as they are written. Plugins clean the others themselves.
+IN_TEMPLATES = re.compile(
+    r"aether_(user|(config|data|download|install|keeper)_dir|(keeper_)?service_name|keeper|restore"
+    r"|java_(install|package|version)|package_timeout|lock\w*|reboot\w*)"
+)
+JAR = ("aether_jar", "aether_jar_url", "aether_release")
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        unsupported = too_old() or lacking(self, task_vars["hostvars"])
+        running = running_task()
+        if unsupported or running is None:
+            raise AnsibleActionFail(unsupported)
+        self._role = str(task_vars["role_name"])
+        self._above_facts = running.above_facts
+        self._inventory = Inventory(running.without_defaults(task_vars), self._templar.template)
+        host = self._inventory.here.host
+        translation = Translation(self._inventory, [host])
+        self._variables = self._inventory.variables_of(host)
+        scope = RoleScope(self._role, self._inventory, running)
+        refusal = next(self._refusals(translation, scope), "")
+        if refusal:
+            return {"failed": True, "msg": refusal}
+        unread = [f"{self._role} does not read {name}." for name in scope.unread_parameters()]
+        return {
+            "changed": False,
+            "new": translation.new_facts(),
+            "parameters": scope.record(),
+            "translated": translation.facts(),
+            "warnings": [*translation.warnings, *map(str, scope.gaps()), *unread],
+        }
+
+    def _refusals(self, translation: Translation, scope: RoleScope) -> Iterator[str]:
+        """Each relies on the absence of those before it."""
+        names = sorted(read_by(self._role))
+        wrong = wrong_variables([self._variables], names)
+        if wrong and self._role != "aether_preflight":  # it lists them among its findings
+            yield _refusal("; ".join(wrong) + ".")
+        yield from self._out_of_scope(scope)
+        yield from self._missing()
+        yield from translation.translate_names()
+        translation.translate_values(self._variables.host, names)
+        translation.translate_instance(self._variables.host)
+        for (_host, name), value in translation.values.items():
+            if name in self._above_facts and name in names and IN_TEMPLATES.fullmatch(name):
+                yield _refusal(
+                    f"{name} is empty, or has blanks or quotes around it, and {self._role} cannot"
+                    f" correct a parameter or -e. Set it to {value}."
+                )
+        yield from translation.replace_earlier_facts()
+
+    def _out_of_scope(self, scope: RoleScope) -> Iterator[str]:
+        gaps = {gap.name: str(gap) for gap in scope.gaps() if gap.changes_node}
+        if gaps:
+            yield _refusal(" ".join(gaps.values()))
+        inventory = self._inventory
+        batch = inventory.variable("ansible_play_batch")
+        members = [
+            host for host in inventory.variable("ansible_play_hosts") if host in inventory.hosts
+        ]
+        waiting = [host for host in members if host not in batch]
+        early = scope.early_facts(waiting) if waiting and members[0] in batch else []
+        if early:
+            yield _refusal(
+                f"A task has set {', '.join(early)} on {self._variables.host}, but not yet on"
+                f" {', '.join(waiting)}. Use vars or the inventory, or set it on all members in an"
+                " earlier play without serial."
+            )
+
+    def _missing(self) -> Iterator[str]:
+        role, variables = self._role, self._variables
+        locks = role == "aether_lock" and value_of("aether_lock", variables)
+        if (locks or role in CLUSTER_ROLES) and not self._inventory.hosts:
+            yield _refusal(
+                f"The group {self._inventory.group} has no host. Put the members into it, or name"
+                " their group in aether_group.",
+                "no_hosts",
+            )
+        if role == "aether_install" and not any(map(variables.get, JAR)):
+            yield _refusal("Set aether_jar, or aether_jar_url with aether_jar_sha256.", "jar")
+        if role == "aether_reboot":
+            yield from missing_files([variables], ["aether_maintenance_tasks"])
+        yield from missing_files([variables], [name for name in HOOKS if name in read_by(role)])
+
+
+def _refusal(text: str, code: str = "bad_inventory") -> str:
+    return with_code(f"No changes were made. {text}", code)

@@ -1,0 +1,44 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_role_check
+short_description: Private - check the variables of the role that runs it
+version_added: 0.9.0
+description:
+  - Each role begins with it. It runs on the controller. Any version may change it.
+attributes:
+  check_mode:
+    support: full
+    description: Changes nothing.
+  diff_mode:
+    support: none
+    description: Has no differences to show.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Check the variables of the role
+  pragmatica.aether._aether_role_check:
+"""
+
+RETURN = r"""
+translated:
+  description: The facts that the role needs, each with C(host), C(name) and C(value).
+  returned: success
+  type: list
+  elements: dict
+new:
+  description: Those of them that are not set yet.
+  returned: success
+  type: list
+  elements: dict
+parameters:
+  description: The names of the variables that this role and earlier ones were given.
+  returned: success
+  type: list
+  elements: dict
+"""

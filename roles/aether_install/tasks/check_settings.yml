@@ -1,0 +1,35 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# With serial, the members of later batches have no facts yet. If one is unreachable, the task that
+# needs its variables names them.
+- name: Gather the facts that the variables use
+  ansible.builtin.setup:
+  delegate_to: "{{ aether__without_facts }}"
+  delegate_facts: true
+  loop: "{{ [inventory_hostname] + aether__in_play | difference(ansible_play_batch) }}"
+  loop_control: {loop_var: aether__without_facts}
+  vars:
+    aether__all_members: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
+    aether__in_play: "{{ aether__all_members | intersect(ansible_play_hosts) }}"
+  when:
+    - hostvars[aether__without_facts].ansible_facts.module_setup is not defined
+    - aether__without_facts | pragmatica.aether.uses_facts(hostvars, true)
+  ignore_unreachable: true
+  failed_when: false
+
+- name: Check the variables of the role
+  pragmatica.aether._aether_role_check:
+  register: aether__settings
+
+- name: Set variables that have another name or form now
+  ansible.builtin.set_fact:
+    "{{ aether__fact.name }}": "{{ aether__fact.value if 'value' in aether__fact else aether__api_keys }}"
+  vars:
+    aether__api_keys: "{{ hostvars[aether__fact.host].aether_api_keys | from_yaml }}"
+  delegate_to: "{{ aether__fact.host }}"
+  delegate_facts: true
+  loop: "{{ aether__settings.new }}"
+  loop_control: {loop_var: aether__fact}
+  no_log: "{{ 'value' not in aether__fact | default(['value']) }}"
