@@ -45,7 +45,7 @@ every play:
     description: Whether proxy settings of the controller's environment apply to the members.
   aether_address:
     type: str
-    description: Where the other nodes and the controller reach a node; by default C(ansible_host), else the inventory name.
+    description: Where the other nodes and the controller reach a node; by default C(ansible_host) or C(ansible_ssh_host), else the inventory name.
   aether_api_key:
     type: str
     description: >-

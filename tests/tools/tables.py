@@ -21,11 +21,22 @@ VARIABLES_HEAD = """# Variables
 
 <!-- Made by bin/docs from the roles' argument specs and docs/variables.yml. -->
 
-Set them in the inventory, or with `-e`.
+Set them wherever Ansible takes variables. Its precedence holds, with these limits:
+
+* A parameter belongs to one role, so put what several roles need into the play's `vars`. A role
+  refuses a setting that the plan or the node would miss, and warns of others.
+* With `serial`, a `set_fact` has not reached the later hosts when the first one plans. That is
+  refused: use an earlier play.
+* The playbooks choose their hosts by an `aether_group` from `-e` or from the `vars` of the import.
+* An `ansible_host` of a play does not count for peer lists. Use `aether_address` there.
+
+An empty value or `omit` means that the variable is not set. Relative paths on the controller begin
+in the working directory. A file that is not there is looked for in `files` beside your playbook or
+role, and then directly beside it.
 
 ## Nodes and clusters
 
-All roles share these variables. The playbooks check them before they change anything.
+All roles share these variables. Playbooks and roles check them before they change anything.
 
 """
 
