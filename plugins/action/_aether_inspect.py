@@ -13,7 +13,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.inspection import OPTIONS
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
-from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
 
@@ -22,7 +22,7 @@ class ActionModule(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        inventory = Inventory(task_vars or {}, self._templar.template)
+        inventory = inventory_of(self, task_vars or {})
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
         # Ansible looks for Python again: an upgrade may have removed the one that it knows.
         facts = dict(task_vars.get("ansible_facts") or {})

@@ -12,7 +12,8 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.ansible_compat.connections import use_pipelining
+from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.inventory.variables import refusing
 from ..plugin_utils.run.keeper_service import keeper_service
 
@@ -20,10 +21,11 @@ from ..plugin_utils.run.keeper_service import keeper_service
 class ActionModule(ActionBase):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        inventory = Inventory(task_vars, self._templar.template)
+        inventory = inventory_of(self, task_vars)
         before_change = boolean(self._task.args.get("before_change", False))
         options = refusing(keeper_service)(inventory, before_change)
         if options is None:
             return {"changed": False, "skipped": True, "msg": "The keeper needs no change."}
+        use_pipelining(self)
         module = "pragmatica.aether.aether_service"
         return dict(self._execute_module(module, options, task_vars=task_vars))

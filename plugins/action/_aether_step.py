@@ -48,6 +48,8 @@ class ActionModule(ActionBase):
 
     def _planned_step(self, run: RunState, variables: Variables) -> MemberStep:
         planned = run.plan.step_of(run.host, int(variables.get("aether_play") or 1))
+        if run.own.due and (planned is None or run.steps_left):
+            return MemberStep(node=variables.get("aether_node_id") or run.host, action="")
         if planned is None:
             message = (
                 f"{run.host} has no step. Run role aether_plan first, and take the hosts of this"

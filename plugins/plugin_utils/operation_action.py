@@ -40,13 +40,19 @@ from ..module_utils.run_operation import (
     secrets_to_hide,
     unexpected,
 )
-from .ansible_compat.connections import environment_of, runs_on_host, variables_to_connect
+from .ansible_compat.connections import (
+    environment_of,
+    runs_on_host,
+    use_pipelining,
+    variables_to_connect,
+)
 from .ansible_compat.remote_host import RemoteHost, other_host
 from .ansible_compat.results import secrets_in
 from .ansible_compat.support import lacking
 from .core_version import too_old
 from .hosts.disks import HostDisks, fetch_file
 from .inventory.cluster import SERVICE_OPTIONS, Inventory, members_of
+from .inventory.delegation import inventory_of
 from .inventory.variables import as_list, refusing
 from .legacy.names import tolerated, with_present_options
 from .plain import plain
@@ -55,6 +61,7 @@ from .report.option_names import for_reader
 from .report.task_results import module_of
 from .report.terminal import fitted
 from .run.lifetime import part_of_run
+from .run_state import HostResults
 from .tunnel.relay_hosts import are_of_members, way_of
 from .tunnel.via import can_only_ask_there, files_in, via_of
 
@@ -63,6 +70,7 @@ class OperationAction(ActionBase):
     """The action of a module overrides the public methods for what only its operation needs."""
 
     _supports_async = True
+    _stands_in = False
     disks: HostDisks | None = None
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
@@ -99,7 +107,7 @@ class OperationAction(ActionBase):
     @property
     def is_sent(self) -> bool:
         """Whether the task itself asks to run on a host."""
-        return bool(self._task.async_val or runs_on_host(self))
+        return bool(self._task.async_val or runs_on_host(self)) and not self._stands_in
 
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
@@ -110,7 +118,8 @@ class OperationAction(ActionBase):
         module, task_vars = module_of(self._task), task_vars or {}
         name = module.partition("aether_")[2]
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)
-        inventory = Inventory(task_vars, self._templar.template)
+        inventory = inventory_of(self, task_vars)
+        self._stands_in = HostResults(task_vars).stands_in
         arguments, notes = with_present_options(module, plain(self._task.args))
         if notes:
             result["warnings"] = notes
@@ -212,6 +221,7 @@ class OperationAction(ActionBase):
             if "." not in module:
                 module = "pragmatica.aether." + module
                 given = {**inventory.options_of(SERVICE_OPTIONS), **given}
+            use_pipelining(self)
             try:
                 done = self._execute_module(module, given, task_vars=task_vars)
                 return {**done, "msg": " ".join(reason(done))} if done.get("failed") else done

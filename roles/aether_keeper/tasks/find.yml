@@ -4,13 +4,33 @@
 ---
 # Sets aether__on_hosts to the newest saved state on the hosts.
 - name: Look for saved states on the hosts
-  ansible.builtin.find:
+  ansible.builtin.find: &states
     paths: "{{ aether_keeper_dir }}"
     file_type: directory
     patterns: "{{ aether__keeper_cluster | regex_replace('[^A-Za-z0-9_.-]', '_') }}-????????T??????Z-*"
   become: true
   ignore_unreachable: true
   register: aether__found
+
+- name: Look on the hosts of the other batches
+  when: aether__other_batches | default([]) is truthy
+  block:
+    - name: Look for saved states on the other hosts
+      ansible.builtin.find: *states
+      delegate_to: "{{ item }}"
+      delegate_facts: true
+      loop: "{{ aether__other_batches }}"
+      become: true
+      ignore_unreachable: true
+      register: aether__keeper_visits
+
+    - name: Note the states of the other hosts
+      ansible.builtin.set_fact:
+        aether__found: "{{ aether__visit }}"
+      delegate_to: "{{ aether__visit.item }}"
+      delegate_facts: true
+      loop: "{{ aether__keeper_visits.results }}"
+      loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
 
 - name: Choose the newest saved state
   ansible.builtin.set_fact:

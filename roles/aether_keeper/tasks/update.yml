@@ -6,3 +6,8 @@
   pragmatica.aether._aether_keeper:
     before_change: true
   register: aether__kept
+
+- name: Update the keepers of the other batches
+  ansible.builtin.include_tasks: other_batches.yml
+  vars: {aether__before_change: true}
+  when: aether__other_batches | default([]) is truthy

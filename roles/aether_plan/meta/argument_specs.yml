@@ -4,16 +4,16 @@
 ---
 argument_specs:
   main:
-    short_description: Part of the plays that change members - plan the change and prepare the hosts
+    short_description: Plan a change of members, and publish its order as a group
     description:
-      - Looks at the hosts and the cluster, takes the cluster's lock, shows the ordered steps with the reason for each, and refuses harmful changes.
-      - Then installs Aether and the secrets on the hosts that have a step. No running node is touched, except one that is replaced.
+      - Takes the cluster's lock, shows the ordered steps with the reason for each, and refuses harmful changes.
+      - Then prepares the hosts that have a step. The next play runs role C(aether_roll) on the group C(aether_nodes_planned).
     options:
       aether_change:
         type: str
-        choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
+        choices: [apply, start, add, remove, replace, restart, upgrade, full_restart, adopt]
         default: start
-        description: The change to plan.
+        description: The change to plan. V(apply) chooses the one that brings the cluster to what the variables say.
       aether_adopt_accept:
         type: list
         elements: str

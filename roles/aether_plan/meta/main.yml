@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Part of the plays that change members - plan the change and prepare the hosts
+  description: Plan a change of members, and publish its order as a group

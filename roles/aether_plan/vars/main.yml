@@ -4,6 +4,11 @@
 ---
 # plugins/plugin_utils/run/host_plan.py has the fields. Decide nothing here: add a field.
 aether__host_plan: "{{ aether__for_host.host_plan }}"
+# Only a refusal needs this, and on busy processors it takes 15 s.
+aether__seconds_of_load: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
+# In a user's play, the Batch of plugins/plugin_utils/run/batch.py.
+aether__own_play: {}
+aether__change: "{{ aether__own_play.change | default(aether_change) }}"
 # The newest saved state on the hosts, if role aether_keeper has looked for it.
 aether__on_hosts: {}
 aether__group: "{{ aether_group | default('aether_nodes') }}"

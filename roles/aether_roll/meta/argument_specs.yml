@@ -4,11 +4,11 @@
 ---
 argument_specs:
   main:
-    short_description: Part of the plays that change members - carry out one host's step of a plan
+    short_description: Bring a host's node to what the variables say, and keep the quorum
     description:
-      - Drains the member if you want that, restarts, starts or stops it, and waits until it is in sync. A node that comes up out of sync is restarted.
-      - Needs the plan of role C(aether_plan), and a play with C(serial=1) and C(max_fail_percentage=0).
-    options: &options
+      - Starts the node, restarts it if it differs, or does nothing. The play needs C(serial=1).
+      - The first host locks the cluster and plans for all. The last one installs the keepers, verifies and unlocks.
+    options:
       aether_node_id:
         type: str
         description: The id of the node, by default the inventory name.

@@ -2,15 +2,48 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# One host's step of a plan.
-- name: Build the member's step
-  pragmatica.aether._aether_step:
-  register: aether__built
+# Brings the host's node to what the variables say. The collection's playbooks plan and verify in
+# plays of their own, and set aether__only_step.
+- name: Roll the member
+  block:
+    - name: Lock the cluster and plan, unless that is done
+      ansible.builtin.include_tasks: begin.yml
+      when: not aether__only_step | default(false)
 
-- name: Change the member with a pause, hooks, probes, a drain or a reboot
-  ansible.builtin.include_tasks: sequence.yml
-  when: not aether__member_step.is_plain
+    - name: Build the member's step
+      ansible.builtin.import_tasks: build.yml
 
-- name: Change the member
-  ansible.builtin.import_tasks: node.yml
-  when: aether__member_step.is_plain
+    - name: Wait for aether_pause and aether_window
+      ansible.builtin.include_tasks: wait.yml
+      when: aether__member_step.waits
+
+    # aether_node checks once more directly before the stop, so that nothing slow comes between.
+    - name: Check the quorum before the change
+      pragmatica.aether.aether_quorum_check:
+        members: "{{ aether__member_step.quorum_before }}"
+        timeout: 45  # an election takes up to 18 s
+      when: aether__member_step.quorum_before is truthy
+
+    - name: Drain and change the member, with its hooks and the load balancer
+      ansible.builtin.include_tasks: sequence.yml
+      when: not aether__member_step.is_plain
+
+    - name: Change a member that needs none of that
+      ansible.builtin.import_tasks: node.yml
+      when: aether__member_step.is_plain and aether__member_step.action is truthy
+
+    - name: Check the quorum after the change
+      pragmatica.aether.aether_quorum_check:
+        members: "{{ aether__member_step.quorum_after }}"
+        timeout: 45
+      when: aether__member_step.quorum_after is truthy
+
+    - name: Finish the host, and after the last one verify and unlock
+      ansible.builtin.include_tasks: end.yml
+      when: not aether__only_step | default(false)
+  always:
+    - name: Release the cluster's lock after a failure
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_lock
+        tasks_from: free.yml
+      when: aether__is_rolling | default(false)

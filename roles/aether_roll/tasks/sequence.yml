@@ -2,10 +2,6 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Wait for aether_pause and aether_window
-  ansible.builtin.include_tasks: wait.yml
-  when: aether__member_step.waits
-
 - name: Renew the cluster's lock
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock

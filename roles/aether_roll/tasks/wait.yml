@@ -21,4 +21,9 @@
 
 - name: End the changes outside of aether_window
   ansible.builtin.meta: end_play
+  when: aether__left | length > 0 and aether__only_step | default(false)
+
+# Your play goes on: its post_tasks may undo what its pre_tasks have done.
+- name: Drop the step outside of aether_window
+  ansible.builtin.include_tasks: build.yml
   when: aether__left | length > 0

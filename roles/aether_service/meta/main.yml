@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Removed - use the roles aether_plan and aether_roll
+  description: Write a node's unit and configuration for its next start

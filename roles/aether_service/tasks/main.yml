@@ -2,8 +2,25 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Refuse a role of an earlier release
-  ansible.builtin.fail:
-    msg: >-
-      The role aether_service is gone. To write a node's configuration, use the play rolling_restart, or in a play of your own
-      the roles aether_plan and aether_roll, as playbooks/change_members.yml does. No changes were made. [former_name]
+- name: Check the variables
+  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
+
+- name: Look at the host
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: look.yml
+
+- name: Check the files of the node
+  pragmatica.aether._aether_node_files:
+    state: checked
+
+- name: Install Aether on a new host
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: install.yml
+  when: aether__host.release is falsy and aether__wanted_release is defined
+
+- name: Write the files of the node
+  pragmatica.aether._aether_node_files:
+    state: written
+  when: aether__host.release is truthy or not ansible_check_mode  # else it lacks the user and the JAR

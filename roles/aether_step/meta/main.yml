@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Part of the plays that change members - carry out one host's step of a plan
+  description: Carry out one host's step of a plan

@@ -27,11 +27,12 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
     unpurged = [h for h in reached if h.id in purged and h.state.peers]
     idle = [h for h in reached if not (h.state.active or h.state.enabled)]
     ids, lists = {h.id for h in hosts}, disk_lists(hosts)
+    differing = params.get("differing", ())
     return Want(
         **{field.name: params[field.name] for field in fields(Want) if field.name in params},
-        only=in_play,
+        only=differing or in_play,
         maintenance={h.id: h.maintenance for h in hosts if h.maintenance is not None},
-        outdated=[h.id for h in reached if is_outdated(h)],
+        outdated=[h.id for h in reached if is_outdated(h) or h.id in differing],
         unreachable=unreachable,
         limited=[i for i in unreachable if i not in in_play],
         gone=[*params["confirmed_dead"], *dead],

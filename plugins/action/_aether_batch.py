@@ -1,0 +1,45 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Builds the Batch for the roles aether_plan and aether_roll, or refuses the user's play."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.plain import plain
+from ..plugin_utils.run.batch import build_batch, compared
+from ..plugin_utils.run.play_refusals import wrong_plan, wrong_play, wrong_step
+
+OPTIONS = {
+    "rolls": {"type": "bool", "default": False},
+    "check": {"choices": ["play", "hosts", "plan", "step"], "required": True},
+}
+
+
+class ActionModule(ActionBase):
+    _requires_connection = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        options = self.validate_argument_spec(OPTIONS)[1]
+        inventory = Inventory(task_vars, self._templar.template)
+        batch = build_batch(inventory, options["rolls"])
+        refusal = ""
+        if options["check"] == "hosts":
+            batch = compared(batch, inventory)
+        elif options["check"] == "plan":
+            refusal = wrong_plan(batch, inventory)
+        elif options["check"] == "step":
+            refusal = wrong_step(batch, inventory)
+        elif options["rolls"] or batch.is_serial:
+            refusal = wrong_play(batch, inventory)
+        if refusal:
+            return {"changed": False, "failed": True, "msg": refusal}
+        return {"changed": False, **plain(asdict(batch))}

@@ -1,0 +1,26 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Runs aether_service with the files for the node's next start."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from ansible.plugins.action import ActionBase
+
+from ..module_utils.basics.errors import Data
+from ..plugin_utils.ansible_compat.remote_host import RemoteHost
+from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.variables import refusing
+from ..plugin_utils.render.next_start import next_start
+
+
+class ActionModule(ActionBase):
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        super().run(tmp, task_vars)
+        options = refusing(next_start)(Inventory(task_vars, self._templar.template))
+        if self._task.args["state"] == "checked":
+            return {"changed": False}
+        return RemoteHost(self, task_vars).run_task(self, "pragmatica.aether.aether_service", options)

@@ -1,0 +1,42 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_node_files
+short_description: Private - write the files with which a node starts next
+version_added: 0.9.0
+description:
+  - Role C(aether_service) runs it after it has looked at the host. Any version may change it.
+options:
+  state:
+    description: V(checked) only fails if the node could not start with these files.
+    type: str
+    choices: [checked, written]
+    required: true
+attributes:
+  check_mode:
+    support: full
+    description: Returns which files differ, and changes nothing.
+  diff_mode:
+    support: full
+    description: Shows the differences of files without secrets.
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Write the files of the node
+  pragmatica.aether._aether_node_files:
+    state: written
+"""
+
+RETURN = r"""
+changed_files:
+  description: Paths that were written.
+  returned: with O(state=written)
+  type: list
+  elements: str
+"""

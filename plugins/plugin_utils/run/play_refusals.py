@@ -1,0 +1,152 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Why a user's play cannot roll a change. Each function returns a message, or an empty text."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ...module_utils.basics.errors import with_code
+from ...module_utils.cluster.unfinished_step import AFTER_HOOK, UnfinishedStep
+from ..inventory.cluster import Inventory
+from ..run_state import RunState
+from .batch import APPLY, Batch
+from .steps_left import starts_together
+
+PLAYBOOKS = {
+    "start": "site",
+    "add": "add_node",
+    "remove": "remove_node",
+    "replace": "replace_node",
+    "restart": "rolling_restart",
+}
+NEVER_ROLLED = ("replace", "full_restart", "adopt")
+TWO_PLAYS = """
+- hosts: {group}
+  become: true
+  roles:
+    - role: pragmatica.aether.aether_plan
+      aether_change: apply
+
+- hosts: {planned_group}
+  become: true
+  serial: 1
+  roles:
+    - pragmatica.aether.aether_roll
+"""
+
+
+def wrong_play(batch: Batch, inventory: Inventory) -> str:
+    """Check the hosts of a play that changes members, before each of them."""
+    variables = inventory.here
+    hosts = inventory.play_hosts()
+    lost = [host for host in hosts if host not in variables["ansible_play_hosts"]]
+    strangers = [host for host in hosts if host not in inventory.hosts]
+    if lost:
+        return _lost(lost)
+    if len(variables["ansible_play_batch"]) > 1:
+        names = ", ".join(variables["ansible_play_batch"])
+        message = f"This play would change {names} at once. Set serial: 1 in it."
+        return with_code(f"{message} Their nodes were not changed.", "not_serial")
+    if strangers:
+        message = (
+            f"No node was changed. {', '.join(strangers)} is in this play, and not in the group"
+            f" {inventory.group}. Correct the hosts of the play, or set aether_group."
+        )
+        return with_code(message, "bad_inventory")
+    if batch.is_serial and batch.requested in NEVER_ROLLED:
+        return _needs_playbook(batch.requested, "needs all hosts in one play", inventory)
+    return ""
+
+
+def wrong_plan(batch: Batch, inventory: Inventory) -> str:
+    """Check a new plan. With another change than apply, plays with aether_step may follow."""
+    run = RunState(inventory.hostvars, inventory.here.host)
+    if run.plan.refusals or not (batch.is_serial or batch.requested == APPLY):
+        return ""
+    lost = [host for host in inventory.play_hosts() if host not in run.plan.everyone]
+    if lost and (batch.is_serial or run.plan.change != "remove"):
+        return _lost(lost)
+    refusal = _cannot_roll(run, inventory)
+    if refusal or not batch.is_serial:
+        return refusal
+    # The members that leave, or that a hook must bring back, have work before the first step.
+    needs_all = run.plan.change == "remove" or _has_late_hook(run)
+    if run.plan.steps and needs_all:
+        return _needs_two_plays(batch, run, inventory)
+    return _wrong_order(batch, run, inventory)
+
+
+def wrong_step(batch: Batch, inventory: Inventory) -> str:
+    """Check that the plan's next step is that of this host, with the settings of the plan."""
+    run = RunState(inventory.hostvars, inventory.here.host)
+    planned = run.own.due.settings if run.own.due else {}
+    names = [name for name in planned if planned[name] != batch.settings.get(name)]
+    if names:
+        message = (
+            f"{run.host} was not changed. {', '.join(names)} differs between this play and that of"
+            " aether_plan. Set it for both, for example in group_vars."
+        )
+        return with_code(message, "bad_inventory")
+    if run.steps_left:
+        return ""
+    return _cannot_roll(run, inventory) or _wrong_order(batch, run, inventory)
+
+
+def _lost(hosts: Sequence[str]) -> str:
+    message = (
+        f"{', '.join(hosts)} failed or is unreachable, so no further node is changed. Fix the host,"
+        " and run the same command again."
+    )
+    return with_code(message, "lost_host")
+
+
+def _cannot_roll(run: RunState, inventory: Inventory) -> str:
+    plan = run.plan
+    if plan.anew:
+        return _needs_playbook(plan.change, "restarts all nodes at once", inventory)
+    if starts_together(plan):
+        return _needs_playbook(plan.change, "starts all nodes at once", inventory)
+    if any(step.play > 1 for step in plan.steps):
+        return _needs_playbook(plan.change, "needs several steps on one host", inventory)
+    return ""
+
+
+def _needs_playbook(change: str, reason: str, inventory: Inventory) -> str:
+    playbook = f"pragmatica.aether.{PLAYBOOKS.get(change, change)}"
+    message = (
+        f"No node was changed. This change {reason}, which a role cannot do. Import the playbook"
+        f" {playbook} with the same variables, or run: {inventory.command()} {playbook}"
+    )
+    return with_code(message, "needs_playbook")
+
+
+def _has_late_hook(run: RunState) -> bool:
+    """Tell whether a member would stop while a later one still waits for its after-hook."""
+    first = next((step for step in run.plan.steps if step.drain), None)
+    hosts = run.plan.everyone
+    later = hosts[hosts.index(first.host) + 1 :] if first else ()
+    notes = (UnfinishedStep.from_line(run.of(host).state.unfinished_step) for host in later)
+    return any(AFTER_HOOK in note.parts for note in notes)
+
+
+def _wrong_order(batch: Batch, run: RunState, inventory: Inventory) -> str:
+    is_new = run.own.due is None
+    planned = [step.host for step in run.plan.steps if is_new or run.of(step.host).due]
+    if planned == [host for host in batch.hosts_left if host in planned]:
+        return ""
+    hosts = inventory.play_hosts()
+    passed = [host for host in planned if host in hosts and host not in batch.hosts_left]
+    return _lost(passed) if passed else _needs_two_plays(batch, run, inventory)
+
+
+def _needs_two_plays(batch: Batch, run: RunState, inventory: Inventory) -> str:
+    order = ", ".join(step.host for step in run.plan.steps)
+    message = (
+        f"No node was changed. This change must be planned in a play of its own, and is safe in the"
+        f" order {order}. Use these two plays."
+    )
+    plays = TWO_PLAYS.format(group=inventory.group, planned_group=batch.planned_group)
+    return f"{with_code(message, 'unsafe_order')}\n{plays}"

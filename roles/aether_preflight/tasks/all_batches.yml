@@ -1,0 +1,61 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# As main.yml, for a serial play: its first host checks all of them, one after the other.
+- name: Look at the hosts
+  pragmatica.aether.aether_preflight_info:
+    listen: "{{ aether_preflight_listen | float * ansible_play_hosts | length }}"
+    askers: "{{ ansible_play_hosts | length }}"
+  delegate_to: "{{ item }}"
+  delegate_facts: true
+  loop: "{{ ansible_play_hosts }}"
+  vars: {aether__stands_in: true}
+  register: aether__checks
+
+- name: Note what the hosts have
+  ansible.builtin.set_fact:
+    aether__look: "{{ aether__visit }}"
+  delegate_to: "{{ aether__visit.item }}"
+  delegate_facts: true
+  loop: "{{ aether__checks.results }}"
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+
+- name: Test the ports between the hosts
+  pragmatica.aether.aether_reach_info:
+    mode: probe
+    seconds: "{{ aether_preflight_wait }}"
+    me: "{{ item }}"
+  delegate_to: "{{ item }}"
+  delegate_facts: true
+  loop: "{{ ansible_play_hosts }}"
+  vars: {aether__stands_in: true}
+  register: aether__checks
+
+- name: Note which ports answer
+  ansible.builtin.set_fact:
+    aether__probed: "{{ aether__visit }}"
+  delegate_to: "{{ aether__visit.item }}"
+  delegate_facts: true
+  loop: "{{ aether__checks.results }}"
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+
+- name: Sign in to the databases of the nodes
+  pragmatica.aether.aether_database_info:
+    on_errors: report
+  delegate_to: "{{ item }}"
+  delegate_facts: true
+  loop: "{{ ansible_play_hosts }}"
+  vars: {aether__stands_in: true}
+  register: aether__checks
+
+- name: Note which databases answer
+  ansible.builtin.set_fact:
+    aether__databases: "{{ aether__visit }}"
+  delegate_to: "{{ aether__visit.item }}"
+  delegate_facts: true
+  loop: "{{ aether__checks.results }}"
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+
+- name: Judge the hosts
+  ansible.builtin.import_tasks: verdict.yml

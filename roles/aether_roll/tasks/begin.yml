@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Note that a failure must release the lock
+  ansible.builtin.set_fact:
+    aether__is_rolling: true
+
+- name: Check that the play changes one host at a time
+  pragmatica.aether._aether_batch:
+    check: play
+    rolls: true
+  register: aether__batch
+
+- name: Plan on the first host, and prepare each
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_plan
+    rolespec_validate: false
+  vars:
+    aether_change: "{{ aether__batch.requested }}"
+    aether__for_roll: true
+  when: aether__batch.needs_preparation
+
+- name: Check that the play follows the plan
+  pragmatica.aether._aether_batch:
+    check: step
+    rolls: true
+  register: aether__batch
