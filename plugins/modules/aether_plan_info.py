@@ -30,6 +30,18 @@ options:
     type: str
     choices: [start, add, remove, replace, restart, upgrade, full_restart, adopt]
     required: true
+  differing:
+    description: Ids of members whose settings differ. V(restart) then restarts only these, and V(upgrade) these, too.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.9.0
+  order:
+    description: Ids in the order in which members restart, where every order is safe. By default the leader is the last.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.9.0
   remove:
     description: Ids of the members that leave.
     type: list

@@ -82,6 +82,16 @@ class HeldLock:
         return {"run": self.run, "boot": self.hosts.get(host, "none")}
 
 
+@dataclass(frozen=True)
+class Due:
+    """A host has this from role aether_plan until aether_roll has finished there."""
+
+    at: float  # of the plan
+    is_serial: bool
+    is_prepared: bool = False
+    settings: Mapping[str, str] = field(default_factory=dict)
+
+
 class HostResults:
     """The results among the variables of one host, or of a task on it."""
 
@@ -213,6 +223,20 @@ class HostResults:
     def plan(self, variable: str = PLAN) -> RegisteredPlan | None:
         data = self._result(variable).get("plan")
         return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
+
+    # --- a user's play with the roles
+
+    @property
+    def due(self) -> Due | None:
+        """None if the newest plan is that of a playbook, or the host has done its part."""
+        noted = self._result("aether__due")
+        plan = self.plan()
+        return Due(**noted) if noted and plan and noted["at"] == plan.at else None
+
+    @property
+    def stands_in(self) -> bool:
+        """A task sets this if it does the work of the host to which it is delegated."""
+        return bool(self._variables.get("aether__stands_in"))
 
     # --- the old host of a member that is replaced
 

@@ -18,15 +18,18 @@ import yaml
 from environments import CORES, core
 from lab import Lab
 from role_examples import example_of
+from test_window import CLOSED
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
+# The default interval takes processor time from the hosts.
+CONFIG = "[defaults]\nhost_key_checking = false\ninternal_poll_interval = 0.01\n"
 ROLES = "pragmatica.aether.aether_"
 
 
 @pytest.fixture(scope="module", params=["installed", min(CORES)])
 def lab(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("roles")
-    (folder / "ansible.cfg").write_text("[defaults]\nhost_key_checking = false\n")
+    (folder / "ansible.cfg").write_text(CONFIG)
     with Lab("t-roles", FIVE, folder, time_factor=0.2, formation="ok") as made:
         made.more = {"ANSIBLE_CONFIG": str(folder / "ansible.cfg")}
         made.variables = {"aether_keeper": True, "aether_yes": True, "aether_trial_seconds": 1}
@@ -144,7 +147,7 @@ def test_it_resumes_after_that_failure_and_after_ctrl_c(lab, watched):
 
 def test_a_new_jar_rolls_between_the_users_own_tasks(lab, watched):
     old = lab.release("n1")
-    lab.variables["aether_jar"] = str(sandbox.jar(release="next"))
+    lab.variables["aether_jar"] = str(sandbox.jar("other"))
     note = [{"shell": "basename $(readlink /opt/aether/current) >> /root/seen"}]
     result = lab.play(roll(lab, pre_tasks=note, post_tasks=note), THREE, aether_graceful=True)
     assert steps(result) == ["restart n1", "restart n2", "restart n3"]
@@ -167,8 +170,6 @@ def test_plan_and_step_in_one_serial_play(lab, watched):
 
 
 def test_a_closed_window_ends_well(lab):
-    from test_window import CLOSED
-
     before = started(lab)
     playbook = roll(lab, roles=[], tasks=[{"import_role": {"name": ROLES + "roll"}}])
     result = lab.play(playbook, THREE, aether_window=CLOSED, aether_heap="160m")

@@ -59,6 +59,7 @@ class MemberStep(Step):
 
     # What the role does, in its order
     waits: bool = False  # for aether_pause and aether_window
+    quorum_before: tuple[str, ...] = ()  # the members to ask; empty for no check
     renews_lock: bool = False
     tries_scratch_node: bool = False
     graceful: Graceful | None = None
@@ -72,6 +73,7 @@ class MemberStep(Step):
     hook_action: str = ""  # aether_action
     returns_to_balancer: bool = False
     waits_for_balancer: bool = False
+    quorum_after: tuple[str, ...] = ()
 
     # For a run that resumes
     built_at: str = ""

@@ -119,6 +119,7 @@ class Want:
     allow_large: bool = False
     repeated_replacements: bool = False
     trial_seconds: float = 0.0
+    differing: Sequence[str] = ()
     only: Sequence[str] = ()
     outdated: Sequence[str] = ()
     restarted_within: float = 0

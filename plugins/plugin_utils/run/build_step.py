@@ -49,17 +49,20 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     stops_soon = not (waits or tries_scratch_node or reboot or before_hook or drains_first)
     noted_parts = UnfinishedStep.from_line(run.own.state.unfinished_step).parts
     own_parts = _parts(after_hook, waits_for_balancer)
+    checks_quorum = _checks_quorum(run, planned, variables)
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
         group=run.own.state.default_group,
-        repositories=tuple(adoption.get("repositories", _repositories(run))),
+        repositories=tuple(adoption.get("repositories", repositories_of(run))),
         adoption=adoption,
         stays_member=planned.node in plan.members,
         lock=lock.on(run.host) if lock else {},
         lost=_lost_hosts(variables),
         has_jars=planned.drain and stops_soon and _has_just_found_jars(run),
         waits=waits,
+        quorum_before=planned.running if checks_quorum else (),
+        quorum_after=_running_after(planned) if checks_quorum else (),
         renews_lock=lock is not None and (waits or tries_scratch_node or _is_old(lock, variables)),
         tries_scratch_node=tries_scratch_node,
         graceful=graceful,
@@ -161,6 +164,21 @@ def _parts(after_hook: str, waits_for_balancer: bool) -> frozenset[str]:
     return frozenset(part for part in is_due if is_due[part])
 
 
+def _checks_quorum(run: RunState, planned: Step, variables: Variables) -> bool:
+    """Tell whether the step has a majority before and after it. A repair or a start may lack it."""
+    if variables.get("ansible_check_mode") or not planned.count:
+        return False
+    # Where the API shows no peer lists, only aether_node knows whom each member has to see.
+    if any(set(peers) != set(planned.peers) for peers in planned.disk_lists.values()):
+        return False
+    return run.plan.change != "start" and planned.action != "form"
+
+
+def _running_after(planned: Step) -> tuple[str, ...]:
+    others = tuple(node for node in planned.running if node != planned.node)
+    return others if planned.action == "stop" else (*others, planned.node)
+
+
 def _waits(variables: Variables) -> bool:
     if variables.get("ansible_check_mode"):
         return False
@@ -220,7 +238,7 @@ def _lost_hosts(variables: Variables) -> tuple[str, ...]:
     )
 
 
-def _repositories(run: RunState) -> tuple[str, ...]:
+def repositories_of(run: RunState) -> tuple[str, ...]:
     """Keep a cluster's order: with "local" first, it would not find what was uploaded."""
     hosts = (run.host, *run.plan.everyone)
     for host in hosts:

@@ -73,6 +73,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     brings_jar = bool(results.verified_release) and not variables.get("aether_release")
     # In check mode a new host gets neither the folder nor the library for its key.
     stays_bare = variables.get("ansible_check_mode") and not state.peers
+    is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
     return HostPlan(
         cluster=cluster,
         hook_files=hook_files,
@@ -84,7 +85,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         checks_new_hosts=bool(plan.new) and not fences,
         confirmation=confirmation,
         saves_or_asks=plan.anew or plan.save or asks,
-        updates_keeper=needs_keepers and state.active and _stops_one_at_a_time(plan),
+        updates_keeper=needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan),
         finishes_step=bool(state.unfinished_step),
         leaves_balancer=early_leave(run, variables),
         starts_node=starts_node,
@@ -123,10 +124,10 @@ def _old_node_still_serves(inventory: Inventory, run: RunState, replaced: str) -
 def _confirmation(plan: RegisteredPlan, variables: Variables, cluster: str) -> str:
     if not plan.steps:
         return ""
-    if variables["aether_change"] == "remove":
+    if plan.change == "remove":
         return str(value_of("aether_remove", variables))
     # The play site forms anew only where nothing runs.
-    has_downtime = plan.anew and variables["aether_change"] != "start"
+    has_downtime = plan.anew and plan.change != "start"
     return cluster if has_downtime else ""
 
 

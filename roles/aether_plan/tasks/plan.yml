@@ -14,8 +14,11 @@
     name: pragmatica.aether.aether_lock
     tasks_from: take_and_inspect.yml
   vars:
-    # Only a refusal needs this, and on busy processors it takes 15 s.
-    aether__cpu_seconds: "{{ 0 if aether_change in ['add', 'full_restart'] or aether_allow_overload | bool else 0.5 }}"
+    aether__cpu_seconds: "{{ aether__seconds_of_load }}"
+
+- name: Find out which change the hosts need
+  ansible.builtin.include_tasks: compare.yml
+  when: aether__own_play is truthy
 
 - name: Find out what the plan needs
   ansible.builtin.import_tasks: host_plan.yml
@@ -37,11 +40,13 @@
 
 - name: Plan the change
   pragmatica.aether.aether_plan_info:
-    change: "{{ aether_change }}"
+    change: "{{ aether__change }}"
+    differing: "{{ aether__own_play.differing | default([]) }}"
+    order: "{{ aether__own_play.order | default([]) }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
     to_fence: "{{ aether__host_plan.hands_over or (aether__host_plan.fences and ansible_check_mode) }}"
-    trial_seconds: "{{ aether_trial_seconds | default(60 if aether_change == 'upgrade' else 0) }}"
+    trial_seconds: "{{ aether_trial_seconds | default(60 if aether__change == 'upgrade' else 0) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
     key_role: "{{ 'ADMIN' if aether_change == 'full_restart' else 'OPERATOR' }}"
@@ -62,12 +67,20 @@
   run_once: true
   register: aether__plan
 
+- name: Check that roles can carry out the plan
+  pragmatica.aether._aether_batch:
+    check: plan
+    rolls: "{{ aether__for_roll is defined }}"
+  register: aether__batch
+  when: aether__own_play is truthy
+
 - name: Find out what the plan means for the host
   ansible.builtin.import_tasks: host_plan.yml
 
 - name: Check the new hosts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_preflight
+    tasks_from: "{{ 'all_batches' if aether__own_play.others | default([]) else 'main' }}.yml"
     rolespec_validate: false  # check_inventory.yml has done that
   vars:
     aether_preflight_stop: false
@@ -86,12 +99,8 @@
     success_msg: "{{ aether__plan.plan.summary }}"
   run_once: true
 
-# Role aether_preflight has done this where there are new hosts. If a database that the node has already is down, a restart does not make that worse.
-- name: Sign in to the databases of the nodes
-  pragmatica.aether.aether_database_info:
-    config_dir: "{{ aether_config_dir }}"
-    on_errors: "{{ 'warn' if 'database' in aether_preflight_accept | default([]) else 'fail' }}"
-  when: aether__host_plan.starts_node and not aether__host_plan.checks_new_hosts
+- name: Check the databases
+  ansible.builtin.import_tasks: databases.yml
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
@@ -102,13 +111,15 @@
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_lock
     tasks_from: begin.yml
-  when: not aether__plan.plan.done
+  when: aether__own_play is truthy or not aether__plan.plan.done
 
 # A keeper of an earlier version ignores the maintenance mark, and may have a key that is about to go.
 - name: Update the keepers before the first member stops
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
     tasks_from: update.yml
+  vars:
+    aether__other_batches: "{{ aether__own_play.others | default([]) }}"
   when: aether__host_plan.updates_keeper
 
 - name: Finish the step that an earlier run began

@@ -17,7 +17,7 @@
     name: pragmatica.aether.aether_plan
     rolespec_validate: false
   vars:
-    aether_change: "{{ aether__batch.requested }}"
+    aether_change: "{{ aether__batch.requested | default('apply') }}"  # later hosts have no batch yet
     aether__for_roll: true
   when: aether__batch.needs_preparation
 
