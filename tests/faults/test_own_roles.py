@@ -21,8 +21,8 @@ from role_examples import example_of
 from test_window import CLOSED
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-# The default interval takes processor time from the hosts.
-CONFIG = "[defaults]\nhost_key_checking = false\ninternal_poll_interval = 0.01\n"
+# For speed only. The Molecule scenario roles runs without pipelining.
+CONFIG = "[defaults]\nhost_key_checking = false\ninternal_poll_interval = 0.01\npipelining = true\n"
 ROLES = "pragmatica.aether.aether_"
 
 

@@ -85,7 +85,7 @@
   vars:
     aether_preflight_stop: false
     aether_preflight_key_role: VIEWER  # the plan has checked the key already
-    aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members) }}"
+    aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members | default([])) }}"
   when: aether__host_plan.checks_new_hosts
 
 - name: Show or refuse the plan

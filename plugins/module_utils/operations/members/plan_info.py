@@ -30,6 +30,7 @@ from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
 from ..via_leader import key_refusals, refused
 from .adopting import adoption_notes, as_it_runs, lost_jars
+from .applying import in_order
 from .compared_plan import drift
 from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
@@ -57,7 +58,7 @@ ARGUMENT_SPEC: Data = {
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
-    **options(repeated_replacements=False),
+    **options(repeated_replacements=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options("path", state_dir=""),
 }
@@ -96,6 +97,7 @@ def run(params: Options, session: Session) -> Data:
     session.disk_lists = disk_lists(hosts, want.replace)
 
     look, order, of_cluster, began, generation = _order(session, want, hosts, params["since"])
+    order = replace(order, steps=in_order(order.steps, look, params["order"]))
     steps = steps_for(generation.members, order.steps, look, want, hosts)
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
@@ -173,7 +175,7 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         for stopping in [want.replace] if want.to_fence else want.hung:
             look = with_next_leader(session, look, stopping)
         began = restart_began(since, hosts, look)
-        within = seconds_since(began) if want.change == "restart" else 0
+        within = seconds_since(began) if want.change == "restart" and not want.differing else 0
         look, generation = _to_start(session, look, hosts, want)
         crosses = generation is not session.generation
         if impossible := generation.members.refusals(want):
@@ -226,7 +228,7 @@ def _as_data(
 ) -> Data:
     """The plan as roles and filters read it."""
     summary = plan.summary() + effect_on_clients(session, plan, hosts)
-    if plan.steps and want.change == "restart":
+    if plan.steps and want.change == "restart" and not want.differing:
         text = (
             "This restart began at %s, and members that were done since then are left out. If"
             " this run ends early, continue with -e aether_since=%s. To restart every member again,"
