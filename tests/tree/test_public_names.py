@@ -162,10 +162,30 @@ def test_no_default_of_an_option_has_changed():
     assert {module: found for module, found in changed.items() if found} == {}
 
 
+def always_fails(path):
+    """Whether a file of tasks reaches a ``fail`` that has no condition."""
+
+    def fails(task):
+        if "when" in task or "rescue" in task:
+            return False
+        named = task.get("ansible.builtin.import_tasks", task.get("ansible.builtin.include_tasks"))
+        if isinstance(named, str) and "{{" not in named:
+            return always_fails(path.parent / named)
+        return "ansible.builtin.fail" in task or any(map(fails, task.get("block", ())))
+
+    return any(map(fails, yaml.safe_load(path.read_text(encoding="utf-8"))))
+
+
+def test_no_role_only_fails():
+    """The Molecule scenario roles runs their examples."""
+    assert always_fails(ROOT / "roles/aether_lock/tasks/refuse.yml")
+    assert [role for role in ROOT.glob("roles/*") if always_fails(role / "tasks/main.yml")] == []
+
+
 def test_no_file_of_tasks_is_gone():
     files = [(role, name) for role, names in RELEASED["tasks_from"].items() for name in names]
     places = [ROOT / "roles" / role / "tasks" / (name + ".yml") for role, name in files]
-    assert [str(path) for path in places if not path.exists()] == []
+    assert [str(path) for path in places if not path.exists() or always_fails(path)] == []
 
 
 @pytest.mark.skipif(FRAGMENTS, reason="the next release is not made yet")
