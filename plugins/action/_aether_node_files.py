@@ -23,4 +23,6 @@ class ActionModule(ActionBase):
         options = refusing(next_start)(Inventory(task_vars, self._templar.template))
         if self._task.args["state"] == "checked":
             return {"changed": False}
-        return RemoteHost(self, task_vars).run_task(self, "pragmatica.aether.aether_service", options)
+        return RemoteHost(self, task_vars).run_task(
+            self, "pragmatica.aether.aether_service", options
+        )

@@ -19,9 +19,10 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.reachability import reach_targets
 from ..module_utils.host.sections import Database
-from ..plugin_utils.ansible_compat.connections import LOCAL
+from ..plugin_utils.ansible_compat.connections import LOCAL, use_pipelining
 from ..plugin_utils.hosts.facts import wanted
 from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.render import generations
 from ..plugin_utils.render.node_files import databases_of
 from ..plugin_utils.report.task_results import module_of
@@ -50,7 +51,7 @@ class ActionModule(ActionBase):
         return result
 
     def _look(self, task_vars: Any) -> Data:
-        inventory = Inventory(task_vars or {}, self._templar.template)
+        inventory = inventory_of(self, task_vars or {})
         options = import_module("..modules." + module_of(self._task), __package__).ARGUMENT_SPEC
         arguments = inventory.options_of(options)
         if "targets" in options:
@@ -60,6 +61,8 @@ class ActionModule(ActionBase):
             if not arguments["databases"]:
                 return {"changed": False, "refused": [], "short": []}
         arguments.update(self._task.args)
+        if "passwords" in arguments:
+            use_pipelining(self)
         sent = time.time()
         wrap = bool(self._task.async_val)
         result: Data = self._execute_module(None, arguments, task_vars=task_vars, wrap_async=wrap)

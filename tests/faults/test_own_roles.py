@@ -185,9 +185,10 @@ def test_service_writes_files_and_starts_nothing(lab):
     assert (started(lab), lab.runs("n4"), lab.enabled("n4")) == (before, False, False)
 
 
-def test_a_setting_of_only_one_of_two_plays_is_refused(lab):
+def test_a_setting_that_differs_between_two_plays_is_refused(lab):
     before = started(lab)
     plan, change = example_of("aether_plan")
+    change["vars"] = {"aether_heap": "176m"}
     playbook = saved(lab, [{**plan, "vars": {"aether_heap": "160m"}}, change])
     assert "aether_heap differs between" in lab.play(playbook, THREE, ok=False).text
     assert (started(lab), locked(lab)) == (before, [])

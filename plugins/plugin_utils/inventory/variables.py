@@ -96,7 +96,9 @@ def options() -> Specs:
     """
     found: Specs = {name: {"type": "str", "play": ""} for name in ADDRESSES}
     for path in sorted(ROOT.glob("roles/*/meta/argument_specs.yml")):
-        found.update(of_role(path.parents[1].name))
+        for name, option in of_role(path.parents[1].name).items():
+            if option["type"] != "raw" or name not in found:  # else another role has its type
+                found[name] = option
     of_plays = yaml_load((ROOT / "docs" / "variables.yml").read_text("utf-8"))
     for play, entries in of_plays.items():
         for name, option in entries.items():

@@ -10,17 +10,15 @@ import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from ansible.module_utils.common.yaml import yaml_load
-
 from ...module_utils.cluster.host import read_hosts
 from ...module_utils.operations.members.applying import change_for, differing
 from ..hosts.facts import for_plan
 from ..inventory.cluster import Inventory, members_of
-from ..inventory.variables import ROOT, HostVariables, value_of
+from ..inventory.role_scope import node_settings
+from ..inventory.variables import HostVariables, value_of
 from ..run_state import RunState
 
 APPLY = "apply"
-ROLES_OF_A_NODE = ("aether_install", "aether_tls", "aether_roll")
 
 
 @dataclass(frozen=True)
@@ -103,11 +101,8 @@ def compared(batch: Batch, inventory: Inventory) -> Batch:
 
 def checksums(variables: HostVariables) -> dict[str, str]:
     """They are short, so that none identifies a secret."""
-    specs = (ROOT / "roles" / role / "meta/argument_specs.yml" for role in ROLES_OF_A_NODE)
-    mains = (yaml_load(path.read_text("utf-8"))["argument_specs"]["main"] for path in specs)
     return {
         name: hashlib.sha256(str(value_of(name, variables)).encode()).hexdigest()[:6]
-        for main in mains
-        for name in main["options"]
+        for name in sorted(node_settings())
         if not variables.wrong(name)
     }

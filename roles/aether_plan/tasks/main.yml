@@ -3,6 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # For your own plays. playbooks/change_members.yml imports plan.yml.
+- name: Check the variables
+  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
+
 - name: Check the hosts of the play
   pragmatica.aether._aether_batch:
     check: play

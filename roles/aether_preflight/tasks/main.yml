@@ -27,20 +27,5 @@
   register: aether__databases
   when: aether__look.clock is defined
 
-- name: Check whether the hosts are ready
-  pragmatica.aether.aether_preflight:
-    on_errors: report
-    allow_even: "{{ lookup('pragmatica.aether._variable', 'aether_allow_even') }}"
-    leaving: "{{ lookup('pragmatica.aether._variable', 'aether_leaving') }}"
-    accept: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_accept') }}"
-    key_role: "{{ lookup('pragmatica.aether._variable', 'aether_preflight_key_role') }}"
-  run_once: true
-  register: aether__ready
-
-# If they are errors, and the role goes on, the next role shows them.
-- name: Show the findings
-  ansible.builtin.debug:
-    msg: "{{ aether__ready.msg.splitlines() }}"
-  run_once: true
-  when: aether__ready.ready or aether_preflight_stop | bool
-  failed_when: not aether__ready.ready
+- name: Judge the hosts
+  ansible.builtin.import_tasks: verdict.yml

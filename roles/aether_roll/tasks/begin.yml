@@ -6,6 +6,9 @@
   ansible.builtin.set_fact:
     aether__is_rolling: true
 
+- name: Check the variables
+  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
+
 - name: Check that the play changes one host at a time
   pragmatica.aether._aether_batch:
     check: play

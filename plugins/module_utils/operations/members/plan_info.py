@@ -35,6 +35,7 @@ from .compared_plan import drift
 from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
 from .hung_nodes import safe_to_stop, stopped_first
+from .identities import explained
 from .old_member import after_its_stop, with_next_leader
 from .other_releases import later_releases, other_releases
 from .plan_checks import (
@@ -105,7 +106,7 @@ def run(params: Options, session: Session) -> Data:
     refusals = [
         *other_releases(hosts, steps),
         *drifted.refusals,
-        *of_cluster,
+        *explained(of_cluster, look, hosts),
         *lost_jars(list(active_counts(look)), adopted),
         *key_refusals(params["key_role"], session),
         *obstacles(hosts, steps),
