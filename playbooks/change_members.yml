@@ -16,7 +16,8 @@
   become: true
   max_fail_percentage: 0
   environment: {TMPDIR: /dev/shm}  # with pipelining, a host with a full disk is examined, too
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   vars_files: vars/saving.yml
   tasks:
     - name: Plan the change
@@ -64,7 +65,8 @@
   gather_facts: false
   become: true
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Start the node
       ansible.builtin.import_role:
@@ -82,7 +84,8 @@
   become: true
   serial: 1
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Check the quorum, change the member, and check the quorum again
       ansible.builtin.import_role:

@@ -12,7 +12,8 @@
   become: true
   serial: 1
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Check the quorum, and carry out the host's step
       ansible.builtin.import_role:

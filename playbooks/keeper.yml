@@ -19,7 +19,7 @@
   become: true
   ignore_unreachable: true  # continue on the other hosts
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__nodes: "{{ aether_group | default('aether_nodes') }}"
     aether__postponed: "{{ hostvars | default({}) | pragmatica.aether.steps_left(group=aether__nodes) }}"
   tasks:

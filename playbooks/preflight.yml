@@ -17,7 +17,8 @@
   become: true
   max_fail_percentage: 0
   environment: {TMPDIR: /dev/shm}  # with pipelining, a host with a full disk is examined, too
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   pre_tasks:
     # The findings say what is wrong with these variables, or with the JAR.
     - name: Download the JAR, to learn its release

@@ -15,7 +15,7 @@
   timeout: 0
   gather_facts: false
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__given_path: "{{ aether_state_path | default('') }}"
   tasks:
     - name: Look for saved states on the hosts

@@ -16,7 +16,7 @@
   timeout: 0
   gather_facts: false
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
     aether__is_scheduled: "{{ aether_window | default('') is truthy or aether_pause | default('') is truthy }}"
     aether__may_restart: "{{ aether_graceful | default(false) | bool and not (aether__is_scheduled or ansible_check_mode) }}"

@@ -21,7 +21,7 @@
       ignore_errors: true
       vars:
         aether__if_reachable: true
-        ansible_pipelining: true
+        ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
       register: aether__host
       when: aether_compare_hosts | default(true) | bool
 

@@ -17,7 +17,7 @@
   environment:
     TMPDIR: /dev/shm  # the modules run on a host with a full disk, too
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     ansible_ssh_timeout: 4
     ansible_control_path: none  # a connection to a host that has died since would hang
   tasks:

@@ -94,7 +94,8 @@
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Release the locks of both clusters
       ansible.builtin.import_role:

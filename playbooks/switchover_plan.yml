@@ -59,7 +59,8 @@
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks: &lock
     - name: Take the cluster's lock
       ansible.builtin.include_role:
@@ -78,7 +79,7 @@
   gather_facts: false
   max_fail_percentage: 0
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__only_returns: "{{ aether_rollback | default(false) | bool and aether_keep_source | default(false) | bool }}"
   tasks: *lock
 
@@ -90,7 +91,8 @@
   gather_facts: false
   become: true
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Inspect the hosts of both clusters
       pragmatica.aether._aether_standby:

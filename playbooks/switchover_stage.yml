@@ -12,7 +12,7 @@
   gather_facts: false
   become: true
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__question: ["{{ aether_to | default('') }}", "{{ aether__stage | default('') }}"]
     # Instead of run_once, whose failure cannot be rescued on the other hosts.
     aether__is_first_host: "{{ inventory_hostname == ansible_play_hosts[0] }}"

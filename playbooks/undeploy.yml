@@ -14,7 +14,7 @@
   timeout: 0
   gather_facts: false
   vars:
-    ansible_pipelining: true
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__blueprint: "{{ aether_blueprint | default(blueprint | default(''), true) }}"
   tasks:
     - name: Check that an application is named

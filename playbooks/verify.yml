@@ -17,7 +17,8 @@
   timeout: 0
   gather_facts: false
   max_fail_percentage: 0
-  vars: {ansible_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Verify the cluster
       ansible.builtin.import_role:

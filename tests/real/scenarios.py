@@ -20,6 +20,7 @@ import graceful
 import judge
 import large
 import orders
+import own_roles
 import self_healing
 import several_slices
 import subscriptions
@@ -347,6 +348,7 @@ SCENARIOS = {
         *unloading.SCENARIOS,
         *subscriptions.SCENARIOS,
         *orders.SCENARIOS,
+        *own_roles.SCENARIOS,
         *self_healing.SCENARIOS,
         random_plays,
         *switchover.SCENARIOS,

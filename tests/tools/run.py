@@ -33,7 +33,13 @@ MAIN_JOB = (RUNBOOK, QUICKSTART) if why_no_sandbox() else (RUNBOOK,)
 SWITCHOVER = (
     "tests/faults/test_switchover.py::test_the_same_command_finishes_and_then_changes_nothing"
 )
-SCENARIOS = ("tests/scenarios", "--deselect=" + RUNBOOK, "--ignore=" + QUICKSTART)
+ROLES = "tests/scenarios/test_molecule.py::test_scenario[roles]"
+SCENARIOS = (
+    "tests/scenarios",
+    "--deselect=" + RUNBOOK,
+    "--deselect=" + ROLES,
+    "--ignore=" + QUICKSTART,
+)
 LARGE = "tests/unit/test_large_cluster.py"
 
 
@@ -54,7 +60,13 @@ PLAYS = in_order(
     "how_a_run_ends",
 )
 FAULT_TESTS = in_order(
-    "tests/faults", "changing", "life_on_rc4", "jump_host", "full_restart", "replacing_on_rc4"
+    "tests/faults",
+    "own_roles",
+    "changing",
+    "life_on_rc4",
+    "jump_host",
+    "full_restart",
+    "replacing_on_rc4",
 )
 OF_README = [name for name in PLAYS if "(lab, play)" in (ROOT / name).read_text(encoding="utf-8")]
 # A file stays in one process, for its tests may follow each other on one cluster.
@@ -134,8 +146,8 @@ PARTS = (
     ),
     Part(
         "plays",
-        "each play once, except those of the runbook, recover and switchover",
-        (*PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
+        "the roles, and each playbook except the runbook's, recover and switchover",
+        (ROLES, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
         always=False,
         settings=(RETRY_MARKED,),
     ),

@@ -74,6 +74,12 @@ def test_an_ansible_core_that_is_too_old_can_read_every_play():
     assert [role for role in imported if "public" in role] == []
 
 
+def test_no_play_overrules_the_pipelining_of_the_inventory():
+    parts = [part for _name, play in plays() for part in mappings(play)]
+    values = {part["ansible_pipelining"] for part in parts if "ansible_pipelining" in part}
+    assert values == {"{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"}
+
+
 def variables_defined_in(path):
     content = yaml.safe_load(path.read_text("utf-8"))
     if path.parent.name in ("vars", "defaults"):

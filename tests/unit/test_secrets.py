@@ -113,15 +113,16 @@ def test_what_an_operation_returns_on_the_controller_has_no_secret_in_it():
 
 
 @pytest.mark.parametrize("transport", ["local", "ssh"])
-def test_a_module_that_is_shipped_lies_in_no_file(transport):
-    """Whatever Ansible is configured to: what is not pipelined is written to a file on the controller first, keys included."""
+@pytest.mark.parametrize("variables", [{}, {"ansible_pipelining": False}, {"ansible_ssh_pipelining": False}])
+def test_a_module_that_is_shipped_lies_in_no_file(transport, variables):
+    """Unless a variable says so: what is not pipelined is written to a file on the controller first, keys included."""
     connection = connection_loader.get(transport, PlayContext(), "/dev/null")
-    connection.set_options(var_options={"ansible_pipelining": False, "ansible_ssh_pipelining": False})
-    task = SimpleNamespace(async_val=0, check_mode=False)
-    action = OperationAction(task, connection, PlayContext(), None, None, None)
+    connection.set_options(direct={"pipelining": False})
+    task = SimpleNamespace(async_val=0, check_mode=False, delegate_to=None)
+    action = OperationAction(task, connection, PlayContext(), None, SimpleNamespace(available_variables=variables), None)
     assert not action._is_pipelining_enabled("new")
     use_pipelining(action)
-    assert action._is_pipelining_enabled("new")
+    assert action._is_pipelining_enabled("new") == (not variables)
 
 
 @pytest.mark.parametrize(

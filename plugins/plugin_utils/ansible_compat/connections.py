@@ -28,6 +28,7 @@ SETTINGS = re.compile(
     r"ansible_(ssh_)?(\w*args|user|port|pass\w*|private_key\w*|pipelining|transfer_method"
     r"|remote_tmp|become_(pass\w*|method|exe|flags))"
 )
+PIPELINING = ("ansible_pipelining", "ansible_ssh_pipelining")
 PYTHON = "ansible_python_interpreter"
 SHARED = " -o ControlMaster=auto -o ControlPersist=60s"
 
@@ -136,8 +137,14 @@ def runs_on_host(action: Any) -> bool:
 
 
 def use_pipelining(action: Any) -> None:
-    """Without it, Ansible writes the arguments of a module, with keys, to a file here."""
-    if "pipelining" in action._connection.option_definitions:
+    """Without it, Ansible writes the arguments of a module, with keys, to a file here.
+
+    A variable of the host wins: its sudo may need a terminal.
+    """
+    own = action._templar.available_variables
+    variables = own.get("ansible_delegated_vars", {}).get(action._task.delegate_to, own)
+    is_chosen = any(name in variables for name in PIPELINING)
+    if "pipelining" in action._connection.option_definitions and not is_chosen:
         action._connection.set_option("pipelining", True)
 
 

@@ -56,7 +56,8 @@
 
 - name: Run the exporter
   # Without pipelining, Ansible would write the secrets to a temporary file on the controller.
-  vars: {ansible_pipelining: true, ansible_ssh_pipelining: true}
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   block:
     - name: Keep a copy of each file that was edited on the host
       pragmatica.aether._aether_edited_files:
