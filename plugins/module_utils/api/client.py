@@ -76,6 +76,10 @@ RETRY_STATUS = (429, 502, 503, 504)  # of an overloaded node
 READ_RETRIES = 2
 FIRST_BACK_OFF = 0.15
 WRITE_TRIES = 3
+VANISHED = (
+    "%s has stopped answering during the upload, so that is not repeated. If its journal shows an"
+    " OutOfMemoryError, raise aether_heap first."
+)
 
 Write = tuple[str, str, object]  # method, path and body of a request that changes something
 
@@ -117,6 +121,10 @@ class Answer:
             return str(text)[:LONGEST_SENTENCE]
         said = json.dumps(self.document) if self.document else self.text.strip()
         return said[:LONGEST_SENTENCE] if self.status >= 400 else ""
+
+
+class ReceiverVanished(EndpointTrouble):
+    """A member has stopped answering during an upload, which could end the next one, too."""
 
 
 class Client:
@@ -240,7 +248,8 @@ class Client:
     ) -> Answer:
         """Send a write. After an error, send it again only if it had no effect.
 
-        Raises EndpointTrouble with the last error if there is no effect after three tries.
+        Raises EndpointTrouble with the last error if there is no effect after three tries, and
+        ReceiverVanished at once.
         """
         if not self.allow_writes:
             text = "The write %s %s was refused in check mode. Nothing was sent."
@@ -256,9 +265,18 @@ class Client:
             except EndpointTrouble as error:
                 trouble = error
             self._sleep(FIRST_BACK_OFF * 2**attempt)
+            if isinstance(body, bytes) and not self._is_alive(endpoint):
+                raise ReceiverVanished("down", VANISHED % (endpoint.name or endpoint.url))
             if took_effect():
                 return Answer(200, {}, "applied, although the answer was an error")
         raise trouble
+
+    def _is_alive(self, endpoint: Endpoint) -> bool:
+        try:
+            self.probe(endpoint, "GET", "/health/live")
+        except EndpointTrouble:
+            return False
+        return True
 
     def probe(
         self,

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from typing import Any, Callable
 
-from ..api.client import Answer, EndpointTrouble, Write
+from ..api.client import Answer, EndpointTrouble, ReceiverVanished, Write
 from ..basics.causes import explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
@@ -212,5 +212,7 @@ def write_through(
 
 
 def _is_final(error: EndpointTrouble) -> bool:
+    if isinstance(error, ReceiverVanished):
+        return True
     is_refused = error.trouble.kind in ("unauthorized", "not_aether") or 400 <= error.status < 500
     return is_refused or any(words in error.said for words in FINAL)

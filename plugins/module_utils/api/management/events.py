@@ -37,16 +37,19 @@ class Events:
 
         ``since``: the time of an event; only later ones are read.
         """
-        found = self._recent_events(client, endpoint, since)
+        found, _is_shortened = self._recent_events(client, endpoint, since)
         return [self._event(e, e.inner("details")) for e in found if _matters(e)]
 
-    def _recent_events(self, client: Client, endpoint: Endpoint, since: str = "") -> list[Fields]:
+    def _recent_events(
+        self, client: Client, endpoint: Endpoint, since: str = ""
+    ) -> tuple[list[Fields], bool]:
+        """Return the events, and whether older ones are left out because of their size."""
         try:
-            return self._events(client, endpoint, since)
+            return self._events(client, endpoint, since), False
         except EndpointTrouble as error:
             if since or error.trouble.kind != "not_aether":
                 raise
-            return self._events(client, endpoint, utc(time.time() - RECENT))
+            return self._events(client, endpoint, utc(time.time() - RECENT)), True
 
     def all_slice_events(self, client: Client, endpoints: Sequence[Endpoint]) -> list[Event]:
         """The events of all members that tell theirs, as ``failures`` needs them."""

@@ -115,7 +115,7 @@ class V1(Api):
 
     def steps(self, client: Client, endpoint: Endpoint) -> tuple[list[Step], bool]:
         """Read the member's events in its own order, and whether they reach back to its start."""
-        events = self._recent_events(client, endpoint)
+        events, is_shortened = self._recent_events(client, endpoint)
         steps = []
         for event in events:
             kind = event.text("type")
@@ -126,7 +126,7 @@ class V1(Api):
             elif kind == "CONFIG_CHANGED":
                 node = details.text("scope").partition("node:")[2]
                 steps.append(Step(details.text("action"), details.text("key"), node))
-        return steps, len(events) < MOST
+        return steps, len(events) < MOST and not is_shortened
 
     def shown_overrides(self, client: Client, endpoint: Endpoint) -> dict[str, str | None]:
         """Read the overrides, with those that protect a subscription for the moment."""

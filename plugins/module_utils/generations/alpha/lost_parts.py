@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 
+from ...api.client import ReceiverVanished
 from ...cluster.look import Look
 from ...cluster.placement import given_up, wanted_numbers
 from ...operations.applications.jars import upload_through
@@ -26,6 +27,7 @@ class LostParts:
         self._lacks: set[str] = set()
         self._pause = self._next = 0.0
         self._uploaded = float("-inf")  # when all artifacts were in the repository
+        self._has_ended_node = False  # by an upload, which would then end each next start
 
     def upload_artifacts(self, look: Look) -> None:
         """Upload the saved artifacts through the own node, once after each of its starts.
@@ -33,6 +35,8 @@ class LostParts:
         It has lost its part of the cluster's repository then, and the product never restores it.
         That matters where members look there first (docs/product.md 6). Plays do it themselves.
         """
+        if self._has_ended_node:
+            return
         me, copy, now = self.host.me, self.host.shelf.copy, time.monotonic()
         uptime = look.uptimes.get(me)
         if uptime is None or uptime > now - self._uploaded or not copy or self.host.why_wait(look):
@@ -42,7 +46,11 @@ class LostParts:
             is_first = session.ask(me, session.dialect.repositories)[:1] == ["builtin"]
             may_write = is_first and not key_refusals("OPERATOR", session)
             for artifact, path in copy.jars.items() if may_write else ():
-                upload_through(session, me, artifact, path)
+                try:
+                    upload_through(session, me, artifact, path)
+                except ReceiverVanished:
+                    self._has_ended_node = True
+                    raise
                 self.host.say("%s is in the cluster's repository again." % artifact)
         self._uploaded = now
 
