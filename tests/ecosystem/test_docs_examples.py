@@ -178,7 +178,8 @@ def test_a_report(cluster, systemd, tmp_path):
 
 
 def test_the_play_of_readme_runs_on_a_new_cluster_and_with_a_slice(cluster, systemd, tmp_path):
-    assert "MEMBER" in run("drain.yml", tmp_path, cluster, systemd)
+    output = run("drain.yml", tmp_path, cluster, systemd)
+    assert "off duty" in output and "Needs attention" not in output
     cluster.request("POST", "n1", "/api/blueprint", SHOP)
     run("drain.yml", tmp_path, cluster, systemd, "-e", "slice=org.example:cart:1.0.0")
     (cart,) = cluster.get("n2", "/api/slices")["slices"]

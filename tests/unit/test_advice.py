@@ -27,6 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby i
     STOPPED,
     Standby,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies import REMEDIES
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
@@ -389,6 +390,29 @@ def activation_lost(april):
     april.cluster.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
     april.cluster.wait_for_entry("cart", "LOADED")
     yield
+
+
+@case("stale_entry", ghosts=True)
+def unloading_on_a_follower(april):
+    yield from left_unloading(april, "n2")
+
+
+@case("stale_entry", ghosts=True)
+def unloading_on_the_leader(april):
+    yield from left_unloading(april, "n1")
+
+
+def left_unloading(april, member):
+    cluster = april.cluster
+    april.patches.setattr("simnode.slices.STUCK", (1e6, 1e6))  # as the state UNLOAD
+    april.patches.setattr(entries, "OLD_AFTER", 1.5)
+    cluster.post("n1", f"/api/node/drain/{member}")
+    assert cluster.wait_for_entry("cart", "UNLOADING") == member
+    time.sleep(1)
+    cluster.post("n1", f"/api/node/activate/{member}")
+    cluster.post("n1", "/api/scale", {"artifact": CART, "instances": 3})
+    yield
+    april.expected_starts = {member}
 
 
 @case("no_room")

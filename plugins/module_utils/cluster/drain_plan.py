@@ -65,12 +65,14 @@ def plan_drain(
     make_room: bool = False,
     allow: Sequence[str] = (),
     deployments: Sequence[str] = (),
+    own_minimums: Mapping[str, int] | None = None,
 ) -> DrainPlan:
     """The plan for draining ``node`` now, with all refusals.
 
     ``deployments``: descriptions of those in progress. ``allow``: codes of ALLOWABLE to override.
+    ``own_minimums``: those of the blueprints, where the autoscaler has raised them.
     """
-    seen = look.layout
+    seen = look.layout._replace(minimums={**look.layout.minimums, **(own_minimums or {})})
     is_draining = seen.states.get(node) == DRAINING
     survives = look.survives_without.get(node)  # None if the node does not answer
     # Peer lists differ while members are added or removed. Slices can move all the same.

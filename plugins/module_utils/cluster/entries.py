@@ -40,7 +40,8 @@ class Entries:
     their nodes have unloaded them. ``lingering``: (artifact, node) of such instances that are
     stuck in the middle of that. They count as gone. ``shown_by``: (artifact, node) of old active
     entries whose instances do not run -> the members that show them. ``stale_calls``: what
-    follows from active entries that the leader does not have.
+    follows from active entries that the leader does not have. ``unloaded``: as ``shown_by``, of
+    entries of any age that say an instance is leaving, although it has gone.
     """
 
     def __init__(self) -> None:
@@ -52,6 +53,7 @@ class Entries:
         self.contradicted = False
         self.missing: dict[tuple[str, str], float] = {}
         self.shown_by: dict[tuple[str, str], set[str]] = {}
+        self.unloaded: dict[tuple[str, str], set[str]] = {}
         self.stale_calls: frozenset[StaleCall] = frozenset()
         self._since: dict[Instance, float] = {}
         self._gone_at: dict[Instance, float] = {}
@@ -68,6 +70,7 @@ class Entries:
         self.notes, self.missing, self.unproven, self.contradicted = [], {}, set(), False
         self.lingering = set()
         self.shown_by = {}
+        self.unloaded = {}
         self.stale_calls = stale_calls(views)
         loaded = {v.id: v.loaded for v in views if v.loaded is not None and v.name in (None, v.id)}
         # Only a member that shows an instance of its own is asked what it has loaded.
@@ -98,6 +101,9 @@ class Entries:
                 self.missing[place] = age
             if state == ACTIVE and age >= OLD_AFTER:
                 self.shown_by[place] = {view.id for view in views if entry in view.instances}
+            if state in LEAVING:
+                members = (view.id for view in views if entry in view.instances)
+                self.unloaded.setdefault(place, set()).update(members)
             is_gone = state == ACTIVE or entry.artifact in self.unwanted or entry.node in departed
             is_proven = place in self.started if runs else is_gone
             # Only the node of an instance writes ACTIVE.

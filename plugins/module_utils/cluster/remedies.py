@@ -85,6 +85,7 @@ REMEDIES = {
     "removed_but_saved": Remedy("restore_state"),
     "does_not_start": DEPLOY,
     "given_up": SITE_ON_APRIL,
+    "stale_entry": SITE_ON_APRIL,
     "no_room": Remedy("scale_slices -e aether_artifact={artifact} -e aether_instances={count}"),
     "moving": BY_HAND,
     "downgraded": DEPLOY,

@@ -59,6 +59,7 @@ class SlicePlan:
     step: Literal["none", "scale", "apply", "replace", "delete"] = "none"
     policy: Policy = Policy()
     artifact: str = ""  # the slice to scale
+    new_minimum: int = 0  # for that slice, if the autoscaler has raised it above the count
     id: str = ""  # the blueprint to apply or delete
     blueprint: Blueprint | None = None
     documents: Sequence[Document] = ()  # the blueprints in the cluster
@@ -137,9 +138,9 @@ def as_shown(seen: Layout, artifact: str) -> Slice:
 
 
 def plan_scale(
-    seen: Layout, artifact: str, instances: int, allowed: Collection[str] = ()
+    seen: Layout, artifact: str, instances: int, allowed: Collection[str] = (), own_minimum: int = 0
 ) -> SlicePlan:
-    """Plan to scale one slice."""
+    """Plan to scale one slice. ``own_minimum``: its blueprint's, if the cluster shows more."""
     versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
     if artifact not in versions and seen.states:
         others = ", ".join(versions) or "nor is another version"
@@ -152,16 +153,20 @@ def plan_scale(
     replaced = [] if artifact in versions else versions  # by the runbook's API
     findings = [_swap(artifact, ", ".join(replaced))] if replaced else []
     now = as_shown(seen, artifact)
-    if instances < now.minimum:
+    minimum = own_minimum or now.minimum
+    if instances < minimum:
         sentence = (
-            f"{artifact} cannot have {instances} instances: its minimum is {now.minimum}, from its"
-            " blueprint or the autoscaler. First apply the blueprint, with a lower minAvailable."
+            f"{artifact} cannot have {instances} instances: the minimum of its blueprint is"
+            f" {minimum}. First apply the blueprint, with a lower minAvailable."
         )
         findings.append(Finding("below_minimum", sentence))
     plan = _placed(seen, [Slice(artifact, instances, 0)], replaced, findings, allowed)
     if now.instances == instances:
         return replace(plan, artifact=artifact)
     differences = {artifact: f"{artifact}: {now.instances} -> {instances}"}
+    if minimum < now.minimum:
+        differences[artifact] += f", and its minimum {now.minimum} -> {minimum}"
+        plan = replace(plan, new_minimum=minimum)
     return replace(plan, step="scale", artifact=artifact, differences=differences)
 
 
@@ -273,7 +278,7 @@ def _owned_by_others(blueprint: Blueprint, documents: Sequence[Document]) -> Ite
             yield Finding(
                 "owned",
                 f"{entry.artifact} belongs to the blueprint {owner} already. Remove it from one of"
-                " the two, or deploy a version with a new id with the playbook deploy.",
+                " the two.",
             )
 
 

@@ -11,6 +11,7 @@ from collections.abc import Collection, Mapping
 from .look import Layout, Look
 
 Place = tuple[str, str]  # (artifact, node)
+BLOCKED = "The leader starts no %s on %s, where it has the stale entry of an unloaded instance."
 
 
 def harmful(stale: Collection[Place], layout: Layout) -> list[Place]:
@@ -33,6 +34,35 @@ def _below(counts: Mapping[str, int], stale: Collection[Place], layout: Layout) 
         return len(running) < counts.get(artifact, 0)
 
     return sorted((artifact, node) for artifact, node in stale if lacks_instances(artifact))
+
+
+def blocking(unloaded: Mapping[Place, Collection[str]], look: Look) -> list[Place]:
+    """Find the entries of unloaded instances that leave the leader no room for a wanted one."""
+    layout = look.layout
+    counted = [
+        (artifact, node)
+        for (artifact, node), members in unloaded.items()
+        if look.witness.id in members and node in layout.on_duty
+    ]
+
+    def has_room(artifact: str) -> bool:
+        without_instance = layout.on_duty.difference(layout.hosts[artifact])
+        return any((artifact, node) not in counted for node in without_instance)
+
+    return [
+        (artifact, node) for artifact, node in harmful(counted, layout) if not has_room(artifact)
+    ]
+
+
+def long_blocking(
+    unloaded: Mapping[Place, Collection[str]], look: Look
+) -> dict[Place, Collection[str]]:
+    """Keep the blocking entries that are so old that the look leaves them out."""
+    return {
+        (artifact, node): unloaded[artifact, node]
+        for artifact, node in blocking(unloaded, look)
+        if node not in look.layout.hosts[artifact]
+    }
 
 
 def shown_by_all(shown_by: Mapping[Place, Collection[str]], look: Look) -> list[Place]:

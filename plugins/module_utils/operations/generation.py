@@ -191,6 +191,9 @@ class SliceRules(Protocol):
     def leftovers(self, documents: Sequence[Document], blueprint: Blueprint) -> list[str]:
         """List other versions that must be deleted before this one gets its slices."""
 
+    def own_minimum(self, artifact: str) -> int | None:
+        """Find a slice's minimum before the autoscaler raised it. None if that is forgotten."""
+
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         """Keep those of the cluster's objections that no copied JAR can end."""
 

@@ -2,17 +2,40 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Undoes what the autoscaler has changed because members changed (docs/product.md 6)."""
+"""Finds and undoes what the autoscaler has changed (docs/product.md 6)."""
 
 from __future__ import annotations
 
 from contextlib import suppress
 
 from ...basics.errors import AetherError
+from ...cluster.failures import changed_by_autoscaler
 from ...cluster.placement import Numbers, autoscaled, wanted_numbers
+from ...operations.applications.released import read_documents
 from ...operations.session import Session
+from ...operations.via_leader import ask
+from ...saving.blueprint_files import from_note, note_of
 from .missing_instances import apply_again, downgraded
 from .route_guard import RouteGuard
+
+
+def own_minimum(session: Session, artifact: str) -> int | None:
+    """Find the minimum that people gave a slice. The autoscaler overwrites it with each new count.
+
+    None if it has done so, and the cluster does not keep the blueprint's file.
+    """
+    count, shown = wanted_numbers(session.last)[artifact]
+    document = next((d for d in read_documents(session) if artifact in d.slices), None)
+    if document is None:  # only a blueprint that lists the slice can lower it
+        return shown
+    file = from_note(ask(session, session.dialect.overrides).get(note_of(document.id)))
+    for entry in file.slices if file else ():
+        if entry.artifact == artifact:
+            return min(entry.minimum, shown)
+    if shown > document.slices[artifact]:
+        return None
+    is_overwritten = shown == count and artifact in changed_by_autoscaler(session.events())
+    return None if is_overwritten else shown
 
 
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:

@@ -32,6 +32,7 @@ from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import unsettled
 from ...operations.session import Session, common_result
 from ...operations.via_leader import ask, key_refusals
+from .autoscaling import own_minimum
 from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
 from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves
@@ -42,6 +43,7 @@ from .unloading import keeping_subscriptions
 LOOKS = 6
 
 MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
+RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
 CANNOT = (
     "The API '%s' can neither scale slices nor put a node back on duty. Restart %s, and it is on"
     " duty again."
@@ -177,7 +179,10 @@ class Drain:
             self.moves.until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
         self.session.look()
         plan = self._planned()
-        refusals = [*plan.refusals, *key_refusals("OPERATOR", self.session)]
+        minimums = self.look.layout.minimums
+        lowers_minimum = any(minimums.get(a, 0) > counts["to"] for a, counts in plan.scale.items())
+        role = "ADMIN" if lowers_minimum else "OPERATOR"
+        refusals = [*plan.refusals, *key_refusals(role, self.session)]
         if refusals:
             nothing = "" if self.intent.get("phase") == "draining" else ", no changes were made"
             text = "The drain of %s is refused%s: %s" % (self.node, nothing, explain(refusals))
@@ -192,7 +197,18 @@ class Drain:
         except AetherError as error:
             if error.data["trouble"] != "not_aether":  # an old release has none
                 deployments = ["not certain: %s" % error.message.rstrip(".")]
-        return plan_drain(self.look, self.node, params["make_room"], params["allow"], deployments)
+        make_room = params["make_room"]
+        minimums = self._own_minimums()
+        return plan_drain(self.look, self.node, make_room, params["allow"], deployments, minimums)
+
+    def _own_minimums(self) -> dict[str, int]:
+        """Read those of the slices whose minimum keeps an instance on every member."""
+        seen = self.look.layout
+        return {
+            artifact: own_minimum(self.session, artifact) or 1
+            for artifact in seen.targets
+            if seen.minimums.get(artifact, 0) >= len(seen.on_duty) > 0
+        }
 
     def _make_room(self, counts: Mapping[str, int]) -> bool:
         """Lower these counts, and say whether every route has stayed reachable."""
@@ -201,6 +217,7 @@ class Drain:
             self.remarks += self.guard.forecast(counts)
         else:
             keeps_routes = self._lower_safely(counts)
+        self.moves.allow(counts)
         for artifact, count in counts.items():
             if self.look.layout.targets.get(artifact) != count:
                 self._scale(artifact, count)
@@ -225,6 +242,8 @@ class Drain:
         if error.kind != "routes_at_risk":
             raise error
         if "lost_routes" not in self.params["allow"]:
+            if error.data.get("restart"):
+                error.message += f" {RESTART_FIRST}"
             error.message += " To drain all the same, set allow: [lost_routes]."
             raise error
 

@@ -16,15 +16,16 @@ from dataclasses import replace
 
 from ...cluster.blueprints import Blueprint, with_counts
 from ...cluster.look import Look
-from ...cluster.placement import LEAVING
 from ...cluster.report import short
-from ...cluster.slice_plan import SlicePlan, minimums, too_few
+from ...cluster.slice_plan import SlicePlan, minimums
+from ...cluster.stale_entries import BLOCKED, blocking
 from ...operations.applications import executor
 from ...operations.applications.follow import wait_until_removed
 from ...operations.applications.new_events import NewEvents
 from ...operations.applications.released import read_documents
 from ...operations.session import Session
 from .missing_instances import before_deletion
+from .moves import Moves
 from .races import RaceWatch, StartAnew, TryAgain, keep_from_removal
 from .route_guard import RouteGuard
 
@@ -54,6 +55,8 @@ class Executor(executor.Executor):
 
     def _prepare(self) -> None:
         super()._prepare()
+        if self.plan.new_minimum:
+            Moves(self.session).allow({self.plan.artifact: self.plan.new_minimum})
         if self.plan.current and self.plan.step in ("delete", "replace"):
             before_deletion(self.session, self.plan.current)
 
@@ -129,21 +132,6 @@ class Executor(executor.Executor):
                 "The autoscaler may have changed the slice, and then it stays. Apply the blueprint"
                 " again, and delete it again."
             )
-        for artifact, member in self._blocked_by_stale_entries(goal):
-            yield (
-                f"The leader starts no {short(artifact)} on {member}, where it still has the stale"
-                " entry of an instance that has unloaded. It removes that within 6 minutes, and"
-                " then starts the instance. To end that sooner, run rolling_restart."
-            )
-
-    def _blocked_by_stale_entries(self, goal: SlicePlan) -> Iterator[tuple[str, str]]:
-        """Find (artifact, member). A look leaves such entries out (docs/product.md 5)."""
-        look = self.session.last
-        loaded = {view.id: view.loaded or () for view in look.answering}
-        leaders_view = self.session.ask_witness(self.session.dialect.read_view)
-        for artifact in too_few(look, goal) if leaders_view else ():
-            entries = leaders_view.placed.get(artifact, ())
-            if look.layout.on_duty <= {entry.node for entry in entries}:
-                for entry in entries:
-                    if entry.state in LEAVING and artifact not in loaded.get(entry.node, ()):
-                        yield artifact, entry.node
+        for artifact, member in blocking(self.session.entries.unloaded, self.session.last):
+            if artifact in goal.wanted:
+                yield f"{BLOCKED % (short(artifact), member)} Run site, which restarts one member."

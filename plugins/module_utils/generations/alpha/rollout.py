@@ -27,6 +27,7 @@ from ...operations.applications.slices import PlainRollout
 from ...operations.generation import JarStore
 from . import stand_in
 from .executor import Executor
+from .missing_instances import apply_again
 
 CONTINUE_AFTER_RESTART = (
     " The play rolling_restart makes the routes known again, and then continues; with"
@@ -58,6 +59,8 @@ class Rollout(PlainRollout):
             yield
             self._unload_surplus()
         self._end_interim_counts()
+        if self.plan.new_minimum:
+            self._align_blueprint()
 
     def carry_out(self) -> Outcome:
         return self.executor.run(self._preview if self.session.check_mode else self._protect_routes)
@@ -168,6 +171,14 @@ class Rollout(PlainRollout):
                 self.executor.remark(sentence)
                 former = former_blueprint(self.session, document, numbers)
                 restore(self.session, steps_back_to(self.session, former), self.plan.policy)
+
+    def _align_blueprint(self) -> None:
+        """The lower minimum was applied with the previous count, which a new leader could start."""
+        artifact = self.plan.artifact
+        numbers = wanted_numbers(self.session.last)
+        count = self.plan.counts[artifact]
+        if any(d.slices.get(artifact, 0) > count for d in read_documents(self.session)):
+            apply_again(self.session, numbers, {artifact: f"{artifact} has {count} instances."})
 
     def _end_interim_counts(self) -> None:
         """Apply the blueprint as it was requested, if it was sent with other counts."""

@@ -27,6 +27,7 @@ from ...host.slice_jar import read_slice
 from ...operations.generation import JarStore
 from ...operations.session import Session
 from ...operations.via_leader import able, ask, ask_members
+from .autoscaling import own_minimum
 
 
 class SliceRules:
@@ -44,6 +45,9 @@ class SliceRules:
         names = {base(entry.artifact) for entry in blueprint.slices}
         versions = [d for d in documents if base(d.id) == base(blueprint.id)]
         return [d.id for d in versions if d.id != blueprint.id and names & set(map(base, d.slices))]
+
+    def own_minimum(self, artifact: str) -> int | None:
+        return own_minimum(self.session, artifact)
 
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         return objections

@@ -41,6 +41,9 @@ class SliceRules:
         """The versions that it shows have slices that run."""
         return []
 
+    def own_minimum(self, artifact: str) -> int | None:
+        return self.session.last.layout.minimums[artifact]
+
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         """A blueprint may be invalid until the members have its JARs."""
         return []

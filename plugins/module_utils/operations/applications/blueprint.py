@@ -24,7 +24,14 @@ from ..session import Session, common_result
 from ..via_leader import bad_input
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
-from .planning import plan_blueprint, plan_deletion, plan_scaling, validate, validate_with_jars
+from .planning import (
+    as_successor,
+    plan_blueprint,
+    plan_deletion,
+    plan_scaling,
+    validate,
+    validate_with_jars,
+)
 from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
 from .released import read_documents
 from .results import blueprint_result
@@ -125,7 +132,11 @@ def plan_change(params: Options, session: Session, blueprint: Blueprint | None) 
         return plan_scaling(session, params["artifact"], params["instances"], policy)
     if blueprint is None or params["state"] == "absent":
         return plan_deletion(session, blueprint.id if blueprint else params["id"], policy)
-    plan = plan_blueprint(session, blueprint, policy, read_documents(session))
+    documents = read_documents(session)
+    plan = plan_blueprint(session, blueprint, policy, documents)
+    if any(refusal.code == "owned" for refusal in plan.refusals):  # perhaps by an earlier version
+        _running, successor = as_successor(session, blueprint, documents)
+        plan = plan_blueprint(session, successor, policy, documents)
     if plan.refusals or not plan.applies:
         return plan
     return with_predictions(session, plan, params["allow"])

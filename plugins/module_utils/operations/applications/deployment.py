@@ -21,7 +21,6 @@ from ...cluster.migrations import Schema, pending, still_migrating
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
-from ...cluster.succession import running_version, with_id
 from ...host.slice_jar import BlueprintJar, UnfitJar
 from ..session import Session
 from ..via_leader import ask, bad_input
@@ -29,7 +28,7 @@ from .build import read_build
 from .jar_plan import plan_jars
 from .jars import Jars, unlisted_members
 from .messages import refused
-from .planning import layout_of, plan_blueprint
+from .planning import as_successor, plan_blueprint
 from .predictions import predict, refusals_and_warnings
 from .released import read_documents
 
@@ -78,7 +77,7 @@ def _plan(params: Options, session: Session) -> Deployment:
     session.require(session.dialect.CAN_APPLY, lack)
     look = session.look()
     documents = read_documents(session)
-    running, blueprint = _as_successor(session, build.blueprint, documents)
+    running, blueprint = as_successor(session, build.blueprint, documents)
     leftovers = session.slice_rules.leftovers(documents, blueprint)
     plan = _plan_slices(session, blueprint, _policy_of(params), documents, leftovers)
     jars = Jars(session, look)
@@ -155,18 +154,6 @@ def _policy_of(params: Options) -> Policy:
 def _allowed_predictions(params: Options) -> set[str]:
     about_routes = ("closed_route", "open_route") if params["allow_closed_routes"] else ()
     return {*params["allow"], *about_routes}
-
-
-def _as_successor(
-    session: Session, blueprint: Blueprint, documents: Sequence[Document]
-) -> tuple[Document | None, Blueprint]:
-    """Find the version that has the slices, and give its id to the new blueprint."""
-    slices = {*layout_of(session).targets, *session.generation.members.downgraded(session)}
-    running = running_version(blueprint, documents, slices)
-    try:
-        return running, with_id(blueprint, running.id if running else blueprint.id)
-    except ValueError as error:
-        raise AetherError("bad_input", str(error)) from error
 
 
 def _plan_slices(

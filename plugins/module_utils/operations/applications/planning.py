@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice
@@ -19,10 +20,11 @@ from ...cluster.failures import removed_by_product
 from ...cluster.look import Layout
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
+from ...cluster.succession import running_version, with_id
 from ..session import Session
 from ..via_leader import ask, key_refusals, nobody_answers
 from .messages import refused
-from .released import kept_file, read_documents
+from .released import Record, kept_file, read_documents
 
 
 def layout_of(session: Session) -> Layout:
@@ -33,10 +35,26 @@ def layout_of(session: Session) -> Layout:
 
 
 def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy) -> SlicePlan:
-    plan = plan_scale(layout_of(session), artifact, instances, policy.allowed)
+    seen = layout_of(session)
+    own_minimum = 0
+    if instances < seen.minimums.get(artifact, 0):
+        own_minimum = session.slice_rules.own_minimum(artifact) or instances
+    plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum)
     # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
     return _if_writable(session, replace(plan, policy=policy, remarks=(*plan.remarks, *too_few)))
+
+
+def as_successor(
+    session: Session, blueprint: Blueprint, documents: Sequence[Document]
+) -> tuple[Document | None, Blueprint]:
+    """Find the version that has the slices, and give its id to the new blueprint."""
+    slices = {*layout_of(session).targets, *session.generation.members.downgraded(session)}
+    running = running_version(blueprint, documents, slices)
+    try:
+        return running, with_id(blueprint, running.id if running else blueprint.id)
+    except ValueError as error:
+        raise AetherError("bad_input", str(error)) from error
 
 
 def plan_blueprint(
@@ -70,6 +88,9 @@ def plan_deletion(session: Session, name: str, policy: Policy) -> SlicePlan:
     documents = read_documents(session)
     removed = removed_by_product(session.events(), [document.id for document in documents])
     documents += [Document(identity, {}) for identity in removed]
+    versions = [document.id for document in documents if base(document.id) == base(name)]
+    if len(versions) == 1 and Record.read(session, name).data.get("version") == name:
+        name = versions[0]  # deploy has kept the id of the first version
     identity = next((d.id for d in documents if name in (d.id, base(d.id))), name)
     plan = plan_delete(layout_of(session), documents, identity)
     return _if_writable(session, replace(plan, policy=policy, documents=tuple(documents)))
@@ -106,7 +127,8 @@ def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
     if not plan.changes:
         return plan
     unsafe = unsafe_to_write(session.last, "starting" in plan.policy.allowed)
-    unauthorized = key_refusals("OPERATOR" if plan.step == "scale" else "ADMIN", session)
+    only_scales = plan.step == "scale" and not plan.new_minimum
+    unauthorized = key_refusals("OPERATOR" if only_scales else "ADMIN", session)
     return replace(plan, refusals=(*plan.refusals, *unsafe, *unauthorized))
 
 

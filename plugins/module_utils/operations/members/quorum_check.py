@@ -17,7 +17,7 @@ from ...basics.waiting import Lasting, Polled
 from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
-from ...cluster.stale_entries import members_to_restart
+from ...cluster.stale_entries import long_blocking, members_to_restart
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from ..via_leader import accepts_writes
@@ -125,7 +125,8 @@ def fail_if_removed(before: Look, now: Look) -> None:
 
 def restarts_for_slices(session: Session) -> list[str]:
     """Find the members that keep instances from running, or from being called."""
-    idle = members_to_restart(session.entries.shown_by, session.last) | stuck_callers(session)
+    stale = {**session.entries.shown_by, **long_blocking(session.entries.unloaded, session.last)}
+    idle = members_to_restart(stale, session.last) | stuck_callers(session)
     return oldest_if_writes_hang(session) or sorted(idle.union(not_activated(session.last)))
 
 

@@ -20,6 +20,7 @@ from ...cluster.placement import given_up, not_activated, unsettled
 from ...cluster.remedies import play_for
 from ...cluster.report import DAY, WIDTH, short, some
 from ...cluster.routes import Routing
+from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
 NO_REMEDY = "No play fixes this."
@@ -154,12 +155,13 @@ def of_slices(
     failed: Mapping[str, Event],
     saved: bool,
     advice: Advice,
+    blocked: Collection[Place] = (),
 ) -> list[ToFix]:
     """What helps slices that do not run as wanted.
 
     ``old_entries``: of entries.py. They only matter for a slice that lacks an instance.
     ``removed``, ``failed``: blueprints that the product has removed and slices that do not start
-    (failures.py). ``saved``: keepers have the former blueprint.
+    (failures.py). ``saved``: keepers have the former blueprint. ``blocked``: of stale_entries.py.
     """
     found = []
     for blueprint, event in sorted(removed.items()):
@@ -181,6 +183,9 @@ def of_slices(
                 event = failed[artifact]
                 why = f"It does not start on {event.node} ({event.reason})."
                 why += " Deploy a version that starts."
+            elif nodes := [node for name, node in blocked if name == artifact]:
+                code = "stale_entry"
+                why = f"{BLOCKED % ('instance', ', '.join(nodes))} A member must restart."
             elif artifact in given_up(look) or not_activated(look):
                 code, why = "given_up", advice.GIVEN_UP
             elif wanted > room:

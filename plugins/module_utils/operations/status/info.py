@@ -28,6 +28,7 @@ from ...cluster.placement import not_activated, unsettled, unsettled_line
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
+from ...cluster.stale_entries import blocking
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
@@ -203,7 +204,8 @@ def _result(
     events = session.events() if look.reliable else []
     removed = removed_by_product(events, look.witness.blueprints)
     notes, failed = session.entries.notes, not_started(events)
-    slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice)
+    blocked = blocking(session.entries.unloaded, look)
+    slices = _held(session) or of_slices(look, notes, removed, failed, bool(saved), advice, blocked)
     with suppress(AetherError):  # the table shows a member that does not answer
         slices += [
             ToFix("downgraded", sentence)

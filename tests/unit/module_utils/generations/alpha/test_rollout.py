@@ -85,7 +85,7 @@ def test_the_minimum_that_a_killed_repair_has_lowered_comes_back(monkeypatch):
 def test_a_stale_entry_that_blocks_a_higher_count_is_named():
     with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
         member = leave_stale_entry(cluster, "cart")
-        with pytest.raises(AetherError, match=f"starts no cart on {member}, where it still has"):
+        with pytest.raises(AetherError, match=f"starts no cart on {member}, .* Run site"):
             run(blueprint, cluster, artifact=artifact("cart"), instances=5, timeout=1.0)
 
 
