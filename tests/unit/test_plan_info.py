@@ -115,7 +115,7 @@ def test_a_restart_keeps_the_release_and_a_new_node_gets_it_from_a_member(three)
 
 def test_no_node_restarts_with_wrong_variables(three):
     hosts = [dict(host(three, i), errors=["aether_heap is 'much'."] if i == "n3" else []) for i in THREE]
-    assert [r["sentence"] for r in planned(three, "restart", hosts=hosts)["refusals"]] == ["aether_heap is 'much'."]
+    assert [r["sentence"] for r in planned(three, "restart", hosts=hosts)["refusals"]] == ["n3: aether_heap is 'much'."]
     assert planned(three, "start", hosts=hosts)["refusals"] == []
 
 
