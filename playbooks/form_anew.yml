@@ -38,7 +38,7 @@
         report: false
       vars:
         aether__note: "{{ hostvars | pragmatica.aether.note_for_way_back(inventory_hostname, aether__now) }}"
-        aether__now: "{{ aether__former_endpoints if aether_tls_before is defined else aether__own }}"
+        aether__now: "{{ aether__former_endpoints if aether__tls_before is boolean else aether__own }}"
         aether__own: "{{ aether__nodes | map(attribute='endpoint') }}"
       when: aether__plan.plan.save
 

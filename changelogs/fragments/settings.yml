@@ -9,6 +9,7 @@ bugfixes:
   - Each imported playbook checks its variables, not only the first one of a run.
   - A variable whose value is ``omit`` counts as not set.
   - Peer lists use ``ansible_ssh_host`` where ``ansible_host`` is not set.
+  - support_bundle callback - where a play sets secrets or addresses that a second command would lack, it says how to gather the bundle instead.
   - aether_install - installing Java keeps the host's default ``java``.
   - aether_install - without a JAR, it refuses before it changes the host.
   - aether_preflight - with ``serial``, the hosts of later batches do not count as unreachable.

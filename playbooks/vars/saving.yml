@@ -6,7 +6,8 @@
 # On each host, until the state is restored: a copy of it, and its name once the node is stopped.
 aether__copy: "{{ aether_keeper_dir | default('/var/lib/aether-state') }}/full-restart"
 # The nodes still run with the former TLS setting.
-aether__endpoints: "{{ omit if aether_tls_before is not defined else aether__former_endpoints }}"
+aether__tls_before: "{{ lookup('pragmatica.aether._variable', 'aether_tls_before', default='') }}"
+aether__endpoints: "{{ aether__former_endpoints if aether__tls_before is boolean else omit }}"
 aether__former_endpoints: "{{ aether__nodes | map(attribute='endpoint') | map('regex_replace', '=https?:', aether__scheme) }}"
-aether__scheme: "={{ 'https' if aether_tls_before | bool else 'http' }}:"
+aether__scheme: "={{ 'https' if aether__tls_before else 'http' }}:"
 aether__nodes: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"

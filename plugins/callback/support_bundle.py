@@ -27,13 +27,16 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterable
 from typing import Any
 
 from ansible import constants as C
 from ansible import context
 from ansible.module_utils.parsing.convert_bool import boolean
 
+from ..plugin_utils.inventory.cluster import MEMBER_VARIABLES
 from ..plugin_utils.inventory.cluster_group import GROUP
+from ..plugin_utils.inventory.variables import is_secret, options
 from ..plugin_utils.report.failure_reasons import reason
 from ..plugin_utils.report.task_results import CHANGING, TaskResults, module_of, name_of
 from ..plugin_utils.run_state import HostResults
@@ -53,6 +56,7 @@ class CallbackModule(TaskResults):
         self._changes = self._wanted = False
         self._shown: list[Any] = []  # what the run said to people
         self._side = ""  # the group on which a switchover has failed
+        self._of_play: list[str] = []
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         self._changes |= module_of(task) in CHANGING
@@ -63,17 +67,34 @@ class CallbackModule(TaskResults):
             variables, template = self.variables(host=host)
             wanted = boolean(template(variables.get("aether_bundle", True)), strict=False)
             self._wanted = wanted and self._changes and not context.CLIARGS.get("check")
+            self._of_play = needed_of_play(self._play.vars, HostResults(variables))
             if HostResults(variables).stage:
                 self._side = str(template(variables.get("aether_group") or GROUP))
         elif module_of(task) == "debug" and said.get("msg"):
             self._shown += said["msg"] if isinstance(said["msg"], list) else [said["msg"]]
 
     def v2_playbook_on_stats(self, stats: Any) -> None:
-        if self._wanted:
+        if self._wanted and self._of_play:
+            names = ", ".join(self._of_play)
+            text = f"\nTo gather a support bundle, import {PLAY} with your values of {names}."
+            self._display.display(text, stderr=True)
+        elif self._wanted:
             # On stderr, so that callbacks which print JSON on stdout stay valid.
             text = "\nGathering a support bundle. To go without: -e aether_bundle=false"
             self._display.display(text, stderr=True)
             self._display.display(gather(self._shown, self._side), stderr=True)
+
+
+def needed_of_play(play_vars: Iterable[str], results: HostResults) -> list[str]:
+    """Name what a second command would lack to find the nodes, or to remove their secrets."""
+    of_roles = (name for role in results.role_parameters for name in role["settings"])
+    names = {*play_vars, *of_roles} & options().keys()
+    places = (
+        *MEMBER_VARIABLES,
+        "aether_service_name",
+        *([] if results.stage else ["aether_group"]),
+    )
+    return sorted(name for name in names if is_secret(name) or name in places)
 
 
 def gather(stopped: list[Any], side: str = "") -> str:
@@ -86,14 +107,14 @@ def gather(stopped: list[Any], side: str = "") -> str:
     if any(map(given.get, PROMPTS)) or any("prompt" in i for i in given.get("vault_ids") or ()):
         return by_hand
     left_out = r"-v+|--verbose|" + "|".join(map(re.escape, given["args"]))
-    options = [word for word in sys.argv[1:] if not re.fullmatch(left_out, word)]
+    words = [word for word in sys.argv[1:] if not re.fullmatch(left_out, word)]
     group = {"aether_group": side} if side else {}
     settings = {"ANSIBLE_STDOUT_CALLBACK": "pragmatica.aether.progress", "ANSIBLE_NOCOLOR": "1"}
     with tempfile.NamedTemporaryFile("w", dir=C.DEFAULT_LOCAL_TMP, encoding="utf-8") as file:
         file.write("\n".join(map(str, stopped)))
         file.flush()
         variables = json.dumps({"aether__stopped": file.name, **group})
-        command = [sys.executable, sys.argv[0], *options, "--limit=all", "--tags=all"]
+        command = [sys.executable, sys.argv[0], *words, "--limit=all", "--tags=all"]
         try:
             subprocess.run(
                 [*command, "-e", variables, PLAY],

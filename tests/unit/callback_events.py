@@ -16,6 +16,7 @@ def play(**variables):
     manager = SimpleNamespace(get_vars=lambda **_of: variables)
     return SimpleNamespace(
         serial=[],
+        vars=variables,
         get_name=lambda: "Change",
         get_loader=DataLoader,
         get_variable_manager=lambda: manager,

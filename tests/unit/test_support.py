@@ -153,6 +153,8 @@ def test_a_play_that_stops_gathers_a_bundle(tmp_path, playbook=PLAYBOOK):
     [
         ("aether_node", {}, False, True),
         ("aether_node", {"aether_bundle": "{{ 1 == 2 }}"}, False, False),
+        ("aether_node", {"aether_heap": "1g"}, False, True),
+        ("aether_node", {"aether_cluster_secret": "the second command would not know it"}, False, False),
         ("aether_node", {}, True, False),
         ("aether_info", {}, False, False),
     ],

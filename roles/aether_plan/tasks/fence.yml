@@ -20,8 +20,9 @@
 # It would still write to the cluster.
 - name: Stop the keeper of the old host
   pragmatica.aether.aether_service:
-    service: "{{ hostvars[aether_old_host].aether_keeper_service_name | default('aether-keeper') }}"
+    service: "{{ lookup(aether__read, aether__name, host=aether_old_host, default='aether-keeper') }}"
     state: stopped
     enabled: false
+  vars: {aether__name: aether_keeper_service_name}
   delegate_to: "{{ aether_old_host }}"
   run_once: true

@@ -23,7 +23,8 @@
 # The plan refuses to remove a key that one of them uses.
 - name: Read the API keys of the exporters
   ansible.builtin.slurp:
-    src: "{{ hostvars[item].aether_monitoring_config_dir | default('/etc/aether-monitoring') }}/secrets.env"
+    src: "{{ lookup(aether__read, 'aether_monitoring_config_dir', host=item, default=aether__usual_dir) }}/secrets.env"
+  vars: {aether__usual_dir: /etc/aether-monitoring}
   delegate_to: "{{ item }}"
   loop: "{{ aether__host_plan.exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
   when: item in aether__host_plan.exporters

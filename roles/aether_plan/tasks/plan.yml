@@ -139,7 +139,7 @@
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:
   run_once: true
-  when: aether__plan.plan.copies_jars and aether_tls_before is not defined  # else the saved state brings them
+  when: aether__plan.plan.copies_jars and not aether__changes_tls  # else the saved state brings them
 
 - name: Prepare a node that was installed by hand
   ansible.builtin.include_tasks: take_over.yml

@@ -52,6 +52,6 @@
     path: "{{ aether__seen.path }}"
     endpoints: "{{ item }}"
     refuse_newer: "{{ not aether_state_overwrite | default(false) | bool }}"
-  loop: "{{ [aether__endpoints, omit] if aether_tls_before is defined else [omit] }}"
+  loop: "{{ [aether__endpoints, omit] if aether__changes_tls else [omit] }}"
   run_once: true
   when: aether__seen.phase | length > 0

@@ -322,6 +322,15 @@ def test_a_role_refuses_before_it_connects(project, way, role, given, sentence):
 
 
 @pytest.mark.processes
+@pytest.mark.slow
+def test_a_parameter_behind_an_include(project):
+    tasks = calling("include_role", aether_lock={"aether_user": "shop"}, aether_roll={})["tasks"]
+    project.write("book/own.yml", tasks)
+    plays = [play(tasks=[{"include_tasks": "own.yml"}], vars={"aether_lock": False})]
+    assert "aether_user is given to aether_lock, but aether_roll" in project.refusal(plays)
+
+
+@pytest.mark.processes
 def test_a_fact_that_later_batches_lack(project):
     early = [{"set_fact": {"aether_cluster_port": 9000}}]
     rolling = play(hosts="all", serial=1, pre_tasks=early, roles=[OURS + "aether_keeper"])
