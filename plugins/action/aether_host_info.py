@@ -75,17 +75,8 @@ class ActionModule(ActionBase):
 
 
 def targets(inventory: Inventory) -> list[Data]:
-    """The ports of all hosts that aether_preflight_info has looked at.
-
-    The hosts of an earlier batch have had their tests, and do not listen any more.
-    """
-    batch = inventory.variable("ansible_play_batch") or ()
-    results = {node.host: HostResults(node) for node in inventory.nodes}
-    looks = {
-        host: result.preflight_facts
-        for host, result in results.items()
-        if host in batch or not result.port_probes
-    }
+    """The ports of all hosts that aether_preflight_info has looked at."""
+    looks = {node.host: HostResults(node).preflight_facts for node in inventory.nodes}
     return reach_targets({host: look for host, look in looks.items() if "ports" in look})
 
 

@@ -18,11 +18,6 @@ from ..plugin_utils.run_state import HostResults
 class ActionModule(HostsAction):
     def hosts(self, arguments: Data, inventory: Inventory) -> list[Data]:
         hosts = for_preflight(inventory)
-        batch = inventory.variable("ansible_play_batch") or ()
-        waiting = set(inventory.variable("ansible_play_hosts") or ()) - set(batch)
-        for host in hosts:
-            is_visited = host["facts"] or host["unreachable"]
-            host["in_later_batch"] = host["host"] in waiting and not is_visited
         if HostResults(inventory.here).plan():  # that has judged the credentials
             return hosts
         problems = certificate_problems(self, inventory, arguments, hosts)

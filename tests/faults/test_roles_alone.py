@@ -54,9 +54,9 @@ def lab(tmp_path_factory):
         yield made
 
 
-def run(lab, plays, *arguments):
+def run(lab, plays, *arguments, ok=True):
     (lab.folder / "book" / "own.yml").write_text(json.dumps(plays), encoding="utf-8")
-    result = lab.play(str(lab.folder / "book" / "own"), HOSTS, *arguments)
+    result = lab.play(str(lab.folder / "book" / "own"), HOSTS, *arguments, ok=ok)
     assert result.deprecations == []
     return result
 
@@ -68,7 +68,7 @@ def play(hosts, **keywords):
 def in_each_way(role, hosts=HOSTS, **given):
     """Three plays. Each uses the role in another way, on its entry of ``hosts``."""
     return [
-        play(hosts[0], roles=[{"role": OURS + role, **given}]),
+        play(hosts[0], roles=[{"role": OURS + role, "vars": given}]),
         play(hosts[1], tasks=[{"import_role": {"name": OURS + role}, "vars": given}]),
         play(hosts[2], tasks=[{"include_role": {"name": OURS + role}, "vars": given}]),
     ]
@@ -80,7 +80,13 @@ def on_each(lab, script):
 
 def test_preflight(lab):
     result = run(lab, in_each_way("aether_preflight", ["all", "n2", "n3"], aether_jar="node.jar"))
-    assert result.changed == 0 and "n2, n3: This host comes later." in result.text
+    assert result.changed == 0
+
+
+def test_preflight_reports_a_later_host_that_is_unreachable(lab):
+    plays = in_each_way("aether_preflight", ["all"] * 3, aether_jar="node.jar")[1:2]
+    result = run(lab, plays, *lab.of_hosts(n3={"ansible_port": 1}), ok=False)
+    assert "ERROR n3: The host is unreachable" in result.text
 
 
 def test_install_keeps_the_default_java(lab):
@@ -89,8 +95,8 @@ def test_install_keeps_the_default_java(lab):
     run(lab, in_each_way("aether_install", aether_instance="green", **given))
     assert on_each(lab, "ls /opt/aether-green/releases/*") == ["aether-node.jar"] * 3
     assert "21.0.1" in lab.pool.exec("n2", "java", "-version").stderr
-    again = in_each_way("aether_install", ["all"] * 3, aether_instance="green", **given)[:1]
-    assert run(lab, again).changed == 0
+    role = {"role": OURS + "aether_install", **given}
+    assert run(lab, [play("n1,n2", roles=[role], vars={"aether_instance": "green"})]).changed == 0
 
 
 def test_lock(lab):

@@ -24,7 +24,8 @@ VARIABLES_HEAD = """# Variables
 Set them wherever Ansible takes variables. Its precedence holds, with these limits:
 
 * A parameter belongs to one role, so put what several roles need into the play's `vars`. A role
-  refuses a setting that the plan or the node would miss, and warns of others.
+  refuses a setting that the plan or the node would miss, and warns of others. Directly beside
+  `role:`, Ansible takes only the variables in that role's README.
 * With `serial`, a `set_fact` has not reached the later hosts when the first one plans. That is
   refused: use an earlier play.
 * The playbooks choose their hosts by an `aether_group` from `-e` or from the `vars` of the import.

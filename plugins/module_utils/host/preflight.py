@@ -7,7 +7,7 @@
 Pure functions. They get one dict ("entry") for each host, from plugin_utils/hosts/facts.py:
 
 * ``host``: inventory name; ``in_play``: False if --limit leaves it out; ``unreachable``: the reason
-  if it is unreachable, else ""; ``in_later_batch``: true if it waits for its turn.
+  if it is unreachable, else "".
 * ``wants``: values of the inventory; ``errors``: sentences about those that are wrong.
 * ``facts``: the result of aether_preflight_info, None if there is none.
 * ``probes``: the tests from this host, of aether_reach_info.
@@ -171,9 +171,6 @@ def _of_host(entry: Entry, members: int) -> Iterator[Finding]:
     yield from _releases(entry)
     if not entry["in_play"]:
         text = "--limit leaves this host out, so it was not checked."
-        yield Finding("left_out", text, level=NOTE)
-    elif entry.get("in_later_batch"):
-        text = "This host comes later. To test the ports between hosts, run a play without serial."
         yield Finding("left_out", text, level=NOTE)
     elif not facts:
         # The message of ssh comes last.

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, cached_property
 from pkgutil import resolve_name
+from traceback import walk_stack
 from typing import Any
 
 from ansible.executor.process import worker
@@ -25,6 +26,7 @@ class RunningTask:
 
     def __init__(self, process: Any):
         self.task = process._task
+        self.play = _running_play() or self.task.play
         self._manager = process._variable_manager
         self._task_vars = process._task_vars
         self._is_current = True
@@ -43,7 +45,7 @@ class RunningTask:
     def merged(self, host: str, task: Any) -> dict[str, Any]:
         """Return the variables of any task of the play. Without a task, those of the play."""
         variables: dict[str, Any] = self._manager.get_vars(
-            play=self.task.play,
+            play=self.play,
             host=self._manager._inventory.get_host(host),
             task=task,
             # Without these two, Ansible goes through the whole inventory.
@@ -72,7 +74,7 @@ class RunningTask:
 
     @property
     def play_id(self) -> str:
-        return str(self.task.play._uuid)
+        return str(self.play._uuid)
 
     def calls_of_roles(self) -> list[tuple[str, Any]]:
         """List the collection's roles that the play names, each with a task that has its variables.
@@ -80,7 +82,7 @@ class RunningTask:
         Ansible does not know yet what is behind an include of the user's own tasks.
         """
         calls: dict[int, tuple[str, Any]] = {}
-        for task in _tasks_in(self.task.play.compile()):
+        for task in _tasks_in(self.play.compile()):
             own = [role for role in (*(task.get_dep_chain() or ()), task._role) if _is_ours(role)]
             collection, _dot, included = str(getattr(task, "_role_name", "")).rpartition(".")
             if own and not task.implicit:
@@ -108,13 +110,24 @@ class RunningTask:
 
     @cached_property
     def _defaults(self) -> list[tuple[str, Any]]:
-        roles = [*self.task.play.roles, *(self.task.get_dep_chain() or ()), self.task._role]
+        roles = [*self.play.roles, *(self.task.get_dep_chain() or ()), self.task._role]
         return [entry for role in filter(_is_ours, roles) for entry in role._default_vars.items()]
 
     @property
     def search_path(self) -> list[str]:
         """The folders in which ``copy`` would look for a file."""
         return [*self.task.get_search_path(), self._task_vars["playbook_dir"]]
+
+
+def _running_play() -> Any:
+    """Find it in the stack of the strategy, from which this process was forked.
+
+    Ansible runs a copy of ``task.play``. Only that has the variables of a public include_role.
+    """
+    for frame, _line in walk_stack(None):
+        if frame.f_code.co_name == "run" and "iterator" in frame.f_code.co_varnames:
+            return getattr(frame.f_locals.get("iterator"), "_play", None)
+    return None
 
 
 def _is_ours(role: Any) -> bool:

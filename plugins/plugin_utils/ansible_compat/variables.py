@@ -49,8 +49,10 @@ def raw_variables(hostvars: Any, host: str) -> Any:
 
 def rendered_in_task(hostvars: Any, host: str, task: Any) -> Rendered:
     """Those that ``task`` would have on another host. ``hostvars`` lacks those of the play."""
+    running = running_task()
+    play = running.play if running else task.play
     other = hostvars._inventory.get_host(host)
-    found = hostvars._variable_manager.get_vars(play=task.play, host=other, task=task)
+    found = hostvars._variable_manager.get_vars(play=play, host=other, task=task)
     return Rendered(found, loader_of(hostvars))
 
 

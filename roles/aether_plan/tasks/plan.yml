@@ -46,7 +46,7 @@
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
     to_fence: "{{ aether__host_plan.hands_over or (aether__host_plan.fences and ansible_check_mode) }}"
-    trial_seconds: "{{ aether_trial_seconds | default(60 if aether__change == 'upgrade' else 0) }}"
+    trial_seconds: "{{ lookup('pragmatica.aether._variable', 'aether_trial_seconds', default=aether__usual_trial) }}"
     phase: "{{ aether__seen.phase | default('') }}"
     state_dir: "{{ aether_state_dir | default('~/aether-state') }}"
     key_role: "{{ 'ADMIN' if aether_change == 'full_restart' else 'OPERATOR' }}"
@@ -80,7 +80,7 @@
 - name: Check the new hosts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_preflight
-    tasks_from: "{{ 'all_batches' if aether__own_play.others | default([]) else 'main' }}.yml"
+    tasks_from: "{{ 'all_batches' if aether__own_play.others | default([]) else 'one_batch' }}.yml"
     rolespec_validate: false  # check_inventory.yml has done that
   vars:
     aether_preflight_stop: false

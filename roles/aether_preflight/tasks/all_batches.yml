@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# As main.yml, for a serial play: its first host checks all of them, one after the other.
+# As one_batch.yml, for a serial play: its first host checks all of them, one after the other.
 - name: Look at the hosts
   pragmatica.aether.aether_preflight_info:
     listen: "{{ aether_preflight_listen | float * ansible_play_hosts | length }}"
@@ -12,6 +12,7 @@
   loop: "{{ ansible_play_hosts }}"
   vars: {aether__stands_in: true}
   register: aether__checks
+  ignore_unreachable: true  # reported as a finding
 
 - name: Note what the hosts have
   ansible.builtin.set_fact:
@@ -31,6 +32,7 @@
   loop: "{{ ansible_play_hosts }}"
   vars: {aether__stands_in: true}
   register: aether__checks
+  when: hostvars[item].aether__look.clock is defined
 
 - name: Note which ports answer
   ansible.builtin.set_fact:
@@ -48,6 +50,7 @@
   loop: "{{ ansible_play_hosts }}"
   vars: {aether__stands_in: true}
   register: aether__checks
+  when: hostvars[item].aether__look.clock is defined
 
 - name: Note which databases answer
   ansible.builtin.set_fact:

@@ -6,26 +6,13 @@
 - name: Check the variables
   ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
 
-- name: Look at the host
-  pragmatica.aether.aether_preflight_info:
-    listen: "{{ aether_preflight_listen }}"
-    askers: "{{ ansible_play_batch | length }}"
-  register: aether__look
-  ignore_unreachable: true  # reported as a finding
+- name: Check all hosts at once
+  ansible.builtin.import_tasks: one_batch.yml
+  when: ansible_play_batch | length == ansible_play_hosts | length
 
-- name: Test the ports of every other host
-  pragmatica.aether.aether_reach_info:
-    mode: probe
-    seconds: "{{ aether_preflight_wait }}"
-    me: "{{ inventory_hostname }}"
-  register: aether__probed
-  when: aether__look.clock is defined
-
-- name: Sign in to the databases of the node
-  pragmatica.aether.aether_database_info:
-    on_errors: report
-  register: aether__databases
-  when: aether__look.clock is defined
-
-- name: Judge the hosts
-  ansible.builtin.import_tasks: verdict.yml
+- name: Check all hosts in the first batch of a serial play
+  ansible.builtin.include_tasks: all_batches.yml
+  when:
+    - ansible_play_batch | length < ansible_play_hosts | length
+    - inventory_hostname == ansible_play_batch[0]
+    - inventory_hostname == ansible_play_hosts[0] or aether__look is not defined

@@ -166,7 +166,8 @@ def test_every_variable_counts_in_every_place(project):
         values[name] = "{{ omit if is_plan is defined else %r }}" % values[name]
     write_probe(project, list(public))
     project.write("book/values.json", values)
-    empty_host = {"aether__host": asdict(HostState())}
+    digests = {values["aether_config_dir"] + "/secrets.env": ""}
+    empty_host = {"aether__host": asdict(HostState(digests=digests))}
     overruled = {
         name: option["default"] for name, option in public.items() if option.get("default")
     }
@@ -175,6 +176,8 @@ def test_every_variable_counts_in_every_place(project):
         roles = [] if "tasks" in keywords else ["probe"]
         return play(**{"name": name, "hosts": "shop", "roles": roles, **keywords})
 
+    project.write("book/roles/values/vars/main.yml", values)
+    exporting = {"include_role": {"name": "values", "public": True}}
     project.write("book/imported.yml", [probing("import")])
     plays = [
         probing("vars", vars=values),
@@ -183,6 +186,7 @@ def test_every_variable_counts_in_every_place(project):
         probing("parameters", roles=[{"role": "probe", **values}]),
         probing("import_role", tasks=[{"import_role": {"name": "probe"}, "vars": values}]),
         probing("include_role", tasks=[{"include_role": {"name": "probe"}, "vars": values}]),
+        probing("public_role", tasks=[exporting, {"import_role": {"name": "probe"}}]),
     ]
     # A fact is rendered when it is set.
     facts = {name: value for name, value in values.items() if "is_plan" not in str(value)}
