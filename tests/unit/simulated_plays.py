@@ -116,8 +116,8 @@ class Plays:
         assert self.note.gets_traffic or allow_standby == "true", "deploy.yml refuses a standby"
         return self.task(deploy, src=str(self.file), min_healthy_time=0.0)
 
-    def restore_state(self):
-        return self.task(state, path=str(self.folder / "saved"), stable_for=0.0)
+    def restore_state(self, state_host="", state_path=""):
+        return self.task(state, path=state_path or str(self.folder / "saved"), stable_for=0.0)
 
     def migrations(self, migration_retry=None):
         return self.task(application, retry=migration_retry, timeout=10.0)

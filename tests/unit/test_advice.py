@@ -176,6 +176,9 @@ def with_endpoints(april, **wrong):
 def answers_503(april):
     april.cluster.set("n3", http_503=1e6)
     yield
+    with pytest.raises(AetherError, match="its answer cannot be used") as refusal:
+        april.run("pragmatica.aether.site")
+    assert "firewall" not in refusal.value.message
     april.cluster.set("n3", http_503=0)
 
 
@@ -197,6 +200,22 @@ def other_version(april):
 @case("foreign")
 def other_cluster(april):
     yield from answering(april, node_id="x1")
+
+
+@case("id_changed")
+def copy_of_a_member(april):
+    members = april.hosts()
+    copy = {**members[2], "id": "n4", "host": "copy", "installed_id": "n3"}
+    members[2]["installed_id"] = "n3"
+    april.hosts = lambda: [*members, copy]
+    yield
+    del april.hosts
+
+
+@case("connected_stranger")
+def removed_host_is_back(april):
+    on_duty = dict.fromkeys([*april.names, "n4"], "ON_DUTY")
+    yield from answering(april, peers=frozenset(on_duty), lifecycle=on_duty)
 
 
 @case("runs_twice")
@@ -663,6 +682,34 @@ def moved(plays, *names):
 def file_edited(plays):
     plays.drift["n2"] = {"changed_since_start": [TOML]}
     yield
+
+
+@case("newer_release")
+def state_of_a_newer_format(april):
+    april.drift["n2"] = {"saved_states": {"newest": "/states/aether-7", "format": 99}}
+    yield
+    with pytest.raises(AetherError, match=r"\[newer_release\]"):
+        april.run("pragmatica.aether.site")
+    april.drift.clear()
+
+
+@case("passed_over")
+def older_keepers_have_restored(april):
+    april.task(state, state="saved", allow=["blueprint"], path=str(april.folder / "saved"))
+    yield from passed_over(april, CART)
+
+
+@case("damaged_state")
+def damaged_on_every_host(april):
+    yield from passed_over(april)
+
+
+def passed_over(april, *slices):
+    """tests/faults/test_hosts_with_a_past.py shows that the restore ends this."""
+    lost = {"path": str(april.folder / "saved"), "number": "7", "slices": slices}
+    april.drift = {name: {"saved_states": {"passed_over": [lost]}} for name in april.names}
+    yield
+    april.drift.clear()
 
 
 @case("not_enabled")

@@ -361,7 +361,14 @@ class Client:
             transport = httpx.HTTPTransport(verify=self._verify, trust_env=False)
             backend: Any = _Backend(self.way)
             transport._pool._network_backend = backend  # httpx has no option for it
-        return httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
+        try:
+            return httpx.Client(verify=self._verify, trust_env=self._use_proxy, transport=transport)
+        except (httpx.InvalidURL, ValueError):  # its text quotes parts of the proxy's password
+            message = (
+                "A proxy variable of the environment, such as HTTP_PROXY, has no valid URL. In a"
+                " password, write /, # and ? as %2F, %23 and %3F."
+            )
+            raise AetherError("bad_input", message) from None
 
     def _trouble(
         self, endpoint: Endpoint, path: str, error: Exception, is_late: bool, seconds: float

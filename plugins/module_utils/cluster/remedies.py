@@ -54,6 +54,7 @@ REMEDIES = {
     "foreign": BY_HAND,
     "wrong_id": BY_HAND,
     "runs_twice": BY_HAND,
+    "id_changed": BY_HAND,
     # Members that are not healthy
     "not_ready": SITE_ON_APRIL,
     "no_state": SITE_ON_APRIL,
@@ -72,6 +73,7 @@ REMEDIES = {
     "lost_hosts": Remedy("recover -e aether_remove={nodes} -e aether_remove_dead=true"),
     "lost_for_good": Remedy("recover"),
     "not_stopped": BY_HAND,
+    "connected_stranger": BY_HAND,
     # Only on 1.0.0-rc4
     "halted": Remedy(SITE),
     "halting": Remedy(SITE),
@@ -103,6 +105,9 @@ REMEDIES = {
     "no_keeper": Remedy("keeper"),
     "not_saved": Remedy("keeper"),
     "not_restored": BY_HAND,
+    "passed_over": Remedy("restore_state -e aether_state_host={host} -e aether_state_path={path}"),
+    "damaged_state": BY_HAND,
+    "newer_release": BY_HAND,
     "short_interval": Remedy("keeper"),
     "node_certificate": A_RESTART,
     "own_certificate": Remedy("authority"),

@@ -51,6 +51,7 @@ from .attention import (
 )
 from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
+from .host_history import of_saved_states, of_strangers, with_identities
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
@@ -222,6 +223,8 @@ def _result(
         to_fix = [*stale_locks(hosts), *to_fix]
     to_fix += _lowered(session, hosts)
     to_fix += _small_heap(session, look) if params["compare"] else []
+    to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
+    to_fix = with_identities(to_fix, look, hosts)
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so

@@ -1,0 +1,67 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What ``status`` says of hosts with a past: copied, renamed, removed, or restored too far back."""
+
+from __future__ import annotations
+
+import shlex
+from collections import defaultdict
+from collections.abc import Sequence
+
+from ...basics.errors import Data
+from ...cluster.host import Host
+from ...cluster.look import Look
+from ...cluster.quorum import majority
+from ..members.identities import misleading_codes, wrong_identities
+from .attention import ToFix, of_nodes
+
+STRANGER = (
+    "%s is connected to the members and may get slices, but is no member of the cluster. If it was"
+    " removed and its host is back, disable its node and keeper there, by default with: systemctl"
+    " disable --now aether-keeper aether. A stopped node disappears within half a minute."
+)
+
+
+def with_identities(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
+    """Begin with nodes that have another id, and leave out what follows from that."""
+    causes = [ToFix(finding.code, finding.sentence) for finding in wrong_identities(look, hosts)]
+    misleading = misleading_codes(look, hosts)
+    return [*causes, *(entry for entry in others if entry.code not in misleading)]
+
+
+def of_strangers(look: Look) -> list[ToFix]:
+    """A node that the peer lists still have is a finding of its own, unless it is retired."""
+    connected = {node for view in look.answering for node in view.peers}
+    listed = {node for view in look.answering for node in view.core_nodes} - set(look.retired)
+    return of_nodes("connected_stranger", sorted(connected - listed - set(look.ids)), STRANGER)
+
+
+def of_saved_states(hosts: Sequence[Host]) -> list[ToFix]:
+    """Name states that most hosts have passed over. A single one may have missed a change."""
+    copies = defaultdict(list)
+    for host in hosts:
+        for state in host.state.saved_states.get("passed_over", ()):
+            copies[state["number"]].append((host.host, state))
+    needed = majority(sum(not host.retired for host in hosts))
+    return [_passed_over(*same[0]) for same in copies.values() if len(same) >= needed]
+
+
+def _passed_over(host: str, state: Data) -> ToFix:
+    number = state["number"]
+    dismiss = f"remove the folder that ends in -{number} from aether_keeper_dir on each host."
+    if not state["slices"]:
+        return ToFix(
+            "damaged_state",
+            f"The saved state {number} is damaged, and the cluster has started without it. Repeat"
+            f" the last changes before the outage; {state['path']} on {host} may show them. Then"
+            f" {dismiss}",
+        )
+    return ToFix(
+        "passed_over",
+        f"The cluster has started without {', '.join(state['slices'])} of the saved state {number}."
+        " Keepers of an older collection version pass over a state of that format. Restore it. If"
+        f" you have removed these slices yourself, {dismiss}",
+        {"host": host, "path": shlex.quote(state["path"])},
+    )
