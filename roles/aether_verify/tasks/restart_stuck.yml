@@ -8,7 +8,7 @@
   run_once: true
   when: aether__run_end.stuck is truthy
 
-- name: Restart the first of them outside the load balancer
+- name: Restart the first stuck member outside the load balancer
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_roll
     tasks_from: restart.yml
