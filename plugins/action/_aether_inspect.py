@@ -22,7 +22,7 @@ class ActionModule(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        inventory = inventory_of(self, task_vars or {})
+        inventory = inventory_of(self._task, self._templar, task_vars or {})
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
         # Ansible looks for Python again: an upgrade may have removed the one that it knows.
         facts = dict(task_vars.get("ansible_facts") or {})

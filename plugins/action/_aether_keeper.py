@@ -21,7 +21,7 @@ from ..plugin_utils.run.keeper_service import keeper_service
 class ActionModule(ActionBase):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
-        inventory = inventory_of(self, task_vars)
+        inventory = inventory_of(self._task, self._templar, task_vars)
         before_change = boolean(self._task.args.get("before_change", False))
         options = refusing(keeper_service)(inventory, before_change)
         if options is None:

@@ -51,7 +51,7 @@ class ActionModule(ActionBase):
         return result
 
     def _look(self, task_vars: Any) -> Data:
-        inventory = inventory_of(self, task_vars or {})
+        inventory = inventory_of(self._task, self._templar, task_vars or {})
         options = import_module("..modules." + module_of(self._task), __package__).ARGUMENT_SPEC
         arguments = inventory.options_of(options)
         if "targets" in options:

@@ -118,7 +118,7 @@ class OperationAction(ActionBase):
         module, task_vars = module_of(self._task), task_vars or {}
         name = module.partition("aether_")[2]
         operation = getattr(importlib.import_module("..modules." + module, __package__), name)
-        inventory = inventory_of(self, task_vars)
+        inventory = inventory_of(self._task, self._templar, task_vars)
         self._stands_in = HostResults(task_vars).stands_in
         arguments, notes = with_present_options(module, plain(self._task.args))
         if notes:

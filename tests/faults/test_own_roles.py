@@ -17,6 +17,7 @@ import pytest
 import yaml
 from environments import CORES, core
 from lab import Lab
+from lab_rc4 import Rc4Lab
 from role_examples import example_of
 from test_window import CLOSED
 
@@ -95,6 +96,20 @@ def test_a_second_run_changes_nothing(lab):
     before = started(lab)
     assert lab.play(roll(lab), THREE).changes == []
     assert (started(lab), locked(lab)) == (before, [])
+
+
+def test_a_drain_stays_also_with_tags(lab):
+    def drain(**options):
+        lab.play(lab.play_of([{ROLES + "drain": {"name": "n2", **options}}], "n2"), THREE)
+
+    drain(make_room=True)
+    tagged = [{"role": ROLES + "roll", "tags": ["cluster"]}]
+    result = lab.play(roll(lab, roles=tagged), THREE, "--tags", "cluster", ok=None)
+    states = {entry["nodeId"]: entry["state"] for entry in lab.get("n1", "/api/nodes/lifecycle")}
+    drain(state="active")
+    assert result.code == 0 and "3 of 3 healthy" in result.text, result.tail()
+    assert (result.changes, locked(lab)) == ([], [])
+    assert states["n2"] != "ON_DUTY"
 
 
 def test_a_dry_run_shows_the_difference(lab):
@@ -212,6 +227,13 @@ def test_it_shrinks_with_the_same_plays(lab, watched):
     assert (keepers(lab), locked(lab), lab.active("n1")) == (THREE, [], 5)
 
 
+def test_it_brings_back_a_lost_majority(lab):
+    for host in ("n2", "n3"):
+        lab.pool.exec(host, "systemctl", "stop", "aether-keeper", "aether")
+    assert steps(lab.play(roll(lab), THREE)) == ["start n2", "start n3"]
+    assert all(map(lab.has_state, THREE))
+
+
 def test_it_restores_the_state_after_all_nodes_have_stopped(lab):
     for host in THREE:
         lab.pool.exec(host, "systemctl", "stop", "aether-keeper")
@@ -219,3 +241,16 @@ def test_it_restores_the_state_after_all_nodes_have_stopped(lab):
         lab.pool.exec(host, "systemctl", "stop", "aether")
     lab.play(roll(lab), THREE)
     assert lab.active("n1") == 5
+
+
+def test_rc4_forms_with_the_playbook_that_the_role_names(tmp_path):
+    """Then the role replaces a member, which has 120 s for its seat."""
+    (tmp_path / "hook.yml").write_text('- debug: {msg: "{{ aether_ready_timeout }} s to join"}')
+    with Rc4Lab("t-roles-rc4", THREE, tmp_path) as lab:
+        lab.variables["aether_keeper"] = False
+        assert "pragmatica.aether.site [needs_playbook]" in lab.play(roll(lab), ok=False).text
+        lab.play("site")
+        other_heap = lab.of_hosts(n2={"aether_heap": "144m"})
+        result = lab.play(roll(lab), THREE, *other_heap, aether_before_member="hook.yml")
+        assert steps(result) == ["restart n2"] and "120 s to join" in result.text
+        assert lab.is_cluster(THREE)

@@ -13,12 +13,12 @@ from ..run_state import HostResults
 from .cluster import Inventory
 
 
-def inventory_of(action: Any, task_vars: Any) -> Inventory:
+def inventory_of(task: Any, templar: Any, task_vars: Any) -> Inventory:
     """Return the inventory as the task sees it, or as its delegate would if it stands in for that.
 
     With ``delegate_to`` alone, a task keeps the variables of its own host.
     """
     if not HostResults(task_vars).stands_in:
-        return Inventory(task_vars, action._templar.template)
-    variables = rendered_in_task(task_vars["hostvars"], delegated_host(task_vars), action._task)
+        return Inventory(task_vars, templar.template)
+    variables = rendered_in_task(task_vars["hostvars"], delegated_host(task_vars), task)
     return Inventory(variables.data, variables.templar.template)

@@ -42,7 +42,8 @@ class Batch:
     # Once the change is planned
     planned_group: str
     planned_hosts: Sequence[str]  # those with a step first
-    idle_member: str  # the host's node, if it has no step and must be in sync
+    idle_member: str  # the host's node, if it is in sync and has no step
+    awaits_repair: bool  # the majority may return only with a later host
 
 
 def build_batch(inventory: Inventory, rolls: bool) -> Batch:
@@ -75,6 +76,7 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
         planned_group=f"{inventory.group}_planned",
         planned_hosts=list(dict.fromkeys([*with_steps, *run.plan.everyone])),
         idle_member=node if stays and variables.host not in with_steps else "",
+        awaits_repair=run.plan.change == "start" and any(host in hosts_left for host in with_steps),
     )
 
 

@@ -4,10 +4,10 @@
 ---
 # Sets aether__on_hosts to the newest saved state on the hosts.
 - name: Look for saved states on the hosts
-  ansible.builtin.find: &states
+  ansible.builtin.find:
     paths: "{{ aether_keeper_dir }}"
     file_type: directory
-    patterns: "{{ aether__keeper_cluster | regex_replace('[^A-Za-z0-9_.-]', '_') }}-????????T??????Z-*"
+    patterns: &states "{{ aether__keeper_cluster | regex_replace('[^A-Za-z0-9_.-]', '_') }}-????????T??????Z-*"
   become: true
   ignore_unreachable: true
   register: aether__found
@@ -16,7 +16,12 @@
   when: aether__other_batches | default([]) is truthy
   block:
     - name: Look for saved states on the other hosts
-      ansible.builtin.find: *states
+      ansible.builtin.find:
+        paths: "{{ aether__given_dir or '/var/lib/aether-state' }}"
+        file_type: directory
+        patterns: *states
+      vars:
+        aether__given_dir: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_dir', host=item, default='') }}"
       delegate_to: "{{ item }}"
       delegate_facts: true
       loop: "{{ aether__other_batches }}"

@@ -15,7 +15,8 @@
       loop: "{{ aether__batch.others }}"
       vars:
         aether__stands_in: true
-        aether__keeper: "{{ aether_keeper_service_name | default('aether-keeper') }}"
+        aether__given_name: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_service_name', host=item, default='') }}"
+        aether__keeper: "{{ aether__given_name or 'aether-keeper' }}"
       ignore_unreachable: true  # the plan names the host
       register: aether__visits
 

@@ -4,11 +4,15 @@
 ---
 # Your own tasks may have restarted it, and will do that on the next host, too.
 - name: Check that a member without a step is in sync
-  pragmatica.aether.aether_node:
-    name: "{{ aether__batch.idle_member }}"
+  pragmatica.aether.aether_info:  # aether_node would end its drain
+    wait_for:
+      - majority
+      - contains(members[?healthy].id, '{{ aether__batch.idle_member }}')
     members: "{{ aether__plan.plan.members }}"
-    timeout: "{{ lookup('pragmatica.aether._variable', 'aether_ready_timeout') }}"
-  when: aether__batch.idle_member is truthy and not ansible_check_mode
+    timeout: "{{ aether_ready_timeout | default(60, true) }}"
+  when:
+    - aether__batch.idle_member is truthy
+    - not (aether__batch.awaits_repair or ansible_check_mode)
 
 - name: End the run on the last host
   ansible.builtin.include_tasks: last_host.yml
