@@ -24,7 +24,7 @@ from ...module_utils.host.node import Membership
 from ...module_utils.host.node_jar import generation_on, of_jar
 from ...module_utils.operations.members.steps import UPGRADES
 from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
-from ..inventory.download_url import download_problem, shown
+from ..inventory.download_url import shown
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
     HostVariables,
@@ -205,12 +205,11 @@ def jar_refusal(jar: str) -> str:
     return refusal("The JAR of the inventory is", of_jar(os.path.expanduser(jar)))
 
 
-def _jar_to_check(wants: Data, url: str, download: Mapping[str, Any]) -> Data:
-    """The JAR with its ``release``. ``download``: the result of the task that downloads it."""
+def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
+    """The JAR with its ``release``. ``download``: as role aether_install has noted it."""
     jar = _jar(*(wants[name] for name in JAR))
-    if wants["jar_url"] and download.get("failed"):
-        error = str(download.get("response") or download.get("msg"))
-        return {**jar, "problem": jar["problem"] or download_problem(url, error)}
+    if wants["jar_url"] and download.get("problem"):
+        return {**jar, "problem": jar["problem"] or download["problem"]}
     release = of_jar(
         os.path.expanduser(download.get("dest", "") if wants["jar_url"] else wants["jar"])
     )
@@ -238,8 +237,7 @@ def preflight_entry(
     results = HostResults(variables)
     look = results.preflight_facts
     wants = look.get("wants") or wanted(variables)
-    url = value_of("aether_jar_url", variables) if results.jar_download else ""
-    jar = _jar_to_check(wants, url, results.jar_download)
+    jar = _jar_to_check(wants, results.jar_download)
     named = jar["release"]["generation"] if "release" in jar else generation_on(look)
     # Most changes start a new node with the release of the members.
     plan = results.plan()

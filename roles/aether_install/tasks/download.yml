@@ -9,7 +9,7 @@
     mode: "0755"
   changed_when: false
 
-# The URL may have a password.
+# The URL may have a password. Despite no_log, Ansible prints the error of a task that fails.
 - name: Download the JAR and verify its checksum
   ansible.builtin.get_url:
     url: "{{ aether__source.url }}"
@@ -19,17 +19,29 @@
     checksum: "sha256:{{ aether__sha256 }}"
     mode: "0644"
   vars:
-    aether__source: "{{ lookup('pragmatica.aether._download', aether_jar_url) }}"
+    aether__source: "{{ lookup('pragmatica.aether._download', aether__jar_url) }}"
   changed_when: false
   no_log: true
-  ignore_errors: true
-  register: aether__download
+  failed_when: false
+  register: aether__response
+
+- name: Read the checksum of the downloaded JAR
+  ansible.builtin.stat:
+    path: "{{ aether__local_jar }}"
+    checksum_algorithm: sha256
+    follow: true
+  register: aether__on_disk
+
+- name: Note the outcome of the download
+  ansible.builtin.set_fact:
+    aether__download:
+      dest: "{{ aether__local_jar }}"
+      problem: "{{ '' if aether__on_disk.stat.checksum | default('') == aether__sha256 else aether__problem }}"
+  vars:
+    aether__why: "{{ aether__response.response | default(aether__response.msg, true) }}"
+    aether__problem: "{{ lookup('pragmatica.aether._download', aether__jar_url, error=aether__why) }}"
 
 - name: Fail if the JAR cannot be downloaded
   ansible.builtin.fail:
-    msg: >-
-      {{ lookup('pragmatica.aether._download', aether_jar_url, error=aether__why) }}
-      No changes were made on {{ inventory_hostname }}. [jar]
-  vars:
-    aether__why: "{{ aether__download.response | default(aether__download.msg, true) }}"
-  when: aether__download is failed and not aether__lists_findings | default(false)
+    msg: "{{ aether__download.problem }} No changes were made on {{ inventory_hostname }}. [jar]"
+  when: aether__download.problem is truthy and not aether__lists_findings | default(false)

@@ -41,8 +41,9 @@
     extra_args: "{{ aether_monitoring_pip_arguments | default(omit, true) }}"
   timeout: "{{ aether_package_timeout | default(600) }}"
   # The URL of an index may have a password, and pip quotes parts of one that it misreads.
-  no_log: &has_password "{{ '@' in aether_monitoring_pip_arguments }}"
-  ignore_errors: *has_password
+  # Despite no_log, Ansible prints the error of a task that fails.
+  no_log: "{{ '@' in aether_monitoring_pip_arguments }}"
+  failed_when: aether__exporter_venv.msg is defined and '@' not in aether_monitoring_pip_arguments
   register: aether__exporter_venv
   when: aether_monitoring_venv | length > 0
 
@@ -52,7 +53,7 @@
       pip cannot install the exporter's libraries. Its output is hidden, because
       aether_monitoring_pip_arguments may have a password. Check that variable, and percent-encode
       the password. To see the error, run pip on the host. [bad_input]
-  when: aether__exporter_venv is failed
+  when: aether__exporter_venv is not skipped and aether__exporter_venv.msg is defined
 
 - name: Run the exporter
   # Without pipelining, Ansible would write the secrets to a temporary file on the controller.
