@@ -75,8 +75,17 @@ class ActionModule(ActionBase):
 
 
 def targets(inventory: Inventory) -> list[Data]:
-    """The ports of all hosts that aether_preflight_info has looked at."""
-    looks = {node.host: HostResults(node).preflight_facts for node in inventory.nodes}
+    """The ports of all hosts that aether_preflight_info has looked at.
+
+    Those that only an earlier play has tested do not listen any more.
+    """
+    in_play = inventory.play_hosts()
+    results = {node.host: HostResults(node) for node in inventory.nodes}
+    looks = {
+        host: result.preflight_facts
+        for host, result in results.items()
+        if host in in_play or not result.port_probes
+    }
     return reach_targets({host: look for host, look in looks.items() if "ports" in look})
 
 
