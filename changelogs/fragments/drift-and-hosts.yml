@@ -10,6 +10,7 @@ security_fixes:
     Passwords in ``aether_monitoring_pip_arguments`` and in the URL of a proxy could be shown, too. Change those that your logs have.
   - support_bundle - removes the arguments of ``aether_state_copy``, and the parts of a password that an error quotes.
 bugfixes:
+  - authority - a wrong or missing ``aether_tls_ca_passphrase`` fails. It replaced the key of the authority.
   - A host that was cloned, renamed or given another member's address is explained. The advice was to purge or remove a healthy member.
   - remove_node - names a dead member as removed, and no longer advises to repair its host.
   - A keeper never restores an older state in place of one that has a newer format.

@@ -197,6 +197,8 @@ def main() -> None:
         variables = read_environment(read_text(path))
         secrets.update(secret_values("", variables, everything=True))
         environment += "%s: %s\n" % (path, ", ".join(variables))
+    for name in given["other_services"]:
+        secrets.update(secret_values("", read_environment(read_text(f"/etc/{name}/secrets.env"))))
     for path in glob.glob(folder + "/*.key"):
         secrets.update(secret_values("key", read_text(path)))
     files = {

@@ -44,6 +44,7 @@ def test_a_known_secret_is_in_no_text(secret, before, after):
 
 @pytest.mark.parametrize("text", [
     "db.password = SESAME", '"apiKey": "SESAME"', "X-API-Key: SESAME", "Authorization: Bearer SESAME", "postgres://shop:SESAME@db/shop",
+    "Unrecognized VM option 'Password=a/b'c\"SESAME'",
     "--trust-store-password='SESAME'", "2026-01-31 aether[1]: access_token=SESAME;x=1",
     "-----BEGIN EC PRIVATE KEY-----\nSESAME\n-----END EC PRIVATE KEY-----",
 ])

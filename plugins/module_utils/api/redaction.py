@@ -48,7 +48,7 @@ _CREDENTIALS = (
     re.compile(r"([?&;](?:[\w-]{0,30}signature|sig|auth)=)([^\s&;\"']{1,2000})", re.I),
     re.compile(
         r"((?:%s)[\w.-]{0,50}[\"']?\s{0,9}[=:]\s{0,9})"
-        r"(\"[^\"]{0,500}\"|'[^']{0,500}'|[^\s,;&\"'})\]]+)" % _WORDS,
+        r"(\"[^\"]{0,500}\"|'[^']{0,500}'|(?:[^\s,;&\"'})\]]|(?<![\s=:])[\"'](?=\w))+)" % _WORDS,
         re.I,
     ),
     re.compile(r"(\b(?:Bearer|Basic) )(\S+)"),
@@ -223,6 +223,8 @@ def secret_values(name: str, value: Any, everything: bool = False) -> Iterator[s
             yield from secret_values(str(key), entry, everything)
         return
     text, found = str(value), []
+    if name.lower() == "aether_state_copy":  # a command that fails may quote its arguments
+        yield from secret_values("", _words(text)[1:], everything=True)
     if _is_secret(name, text) or everything and len(text) >= SHORTEST:
         # A key in a journal has one line in each entry.
         found += [*text.splitlines(), *secret_arguments(text.split())]
@@ -235,6 +237,13 @@ def secret_values(name: str, value: Any, everything: bool = False) -> Iterator[s
         # A library that misreads the URL quotes a part of the password as its port or host.
         found += re.split(r"[/?#@:]", secret.partition(":")[2])
     yield from (s for s in found if len(s) >= SHORTEST_NAMED and not s.startswith("-----"))
+
+
+def _words(line: str) -> list[str]:
+    try:
+        return shlex.split(line)
+    except ValueError:  # a quote without an end
+        return line.split()
 
 
 def split_argument(argument: str) -> tuple[str, str]:
@@ -261,11 +270,7 @@ def split_unit(unit: str) -> tuple[str, set[str]]:
         name, line = found.groups()
         if name.startswith("Set"):
             return "%s=%s" % (name, HIDDEN)
-        try:
-            words = shlex.split(line)
-        except ValueError:  # a quote without an end
-            words = line.split()
-        words = [word.replace("%%", "%").replace("$$", "$") for word in words]
+        words = [word.replace("%%", "%").replace("$$", "$") for word in _words(line)]
         secrets.update(secret_arguments(words))
         return "%s=%s" % (name, " ".join(split_argument(word)[0] for word in words))
 

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import shlex
 
 from ...module_utils.api.redaction import NAMED, secret_arguments, secret_values
 from ..run_state import PRIVATE
@@ -32,7 +31,5 @@ def known_secrets(inventory: Inventory, results: bool = True) -> set[str]:
                 continue
             if name == "aether_java_options":
                 found.update(secret_arguments(value or ()))
-            if name == "aether_state_copy":  # a command that fails may quote its arguments
-                found.update(secret_values(name, shlex.split(value or "")[1:], everything=True))
             found.update(secret_values(name, value, everything=name in ALL_VALUES))
     return found

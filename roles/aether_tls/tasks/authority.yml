@@ -27,6 +27,7 @@
         passphrase: "{{ aether_tls_ca_passphrase | default(omit, true) }}"
         cipher: "{{ 'auto' if aether_tls_ca_passphrase | length > 0 else omit }}"
         mode: "0600"
+        regenerate: never  # by default, a wrong passphrase replaces the key
 
     - name: Create the certificate request of the authority
       community.crypto.openssl_csr_pipe:
