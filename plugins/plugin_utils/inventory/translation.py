@@ -46,7 +46,9 @@ class Translation:
         earlier = {}
         for fact in (fact for known in facts.values() for fact in HostResults(known).translated):
             host, name = fact["host"], fact["name"]
-            if name in facts.get(host, ()) and fact.get("value") in (None, facts[host][name]):
+            if name not in facts.get(host, ()):
+                continue
+            if fact.get("value") is None or _is_same(fact["value"], facts[host][name]):
                 earlier[host, name] = facts[host][name]
         for host, name in earlier:
             running.forget_fact(host, name)
@@ -134,7 +136,9 @@ class Translation:
 
     def new_facts(self) -> list[Data]:
         """List those that the hosts do not have yet."""
-        changed = (key for key, value in self.values.items() if value != self._earlier.get(key))
+        changed = (
+            key for key in self.values if not _is_same(self.values[key], self._earlier.get(key))
+        )
         return [self._fact(*key, self.values[key]) for key in changed]
 
     def _fact(self, host: str, name: str, value: Any) -> Data:
@@ -148,6 +152,11 @@ class Translation:
         elif name == "aether_cluster_name":
             value = value or cluster_name(variables)
         return {"host": host, "name": name, "value": value}
+
+
+def _is_same(value: Any, fact: Any) -> bool:
+    """Before ansible-core 2.19, set_fact makes a text of a number."""
+    return fact in (value, str(value))
 
 
 def _uses_omit(value: Any) -> bool:
