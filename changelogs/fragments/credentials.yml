@@ -8,7 +8,7 @@ minor_changes:
   - aether_host_info - return ``credentials``.
 security_fixes:
   - A private key in the file of ``aether_tls_cert`` or ``aether_tls_ca`` is no longer copied to ``node.pem`` or ``ca.pem``, which every user
-    with access to ``aether_config_dir`` can read. Replace such a key.
+    of the host could read. Replace such a key. Certificates no longer open ``aether_config_dir`` to all users.
 bugfixes:
   - A renewed certificate is drift. Certificates are written in the member's step, and a rollback restores the previous ones.
   - A failed restart is rolled back also if no leader was known, as always with the runbook's API.

@@ -303,6 +303,12 @@ def test_folder_of_secrets_stays_closed(machine):
     assert folder.stat().st_mode & 0o777 == 0o750
 
 
+def test_a_certificate_does_not_open_the_folder_of_secrets(machine):
+    (machine.folder / "etc").mkdir(0o700)
+    machine.run(files=[machine.file("etc/ca.pem", None, secret_content="cGVt", mode="0644")])
+    assert (machine.folder / "etc").stat().st_mode & 0o777 == 0o700
+
+
 def test_diff_has_no_password(machine):
     """Options of the JVM are in the unit."""
     unit = machine.file("unit", "ExecStart=java -Dstore.password=open-sesame -Xmx1g\n")

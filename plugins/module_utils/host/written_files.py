@@ -293,6 +293,6 @@ class WrittenFiles:
         if self.module.set_fs_attributes_if_different(wanted, False) and path not in self.changed:
             self.changed.append(path)
         opens = os.path.isfile(path) and os.stat(path).st_mode & stat.S_IROTH
-        opens = opens and not folder.startswith("/etc/systemd/")
+        opens = opens and not (file["secret_content"] or folder.startswith("/etc/systemd/"))
         if opens and self.module.set_mode_if_different(folder, "go+rx", False):
             self.changed.append(folder)
