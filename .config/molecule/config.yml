@@ -35,7 +35,6 @@ provisioner:
       aether_nodes:
         aether_jar: "{{ '${AETHER_SANDBOX_JAR}' or molecule_ephemeral_directory ~ '/aether-node.jar' }}"
         aether_heap: 128m
-        aether_keeper: false  # its libraries would have to be installed on each new host
         aether_allow_overload: true  # the hosts of the sandbox share this machine's processors
 verifier:
   name: testinfra

@@ -22,6 +22,7 @@ provisioner:
       aether_nodes:
         aether_balancer_delay: 0  # there is no load balancer
         aether_config: {messaging: {orders: {topic_name: orders}}}
+        aether_keeper: false  # their repairs would hide what a playbook leaves broken
         aether_min_healthy_time: 1
         aether_yes: true
 scenario:

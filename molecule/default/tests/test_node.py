@@ -12,6 +12,11 @@ def test_the_service_runs_and_is_enabled(host):
     assert service.is_running and service.is_enabled
 
 
+def test_the_keeper_runs_and_is_enabled(host):
+    service = host.service("aether-keeper")
+    assert service.is_running and service.is_enabled
+
+
 def test_no_lock_is_left(host):
     assert not host.file("/run/aether.lock").exists
 
