@@ -52,7 +52,9 @@ def end_when_released(lock: TextIO) -> None:
 
 async def run_node(arguments: list[str]) -> int:
     say = functools.partial(print, flush=True)
-    node = Node(settings.read(arguments), switches.load(), say, bind=ADDRESS)
+    faults = switches.load()
+    faults.count_start()
+    node = Node(settings.read(arguments), faults, say, bind=ADDRESS)
     asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, node.terminate)
     return await node.run()
 

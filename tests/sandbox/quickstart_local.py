@@ -129,6 +129,7 @@ def write_inventory(name: str, hosts: Sequence[LocalHost]) -> Path:
     common = {
         "ansible_connection": "local",
         "ansible_python_interpreter": "{{ ansible_playbook_python }}",
+        "aether_bundle": False,  # a support bundle needs hosts
         "local_endpoints": [f"{host.name}={host.url}" for host in hosts],
         "local_lock": str(LOCK),
         "local_peers": [f"{host.name}:{ADDRESS}:{host.cluster_port}" for host in hosts],

@@ -9,17 +9,25 @@
       pragmatica.aether.aether_node:
         name: "{{ inventory_hostname }}"
   rescue:
-    - name: Check that a restart can help
+    - name: Check that another start can help
       ansible.builtin.assert:
-        that: ansible_failed_result.needs_restart | default(false)
+        that:
+          - ansible_failed_result.needs_restart | default(false)
+          - local_restarts | default(0) < 8
         fail_msg: "{{ ansible_failed_result.msg }}"
+        success_msg: Restarting {{ inventory_hostname }} until it is in sync.
 
-    - name: Restart the node that came up out of sync
+    - name: Count the restart
+      ansible.builtin.set_fact:
+        local_restarts: "{{ local_restarts | default(0) + 1 }}"
+
+    - name: Restart the node, with less time for a write to spoil its start
       ansible.builtin.import_tasks: local_start.yml
+      vars:
+        local_sync_interval_ms: 20
 
-    - name: Wait until the restarted node is in sync
-      pragmatica.aether.aether_node:
-        name: "{{ inventory_hostname }}"
+    - name: Wait for the node again
+      ansible.builtin.include_tasks: local_join.yml
 
 - name: Let the client use the member
   ansible.builtin.file:

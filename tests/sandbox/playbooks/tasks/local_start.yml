@@ -19,5 +19,5 @@
     AETHER_SIM_TIME_FACTOR: "{{ local_time_factor }}"
     AETHER_SIM_CPU: "0.1"  # the load of this machine is not that of a node
     SIMNODE_LOCAL: "{{ inventory_dir }}/repository"
-    SYNC_RETRY_INTERVAL_MS: "300"
+    SYNC_RETRY_INTERVAL_MS: "{{ local_sync_interval_ms | default(300) }}"
   changed_when: true
