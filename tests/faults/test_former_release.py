@@ -178,3 +178,14 @@ def test_a_cluster_of_0_8_0_shows_no_drift_and_its_state_is_restored(tmp_path, g
             "n1, n2, n3: the unit differs from the inventory in TimeoutStopSec",
             "n2: /etc/aether/aether",
         ]
+
+
+def test_certificates_that_0_8_0_has_issued_are_no_drift(tmp_path):
+    with Lab("t-0-8-tls", THREE, tmp_path, 0.2, "runbook", own_ca=True, formation="ok") as lab:
+        lab.more = former_release(tmp_path / "collections", "986567a9")
+        lab.more["ANSIBLE_COLLECTIONS_PATH"] += f":{ROOT}/.dev/collections"  # community.crypto
+        lab.play("site", THREE)
+        lab.more = {}
+        shown = lab.play("status", THREE).text
+        assert "3 of 3 healthy" in shown and "not compared" not in shown, shown
+        assert findings(shown) == []
