@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# The variables that no role has in its argument spec, because plays or plugins alone read them. In the form of such a spec: plugins read the types
+# The variables that no role has in its argument spec, because playbooks or plugins alone read them. In the form of such a spec: plugins read the types
 # here (plugin_utils/inventory/variables.py).
 # The page of variables is made from this file and the roles' specs (tests/tools/docs.py); tests/tree fails when one is used and in neither.
 every play:
@@ -56,7 +56,7 @@ every play:
     description: A file on the controller with the authorities that certificates of the nodes are verified with; not needed with O(aether_cluster_secret).
   aether_client_cert:
     type: path
-    description: The plays' own certificate, a file on the controller; not needed with O(aether_cluster_secret).
+    description: The playbooks' own certificate, a file on the controller; not needed with O(aether_cluster_secret).
   aether_client_key:
     type: path
     description: The private key of O(aether_client_cert), a file on the controller.
@@ -74,7 +74,7 @@ capacity:
     type: str
     default: none
     choices: [none, warning, critical]
-    description: The level of the findings at which the play fails, for pipelines.
+    description: The level of the findings at which the playbook fails, for pipelines.
   aether_capacity_file:
     type: path
     description: A file on the controller that gets the advice and what was measured as JSON.
@@ -158,7 +158,7 @@ support_bundle:
     type: bool
     default: true
     description: >-
-      Whether the callback plugin C(support_bundle) gathers a bundle when a play stops while it changes members.
+      Whether the callback plugin C(support_bundle) gathers a bundle when a playbook stops while it changes members.
   aether_bundle_dir:
     type: path
     default: ~/aether-support
@@ -178,7 +178,7 @@ deploy:
     type: str
     description: >-
       A path of the application, such as C(/notes/count), that is asked on every member before and after the change. Without it, a new version that answers
-      with errors is not noticed. Plays that change members probe it, too, and end with the number of failures.
+      with errors is not noticed. Playbooks that change members probe it, too, and end with the number of failures.
   aether_check_headers:
     type: dict
     description: Headers for these requests, such as C(Authorization), from a vault.

@@ -103,7 +103,7 @@ def variables_page() -> str:
     sections = [VARIABLES_HEAD + table(COLUMNS, role_variables())]
     of_plays = (ROLES.parent / "docs" / "variables.yml").read_text(encoding="utf-8")
     for play, options in yaml.safe_load(of_plays).items():
-        title = "Every play" if play == "every play" else f"The play `{play}`"
+        title = "Every playbook" if play == "every play" else f"The playbook `{play}`"
         rows = [described(name, option) for name, option in options.items()]
         sections.append(f"## {title}\n\n{table(COLUMNS, rows)}")
     return "\n".join(sections)

@@ -52,7 +52,7 @@ argument_specs:
         type: int
         default: 600
         version_added: 0.8.0
-        description: Seconds for which a play waits for the installation of a package, such as Java or Prometheus.
+        description: Seconds for which a playbook waits for the installation of a package, such as Java or Prometheus.
       aether_user:
         type: str
         default: aether
@@ -80,7 +80,7 @@ argument_specs:
   verify:
     short_description: Verify the JAR on the controller
     description:
-      - For plays that refuse a wrong JAR before they begin. No host is changed. Sets C(aether__wanted_release) to the name of its folder in C(releases/).
+      - For playbooks that refuse a wrong JAR before they begin. No host is changed. Sets C(aether__wanted_release) to the name of its folder in C(releases/).
     options:
       aether_jar:
         type: str

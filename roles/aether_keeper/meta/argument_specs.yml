@@ -53,7 +53,7 @@ argument_specs:
       aether_keeper_api_key:
         type: str
         description: >-
-          The API key of the keeper; by default that of the plays. The role VIEWER is enough to save the state, ADMIN is needed to restore it.
+          The API key of the keeper; by default that of the playbooks. The role VIEWER is enough to save the state, ADMIN is needed to restore it.
           Without a key, the keeper gets the cluster's secret, from which the admin key of 1.0.0-rc4 follows.
       aether_keeper_python:
         type: path

@@ -117,17 +117,17 @@ argument_specs:
       aether_monitoring_api_key:
         type: str
         description: >-
-          The API key of the exporter, from a vault. The role VIEWER is enough. By default that of the plays, C(aether_api_key).
+          The API key of the exporter, from a vault. The role VIEWER is enough. By default that of the playbooks, C(aether_api_key).
       aether_monitoring_cluster_secret:
         type: str
         description: With TLS on the API v1, the secret from which the exporter derives its client certificates; by default that of the nodes.
       aether_monitoring_ca_path:
         type: str
         description: >-
-          With TLS and without a secret, a file on the controller with the certificate authorities of the nodes; by default that of the plays.
+          With TLS and without a secret, a file on the controller with the certificate authorities of the nodes; by default that of the playbooks.
       aether_monitoring_client_cert:
         type: str
-        description: The client certificate of the exporter for O(aether_monitoring_ca_path), a file on the controller; by default that of the plays.
+        description: The client certificate of the exporter for O(aether_monitoring_ca_path), a file on the controller; by default that of the playbooks.
       aether_monitoring_client_key:
         type: str
         description: The key of O(aether_monitoring_client_cert), a file on the controller that only its owner may read or that C(ansible-vault) has encrypted.

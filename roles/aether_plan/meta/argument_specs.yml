@@ -62,7 +62,7 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the play
+          Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the playbook
           C(rehearse) answers C(second_replacement) with yes for your JAR.
       aether_release:
         type: str
@@ -79,7 +79,7 @@ argument_specs:
         type: float
         description: >-
           The first member that restarts is watched for so many seconds. If it is worse than the others, it gets its previous version and configuration
-          back, and the play stops. By default 60 for an upgrade, and 0 for other changes.
+          back, and the playbook stops. By default 60 for an upgrade, and 0 for other changes.
       aether_window:
         type: str
         description: >-

@@ -8,7 +8,7 @@ argument_specs:
     version_added: 0.6.0
     description:
       - Upgrades the packages and runs your own tasks, if you ask for that. Then it reboots the host.
-      - It does not check the quorum. The play C(rolling_reboot) does, and stops the node first.
+      - It does not check the quorum. The playbook C(rolling_reboot) does, and stops the node first.
     options:
       aether_reboot:
         type: str

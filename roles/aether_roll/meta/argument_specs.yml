@@ -124,7 +124,7 @@ argument_specs:
         default: false
         description: >-
           Take each member out of the load balancer and drain it before it stops, and put it back when it serves. A slice that runs on every
-          member has one instance less until the play ends.
+          member has one instance less until the playbook ends.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int
@@ -136,7 +136,7 @@ argument_specs:
         default: 5
         description: >-
           How many health checks in a row must succeed until the load balancer uses a member again. HAProxy with C(http-check send-state)
-          tells that itself. With V(0), plays do not watch the health checks.
+          tells that itself. With V(0), playbooks do not watch the health checks.
       aether_before_member:
         version_added: 0.6.0
         type: path
@@ -156,7 +156,7 @@ argument_specs:
         choices: [never, when_possible, always]
         default: never
         description: >-
-          Drain members before they stop. This keeps a slice with a single instance running. With V(always) the play fails if a drain fails.
+          Drain members before they stop. This keeps a slice with a single instance running. With V(always) the playbook fails if a drain fails.
           O(aether_graceful) drains without this.
       aether_make_room:
         type: bool

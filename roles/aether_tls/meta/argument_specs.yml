@@ -109,8 +109,8 @@ argument_specs:
         default: /etc/aether
         description: Where the configuration is.
   authority:
-    short_description: Create the private authority on the controller, and the certificate of the plays
-    description: Needs the collection C(community.crypto). Run it again to renew the certificate of the plays.
+    short_description: Create the private authority on the controller, and the certificate of the playbooks
+    description: Needs the collection C(community.crypto). Run it again to renew the certificate of the playbooks.
     options: *options
   from_authority:
     short_description: Create a node's key on its host, and sign its certificate with the private authority
