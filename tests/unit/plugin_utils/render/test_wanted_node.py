@@ -12,10 +12,14 @@ from types import SimpleNamespace
 import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import peers_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import comparison
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    comparison,
+    identities,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import facts
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
     Inventory,
@@ -63,8 +67,7 @@ EXCEPTIONS = {
 }
 UNUSED = {
     "v1": {"aether_cluster_name"},
-    # Its process has an id of its own; the members' answers show a new name.
-    "rc4": {"aether_restart_sec", "aether_sync_interval_ms", "aether_node_id"},
+    "rc4": {"aether_restart_sec", "aether_sync_interval_ms"},
 }
 
 
@@ -158,6 +161,7 @@ class Member:
         findings = list(comparison.differences(hosts[0], hosts, 0))
         codes = {finding.code for finding in findings}
         assert comparison.needs_restart(hosts[0], hosts) == bool(codes - {"other_release"})
+        findings += identities.wrong_identities(Look((), ()), hosts)
         return " ".join(finding.sentence for finding in findings)
 
 
