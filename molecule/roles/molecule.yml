@@ -16,6 +16,7 @@ provisioner:
     ANSIBLE_COLLECTIONS_PATH: "${MOLECULE_EPHEMERAL_DIRECTORY}/installed"
   playbooks:
     converge: "${MOLECULE_EPHEMERAL_DIRECTORY}/project/aether_roll.yml"
+    side_effect: renew.yml  # without one here, Molecule skips every side effect
   config_options:
     defaults:
       forks: 5
