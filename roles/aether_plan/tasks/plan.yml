@@ -64,6 +64,8 @@
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
     repeated_replacements: "{{ lookup('pragmatica.aether._variable', 'aether_repeated_replacements') }}"
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
+  vars:
+    aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan
 

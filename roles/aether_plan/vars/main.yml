@@ -15,5 +15,4 @@ aether__group: "{{ aether_group | default('aether_nodes') }}"
 aether__members: "{{ hostvars | pragmatica.aether.members(groups[aether__group]) }}"
 aether__old_service: "{{ lookup(aether__read, 'aether_service_name', host=aether_old_host, default='aether') }}"
 aether__read: pragmatica.aether._variable
-aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
 aether__changes_tls: "{{ lookup('pragmatica.aether._variable', 'aether_tls_before', default='') is boolean }}"
