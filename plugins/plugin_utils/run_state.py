@@ -281,6 +281,12 @@ class HostResults:
         return bool(self._result("aether__kept").get("changed_files"))
 
     @property
+    def verified_plan(self) -> float | None:
+        """When the plan was made whose change has ended."""
+        planned_at = self._variables.get("aether__verified_plan")
+        return None if planned_at is None else float(planned_at)
+
+    @property
     def health(self) -> Result:
         """The last quorum check of the play verify."""
         return self._result("aether__health")
@@ -395,6 +401,12 @@ class RunState:
     @property
     def is_planned(self) -> bool:
         return self.plan.data is not NO_PLAN
+
+    @property
+    def ran_before(self) -> Mapping[str, int]:
+        """The slices that the change must leave running. Empty once it has ended."""
+        has_ended = any(self.of(host).verified_plan == self.plan.at for host in self.plan.everyone)
+        return {} if has_ended else self.plan.ran
 
     @property
     def inspections(self) -> dict[str, Result]:

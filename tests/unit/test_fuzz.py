@@ -26,6 +26,7 @@ MOST_SECONDS = 5.0  # of the processor
 MOST_MEMORY = 100 * 1024  # KB more than before
 FILES = {
     "echo.jar",
+    "repairs.jsonl",
     "saved/manifest.json",
     "saved/state.json",
     "saved/journal.json",

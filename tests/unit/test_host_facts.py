@@ -117,7 +117,7 @@ def run(module, hostvars, **arguments):
     sent = [None]
     task = SimpleNamespace(action="pragmatica.aether." + module, args=arguments, async_val=0, check_mode=False)
     connection = SimpleNamespace(_shell=SimpleNamespace(tmpdir=None))
-    templar = SimpleNamespace(template=lambda value: value)
+    templar = SimpleNamespace(template=lambda value: value, available_variables={})
     action = ActionModule(task, connection, None, None, templar, None)
     action._execute_module = lambda _name, arguments, **_more: sent.append(arguments) or {}
     action.run(task_vars=dict(task_vars(hostvars), inventory_hostname="n1", **hostvars["n1"]))

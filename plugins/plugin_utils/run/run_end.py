@@ -106,7 +106,7 @@ def unsettled(run: RunState) -> list[str]:
 
 def vanished_slices(run: RunState) -> list[str]:
     """Say which slices ran before the change, and have no active instance now."""
-    gone = vanished(run.plan.ran, _active_instances(run))
+    gone = vanished(run.ran_before, _active_instances(run))
     return [refusal.sentence for refusal in found(vanished=gone)]
 
 
@@ -115,7 +115,7 @@ def smaller_slices(run: RunState) -> list[str]:
     active = _active_instances(run)
     return [
         f"{short(artifact)} wanted {count} instances before, and runs {active[artifact]}."
-        for artifact, count in run.plan.ran.items()
+        for artifact, count in run.ran_before.items()
         if 0 < active[artifact] < count
     ]
 

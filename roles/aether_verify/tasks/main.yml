@@ -63,3 +63,9 @@
       {% endfor %}
       The play status shows which play helps. [not_settled]
   run_once: true
+
+- name: Note that later playbooks may remove what ran before this change
+  ansible.builtin.set_fact:
+    aether__verified_plan: "{{ aether__plan.plan.at }}"
+  run_once: true
+  when: aether__run_end.is_planned

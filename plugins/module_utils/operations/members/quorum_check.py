@@ -7,9 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
 
-from ...api.client import EndpointTrouble
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.options import options
@@ -20,7 +18,7 @@ from ...cluster.report import status_table
 from ...cluster.stale_entries import long_blocking, members_to_restart
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
-from ..via_leader import accepts_writes
+from .hanging_writes import writes_hang
 
 ARGUMENT_SPEC = options(
     require=("majority", "complete"),
@@ -139,15 +137,11 @@ def stuck_callers(session: Session) -> set[str]:
 def oldest_if_writes_hang(session: Session) -> list[str]:
     """The member to restart if instances are missing because no write is decided any more."""
     look = session.last
-    can_ask = look.leader and session.dialect.CAN_APPLY and not session.check_mode
-    if not (can_ask and unsettled(look)):
-        return []
     oldest = look.oldest
-    with suppress(EndpointTrouble):  # any other trouble is no reason for a restart
-        if look.survives_without[oldest] and accepts_writes(session, oldest) is False:
-            session.say("All writes hang. A restart of the oldest member helps: %s." % oldest)
-            return [oldest]
-    return []
+    if not (unsettled(look) and look.survives_without.get(oldest) and writes_hang(session)):
+        return []
+    session.say(f"All writes hang. A restart of the oldest member helps: {oldest}.")
+    return [oldest]
 
 
 def refuse_empty_name(name: str) -> None:

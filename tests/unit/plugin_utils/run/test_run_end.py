@@ -11,11 +11,12 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import
 CART, TAX = "org.example:cart:1.0.0", "org.example:tax:1.0.0"
 
 
-def end_with(**slices):
+def end_with(verified=1.5, **slices):
     """The cluster calls itself settled: it has all that it wants now."""
-    plan = {"steps": [], "members": ["n1", "n2"], "ran": {CART: 2, TAX: 1}}
+    plan = {"steps": [], "at": 2.5, "everyone": ["n1"], "ran": {CART: 2, TAX: 1}}
     status = {"settled": True, "has_minimum": True, "slices": slices}
     hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}}
+    hostvars["n1"]["aether__verified_plan"] = verified
     return build_run_end(RunState(hostvars, "n1"), {})
 
 
@@ -28,6 +29,10 @@ def test_slice_that_has_vanished_fails_the_run(left, gone):
 
 def test_another_version_is_the_same_slice():
     assert end_with(n1=[CART, "org.example:tax:1.1.0"], n2=[CART]).has_enough_instances
+
+
+def test_later_playbook_of_the_run_may_remove_a_slice():
+    assert end_with(verified="2.5", n1=[TAX]).has_enough_instances
 
 
 def test_lower_count_is_named():
