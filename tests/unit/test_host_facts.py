@@ -115,8 +115,8 @@ def test_the_preflight_gets_what_its_role_registered():
 def run(module, hostvars, **arguments):
     """The arguments with which the action runs a module on n1. None: it does not run."""
     sent = [None]
-    task = SimpleNamespace(action="pragmatica.aether." + module, args=arguments, async_val=0, check_mode=False)
-    connection = SimpleNamespace(_shell=SimpleNamespace(tmpdir=None))
+    task = SimpleNamespace(action="pragmatica.aether." + module, args=arguments, async_val=0, check_mode=False, delegate_to=None)
+    connection = SimpleNamespace(_shell=SimpleNamespace(tmpdir=None), option_definitions={})
     templar = SimpleNamespace(template=lambda value: value, available_variables={})
     action = ActionModule(task, connection, None, None, templar, None)
     action._execute_module = lambda _name, arguments, **_more: sent.append(arguments) or {}
