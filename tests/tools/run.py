@@ -122,7 +122,6 @@ PARTS = (
         "unit tests that wait for ansible-playbook or other programs, by the real clock",
         (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and processes"),
         always=False,
-        beside=True,
         settings=(RETRY_MARKED,),
     ),
     Part(
