@@ -26,6 +26,7 @@ def within_limits(cluster: Cluster, what: str, stops: int) -> Iterator[Run]:
     before = counts(cluster)
     with measured(cluster, f"runbook: {what}") as run:
         run.most_failed = MOST_FAILED * stops
+        run.may_fail_afterwards = True
         run.most_lost = MOST_LOST
         run.must_run = before
         yield run

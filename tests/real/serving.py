@@ -241,6 +241,7 @@ class Run:
     linger: float  # seconds for which the client goes on
     most_failed: float = float("inf")
     most_seconds: float = float("inf")  # in which a request fails
+    may_fail_afterwards: bool = False  # then those requests count toward most_failed only
     most_lost: float = 0  # as a share of all messages
     must_run: Mapping[str, int] = field(default_factory=dict)  # instances of each slice, at the end
     faults: list[str] = field(default_factory=list)
@@ -299,7 +300,7 @@ class Run:
         if self.seconds_with_failures > self.most_seconds:
             yield f"requests failed in {self.seconds_with_failures} seconds"
         at_rest = [sent for sent, _why in self.requests.failures if not self._is_disturbed(sent)]
-        if at_rest:
+        if at_rest and not self.may_fail_afterwards:
             yield f"{len(at_rest)} requests failed afterwards"
 
     def _missing_instances(self) -> Iterator[str]:

@@ -24,7 +24,8 @@
         aether__given_dir: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_dir', host=item, default='') }}"
       delegate_to: "{{ item }}"
       delegate_facts: true
-      loop: "{{ aether__other_batches }}"
+      # Ansible renders delegate_to before it skips a task, so the list must exist.
+      loop: "{{ aether__other_batches | default([inventory_hostname], true) }}"
       become: true
       ignore_unreachable: true
       register: aether__keeper_visits
