@@ -37,6 +37,9 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.v
     Rendered,
     rendered_in_task,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.ansible_compat.workers import (
+    is_replacing_worker,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.task_results import (
     TaskResults,
 )
@@ -58,7 +61,7 @@ class CallbackModule(TaskResults):
     _context: Any = None
     _task: Any = None  # the last one about the lock
     _previous: Any = None  # the one before it
-    _end_run: Any = None  # Ansible's handler of Ctrl-C
+    _ansibles_handler: Any = None  # of Ctrl-C
     _locked: tuple[str, ...] = ()  # hosts; a switchover locks two clusters
     _is_forking = False
 
@@ -72,8 +75,7 @@ class CallbackModule(TaskResults):
         """Only a run that has a lock to release, or the report of a plan to finish, needs that."""
         note = partial(setattr, self, "_is_forking")  # these hooks enclose the earlier ones
         os.register_at_fork(before=partial(note, True), after_in_parent=partial(note, False))
-        interrupt = signal.getsignal(signal.SIGINT)
-        self._end_run = interrupt if callable(interrupt) else signal.default_int_handler
+        self._ansibles_handler = signal.getsignal(signal.SIGINT)
         for number in SIGNALS:
             if signal.getsignal(number) != signal.SIG_IGN:  # as with nohup
                 signal.signal(number, self._interrupt)
@@ -85,12 +87,15 @@ class CallbackModule(TaskResults):
             end_with_parent(self._process)
 
     def _interrupt(self, number: int, frame: Any) -> None:
-        """Each signal ends the run as Ctrl-C does. By default, the process would end at once."""
+        """Each signal ends the run as Ctrl-C does. By default, the process would end at once.
+
+        Ansible stops its workers while it cleans up. Its own handler does so earlier, and a run
+        whose interruption then has to wait fails over a dead worker.
+        """
         if os.getpid() != self._process:  # a worker, which has inherited this
             os._exit(1)
-        if not self._is_forking:  # else Ansible could hang
-            with suppress(ValueError):  # Ansible has closed a worker, and not replaced it yet
-                self._end_run(signal.SIGINT, frame)
+        if not (self._is_forking or is_replacing_worker(self._ansibles_handler)):
+            raise KeyboardInterrupt
         self._interrupt_later()
 
     def _dropped(self, error: Any) -> None:
@@ -109,7 +114,8 @@ class CallbackModule(TaskResults):
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         if task.action.endswith("aether_lock"):
             self._previous, self._task = self._task, task
-        if self._end_run is None and task.action.endswith(("aether_lock", "aether_plan_info")):
+        is_catching = self._ansibles_handler is not None
+        if not is_catching and task.action.endswith(("aether_lock", "aether_plan_info")):
             self._catch_signals()
 
     def v2_runner_on_start(self, host: Any, task: Any) -> None:

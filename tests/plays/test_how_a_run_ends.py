@@ -24,6 +24,24 @@ from environments import CORES, core
 
 OLDEST = min(CORES)
 NEWEST = ".".join(ansible_version.split(".")[:2])  # that this Python supports
+# A callback plugin. It presses Ctrl-C while the first host has its worker, and the second has not.
+INTERRUPTER = """
+import signal, time
+from ansible.executor.process.worker import WorkerProcess
+from ansible.plugins.callback import CallbackBase
+
+create = WorkerProcess.__init__
+
+def interrupted(worker, **given):
+    if (given["task"].name, given["host"].name) == ("Change the cluster", "n2"):
+        time.sleep(0.5)
+        signal.raise_signal(signal.SIGINT)
+    create(worker, **given)
+
+class CallbackModule(CallbackBase):
+    CALLBACK_VERSION = 2.0
+    WorkerProcess.__init__ = interrupted
+"""
 
 
 def heed_signals():
@@ -141,6 +159,13 @@ def test_an_interrupted_play_returns_the_lock(controller, version, stop):
     output = process.communicate()[0]
     assert process.returncode == 99 and "User interrupted execution" in output, output
     assert controller.locks == []
+
+
+def test_ctrl_c_between_two_workers_returns_the_lock(controller):
+    (controller.folder / "callback_plugins").mkdir()
+    (controller.folder / "callback_plugins" / "interrupter.py").write_text(INTERRUPTER)
+    code, output = controller.run(NEWEST, controller.change(command="sleep 20"))
+    assert (code, controller.locks) == (99, []), output
 
 
 @pytest.mark.parametrize("version", [OLDEST, NEWEST])

@@ -103,25 +103,6 @@ def test_a_signal_during_a_fork_ends_the_run_after_it(callback, monkeypatch):
 
 
 @pytest.mark.usefixtures("signals")
-@pytest.mark.parametrize("stop", [signal.SIGINT, signal.SIGTERM])
-def test_a_worker_that_ansible_replaces_delays_the_end_of_a_run(callback, stop):
-    """Its own handler fails then, and does not come back by itself."""
-    calls = []
-
-    def handler(number, _frame):
-        signal.signal(number, signal.SIG_DFL)
-        calls.append(number)
-        raise ValueError("process object is closed") if len(calls) == 1 else KeyboardInterrupt
-
-    signal.signal(signal.SIGINT, handler)
-    take_lock(callback.CallbackModule())
-    with pytest.raises(KeyboardInterrupt):
-        os.kill(os.getpid(), stop)
-        time.sleep(5)
-    assert calls == [signal.SIGINT] * 2
-
-
-@pytest.mark.usefixtures("signals")
 def test_a_signal_that_arrives_in_a_finalizer_ends_the_run(callback):
     class Connection:
         def __del__(self):
