@@ -7,15 +7,29 @@
 from __future__ import annotations
 
 import contextlib
+import os
+import subprocess
 import time
 from collections.abc import Iterator
 
-from cluster import Cluster, ids
+from client import Requests
+from cluster import APPLICATION_PORT, Cluster, ids
 from self_healing import AFTERWARDS, all_serve, outage
-from serving import MOST_FAILED, Run, counts, extra_vars, measured, scale_by_api, serving
+from serving import (
+    MOST_FAILED,
+    Run,
+    counts,
+    extra_vars,
+    measured,
+    minimum,
+    new_messages,
+    scale_by_api,
+    serving,
+)
 from subscriptions import kill_restart_during_drain, members_with, next_subscriber, require_topics
 
 MOST_LOST = 0.003  # of the messages
+PEAK_FOR = 180  # seconds, at most
 WORKS_WITHIN = 240  # seconds after a playbook was killed
 
 
@@ -85,10 +99,66 @@ def killed_then_frozen(cluster: Cluster) -> None:
         cluster.lab.pool.exec(cluster.members["n5"], "systemctl", "kill", "--signal=STOP", "aether")
 
 
+def runbook_scale_after_peak(cluster: Cluster) -> None:
+    """load makes the autoscaler raise a minimum; one command then scales the slice to 2"""
+    with serving(cluster, 5):
+        artifact = next_subscriber(cluster)
+
+        def has_raised() -> bool:
+            stall_database(cluster, 2)
+            time.sleep(4)
+            return minimum(cluster, artifact) > 3
+
+        with peak(cluster):
+            cluster.lab.wait(has_raised, "the autoscaler", PEAK_FOR)
+        cluster.lab.wait(is_calm, "the end of the peak", PEAK_FOR)
+        with within_limits(cluster, "`scale_slices` to 2 after a peak", stops=1) as run:
+            run.must_run = {artifact: 2}
+            run.play("scale_slices", *extra_vars(aether_artifact=artifact, aether_instances=2))
+            if counts(cluster)[artifact] != 2:
+                run.faults.append(f"{counts(cluster)[artifact]} instances are wanted")
+
+
+def slow_database(cluster: Cluster) -> None:
+    """the database stalls for 7 s; count the messages that arrive twice (see --config)"""
+    require_topics(cluster)
+    section = cluster.settings.config["aether_config"].get("app-http", {})
+    what = f"the database stalls, `forward_timeout` {section.get('forward_timeout', '5s')}"
+    with serving(cluster, 5), measured(cluster, what) as run:
+        run.linger = 15
+        with run.disturbed():
+            stall_database(cluster, 7)
+
+
+def stall_database(cluster: Cluster, seconds: float) -> None:
+    tables = cluster.database.query("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")
+    cluster.database.query(f"BEGIN; LOCK {', '.join(tables)}; SELECT pg_sleep({seconds}); COMMIT")
+
+
+@contextlib.contextmanager
+def peak(cluster: Cluster) -> Iterator[None]:
+    """The autoscaler wants busy processors, and more open calls than a minute ago."""
+    servers = cluster.addresses(cluster.members, APPLICATION_PORT)
+    with contextlib.ExitStack() as stack:
+        stack.enter_context(Requests(servers, asks=new_messages(cluster).publishers))
+        for _process in range(2 * os.cpu_count()):
+            command = ["nice", "-n", "19", "sha256sum", "/dev/zero"]
+            stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+        yield
+
+
+def is_calm() -> bool:
+    return os.getloadavg()[0] / os.cpu_count() < 0.8
+
+
 def grow(cluster: Cluster, size: int) -> None:
     what = f"`add_node` {size} -> {size + 2}"
-    with serving(cluster, size), within_limits(cluster, what, stops=size) as run:
-        run.change("add_node", cluster.with_new(*ids(size + 2)[size:]))
+    with serving(cluster, size):
+        grown = cluster.with_new(*ids(size + 2)[size:])
+        for host in set(grown.values()).difference(cluster.members.values()):
+            cluster.lab.wipe(host)  # so each run includes the installation
+        with within_limits(cluster, what, stops=size) as run:
+            run.change("add_node", grown)
 
 
 def remove(run: Run, *nodes: str) -> None:
@@ -120,6 +190,8 @@ SCENARIOS = (
     runbook_shrink_to_5,
     runbook_shrink,
     runbook_drain_and_shrink,
+    runbook_scale_after_peak,
+    slow_database,
     runbook_leader_leaves,
     killed_then_unloaded,
     killed_then_frozen,

@@ -63,6 +63,11 @@ QUESTIONS = (
         "fail for each member that stops, and at most 0.3 % of the messages may be lost.",
     ),
     Question(
+        "Does a longer `forward_timeout` prevent repeated requests?",
+        "^the database stalls",
+        "Five members, of which two forward each slice's requests. The tables are locked for 7 s.",
+    ),
+    Question(
         "Do keepers take over from a killed playbook?",
         "^a playbook is killed",
         "`rolling_restart` of five is killed during a drain, and the fault follows 20 s later.\n"

@@ -170,7 +170,7 @@ def test_the_end_of_a_play_keeps_a_surplus_instance_that_could_cost_routes(monke
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
             guard = route_guard.RouteGuard(writing)
-            guard._unload_surplus()
+            guard.unload_surplus()
             cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
             assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
 

@@ -49,6 +49,9 @@ class Balancer:
             return False
         return self.state == DOWN if self.state else self.in_a_row >= CHECKS_TO_FALL
 
+    def has_been_out_for(self, seconds: float) -> bool:
+        return self.has_taken_out and (self.in_a_row - CHECKS_TO_FALL) * self.interval >= seconds
+
     def sends_traffic(self, checks: int = CHECKS_TO_RISE) -> bool:
         """Whether it uses the member. ``checks``: how many must pass if it reports no state."""
         if not self.is_passing:

@@ -50,6 +50,7 @@ class RunEnd:
     lost_routes: Sequence[str]  # they fail the run
     has_enough_instances: bool
     unsettled: Sequence[str]
+    repairs: Sequence[str]
     closing_lines: Sequence[str]
 
 
@@ -85,6 +86,7 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         lost_routes=[] if is_dry_run and run.is_planned else problems,
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *unsettled(run)],
+        repairs=repairs(run),
         closing_lines=[*table, *last_notes(run, variables), *warning],
     )
 
@@ -137,13 +139,16 @@ def left_to_do(run: RunState, variables: Variables) -> list[str]:
     return sentences
 
 
+def repairs(run: RunState) -> list[str]:
+    return RepairLog(C.DEFAULT_LOCAL_TMP).sentences(since=run.plan.at) if run.is_planned else []
+
+
 def last_notes(run: RunState, variables: Variables) -> list[str]:
     """The lines below the last table."""
-    repairs = RepairLog(C.DEFAULT_LOCAL_TMP).sentences(since=run.plan.at) if run.is_planned else []
     return [
         *run.plan.remaining,
         *left_to_do(run, variables),
         *closing_notes(run, variables),
         *smaller_slices(run),
-        *repairs,
+        *repairs(run),
     ]

@@ -5,6 +5,16 @@
 - name: Find out what the plan has left
   ansible.builtin.import_tasks: run_end.yml
 
+# A stale entry may block one of these instances. Then the next tasks restart its member.
+- name: Restore the counts that graceful steps have lowered
+  pragmatica.aether.aether_drain:
+    state: settled
+    members: "{{ aether__run_end.members or omit }}"
+    retired: "{{ aether__run_end.retired or omit }}"
+  run_once: true
+  failed_when: false  # it is tried again in a complete cluster
+  when: aether__run_end.ends_drains and aether_graceful | default(false) | bool
+
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
 
@@ -45,7 +55,7 @@
   ansible.builtin.fail:
     msg: |-
       Requests or messages do not reach every slice:
-      {% for sentence in aether__run_end.lost_routes %}
+      {% for sentence in aether__run_end.lost_routes + aether__run_end.repairs %}
       - {{ sentence }}
       {% endfor %}
       The play status shows which play helps. [lost_routes]
@@ -58,7 +68,7 @@
     success_msg: "{{ aether__run_end.closing_lines }}"
     fail_msg: |-
       Not every slice is active:
-      {% for sentence in aether__run_end.unsettled %}
+      {% for sentence in aether__run_end.unsettled + aether__run_end.repairs %}
       - {{ sentence }}
       {% endfor %}
       The play status shows which play helps. [not_settled]

@@ -23,6 +23,7 @@ from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
+from .autoscaling import wait_after_autoscaler
 from .intents import intents_of
 from .missing_instances import align_blueprints
 from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
@@ -67,7 +68,24 @@ class Eviction:
                 self.guard.before_drain(self.node, keep_room=False)
             return str(error)
 
-    def before_leader_stops(self) -> None:
+    def make_room_early(self) -> None:
+        """While members leave, lower the counts that the last restart would have to lower.
+
+        Until then, those instances would only be moved from one member to the next.
+        """
+        most = self.room - 1
+        targets = self.session.last.layout.targets
+        crowded = [a for a, count in targets.items() if count > most >= FEWEST]
+        counts = {artifact: most for artifact in crowded if artifact not in self.lowered}
+        if not counts:
+            return
+        with suppress(AetherError, EndpointTrouble):
+            wait_after_autoscaler(self.session)
+            self._allow(counts)
+            self._announce(counts)
+            self.guard.lower_where_easy(counts)
+
+    def before_leader_changes(self) -> None:
         """A new leader activates each LOADED entry, and may go by the blueprints' counts."""
         with suppress(AetherError):
             self._wait_while_shown(lambda entry: entry.state == LOADED and entry.node != self.node)
@@ -91,13 +109,15 @@ class Eviction:
 
     def _evict(self) -> None:
         for _attempt in range(ATTEMPTS):
+            wait_after_autoscaler(self.session)
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
             self._allow(counts)
             if counts:
                 self.moves.activate(self.node)
-                self._make_room(counts)
+                self._announce(counts)
+                self.guard.lower(counts, keep_room=True)
             self.guard.before_drain(self.node, keep_room=True)
             # The moves for that can leave a stale entry on the only free member.
             has_room = not without_room(self.moves.leaders_view(), self.node)
@@ -146,13 +166,15 @@ class Eviction:
             highest = max(first["from"], wanted)  # the autoscaler may have raised it since
             restored = min(highest, self.room)
             self.lowered[artifact] = {**first, "from": restored, "to": counts[artifact]}
-        self.intents.store(self.intents.make(self.node, self.lowered, hold=False))
+        # Earlier steps have their own notes. One without counts needs a visit to one host only.
+        noted = (self.intents.get(self.node) or {}).get("restore", {})
+        own = {a: lowered for a, lowered in self.lowered.items() if a in counts or a in noted}
+        self.intents.store(self.intents.make(self.node, own, hold=False))
         self.moves.allow(counts)
 
-    def _make_room(self, counts: Mapping[str, int]) -> None:
+    def _announce(self, counts: Mapping[str, int]) -> None:
         names = some([short(artifact) for artifact in counts])
-        self.session.say(f"One instance less runs until the play ends: {names}.")
-        self.guard.lower(counts, keep_room=True)
+        self.session.say(f"One instance less runs until the playbook ends: {names}.")
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

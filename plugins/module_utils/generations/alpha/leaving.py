@@ -64,6 +64,7 @@ def connected_steps(cluster: Situation, change: Change, leader: str) -> list[Ste
     Such a member stops first where that costs no margin. Otherwise it restarts first.
     """
     running = cluster.running
+    change = _with_turns(cluster, change, leader)
     steps = find_steps(running, change, leader)
     if steps is None:
         return None
@@ -85,6 +86,21 @@ def connected_steps(cluster: Situation, change: Change, leader: str) -> list[Ste
     if any(unsafe(cluster.running, restart, leader) for restart in restarts):
         return None
     return [*restarts, *stops, *steps]
+
+
+def _with_turns(cluster: Situation, change: Change, leader: str) -> Change:
+    """Order a removal for the sake of the slices, where the quorum allows that.
+
+    A leader that returns can remove the instances of members that its list lacks, so these stop
+    before. Of the others, the emptiest goes first, and then takes the instances of the next.
+    """
+    layout = cluster.look.layout
+    if not (change.stop and layout.targets) or change.new(cluster.running):
+        return change
+    highest_first = sorted(change.peers, reverse=True)  # a lower count tends to empty those
+    turns = sorted(highest_first, key=lambda member: len(layout.on(member)))
+    preferred = replace(change, turns=tuple(turns))
+    return preferred if find_steps(cluster.running, preferred, leader) else change
 
 
 def _would_be_cut_off(cluster: Situation, node: str, steps: Sequence[Step]) -> bool:

@@ -7,12 +7,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 
-from ...basics.errors import Data, Options
+from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...cluster.delivery import Delivery
 from ...cluster.host import Host
 from ...cluster.look import Look
+from ...cluster.placement import given_up
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...cluster.routes import Routing
@@ -25,6 +27,7 @@ from .lost_majority import oldest_without_leader
 from .lost_subscriptions import read_delivery
 from .lowered_counts import lowered_counts
 from .node_change import NodeChange
+from .route_guard import RouteGuard
 from .steps import with_peer_lists
 
 
@@ -75,6 +78,10 @@ class Members:
         return node
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
+        if any(count > look.layout.targets[artifact] for artifact, count in given_up(look).items()):
+            with suppress(AetherError):  # a blueprint would unload them, and their subscriptions
+                RouteGuard(session).unload_surplus()
+            look = session.observe()
         return missing_instances.start_missing(session, look)
 
     def lowered_counts(self, session: Session) -> list[str]:

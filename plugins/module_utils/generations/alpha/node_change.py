@@ -195,13 +195,16 @@ class NodeChange:
         if not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
         if step.drain:
+            if step.action == "restart" and leaving_during(session.last, step):
+                self.eviction.make_room_early()
             self.not_drained = self.eviction.run()
         else:
             self.eviction.guard.before_drain(self.name, keep_room=False)
         if self.not_drained:
             session.say(NOT_DRAINED % (self.name, self.not_drained))
-        if leads:
-            self.eviction.before_leader_stops()
+        # A node that starts proposes a leader from its own peer list.
+        if leads or session.last.leader in leaving_during(session.last, step):
+            self.eviction.before_leader_changes()
         return self.check()
 
     def repairs_subscriptions(self) -> bool:

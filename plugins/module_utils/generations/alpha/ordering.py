@@ -28,13 +28,15 @@ class Change:
 
     ``peers``: the peer list of all members at the end. Members with another one restart.
     ``restart``: members that restart in any case. ``join``: nodes that start. Those that are
-    members already come first. ``stop``: members that leave.
+    members already come first. ``stop``: members that leave. ``turns``: if given, the order of
+    the members that stay. The leader's turn then comes after the stops.
     """
 
     peers: tuple[str, ...]
     restart: tuple[str, ...] = ()
     join: tuple[str, ...] = ()
     stop: tuple[str, ...] = ()
+    turns: tuple[str, ...] = ()
 
     def new(self, running: Lists) -> list[str]:
         """The nodes that join and are no members yet."""
@@ -49,7 +51,7 @@ class Change:
         cluster that does not grow until none is: it has lost a member and none to spare.
         """
         new, peers = self.new(running), set(self.peers)
-        restart = [i for i in self.peers if i in running and i not in self.stop]
+        restart = [i for i in self.turns or self.peers if i in running and i not in self.stop]
         restart = [i for i in restart if i in self.restart or running[i] != peers]
         missing = len([i for i in self.peers if i not in running])
         grows = len(self.peers) > min(map(len, running.values()))
@@ -61,7 +63,10 @@ class Change:
         steps.sort(key=lambda step: (step.node == leader) != leader_first)
         back = [Step(i, "join", self.peers) for i in self.join if i not in new]
         stop = sorted(self.stop, key=lambda node: node == leader)
-        return (*back, *steps, *(Step(i, "stop", self.peers) for i in stop))
+        steps += [Step(i, "stop", self.peers) for i in stop]
+        if self.turns:
+            steps.sort(key=lambda step: step.node == leader)
+        return (*back, *steps)
 
 
 def find_order(running: Lists, change: Change, leader: str) -> list[Step] | None:

@@ -196,6 +196,10 @@ class RouteGuard:
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
 
+    def lower_where_easy(self, counts: Mapping[str, int]) -> None:
+        """Unload those instances that can go without any other move."""
+        self._follow(lambda planner: planner.unloading(counts))
+
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
@@ -301,12 +305,12 @@ class RouteGuard:
             self._moves.scale(artifact, count, STARTS_WITHIN)
         self._repair.restore_minimums()
         if self.session.actions:
-            self._unload_surplus()
+            self.unload_surplus()
         self._follow(lambda planner: planner.draining(sorted(planner.routing.delivery.misdirected)))
         planner = self._remove_extras()
         if self.session.actions:  # a second run changes nothing
             planner = self._lower_risk(planner)
-            self._unload_surplus()  # those moves can leave a stale entry, too
+            self.unload_surplus()  # those moves can leave a stale entry, too
         extras = self.extras()
         if NOTE in self._tables.overrides:
             self._tables.note(extras)
@@ -400,7 +404,7 @@ class RouteGuard:
         self._wait_until_announced(before)
         self._seconds_left -= time.monotonic() - began
 
-    def _unload_surplus(self) -> None:
+    def unload_surplus(self) -> None:
         """Make the leader unload instances above a count now, not within 30 s after the play.
 
         Those that could cost routes become extra instances instead, if the members can hold them.

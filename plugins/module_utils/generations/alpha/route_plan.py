@@ -76,13 +76,17 @@ class RoutePlanner:
 
     # --- the next move; None if no move helps
 
+    def unloading(self, counts: Mapping[str, int]) -> Move | None:
+        """Lower slices to these counts, by unloads alone."""
+        for artifact in self.above(counts):
+            if not self.exposed_by_unload(artifact):
+                return Move("unload", artifact)
+        return None
+
     def toward(self, counts: Mapping[str, int]) -> Move | None:
         """Lower slices to these counts, by unloads and drains."""
-        exposed = {artifact: self.exposed_by_unload(artifact) for artifact in self.above(counts)}
-        for artifact, endangered in exposed.items():
-            if not endangered:
-                return Move("unload", artifact)
-        return self.announcing(set().union(*exposed.values()))
+        exposed = map(self.exposed_by_unload, self.above(counts))
+        return self.unloading(counts) or self.announcing(set().union(*exposed))
 
     def lowering(self, counts: Mapping[str, int], keep_room: bool = False) -> Move | None:
         """As ``toward``, but it also protects other slices with extra instances."""

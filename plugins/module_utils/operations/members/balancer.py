@@ -84,12 +84,18 @@ class PlaceInBalancer:
         """
         before = self._read_own()
         self._change_mark("", notes)
-        if self._settings.delay > 0:
+        if self._settings.delay > 0 and not self._has_left(before):
             self._session.say(f"{self._member} leaves the load balancer.")
             time.sleep(self._settings.delay)
         if before:
             self._wait_until_out()
         self._note_balancers(before, self._read_own())
+
+    def _has_left(self, records: Records) -> bool:
+        """Tell whether the delay is over already, as for a member that is being removed."""
+        balancers = expected_on(records, self._member).values()
+        delay = self._settings.delay
+        return bool(balancers) and all(each.has_been_out_for(delay) for each in balancers)
 
     def _wait_until_out(self) -> None:
         waited = self._health_checks.wait_until_out([self._member])

@@ -142,7 +142,7 @@ class Duties:
         if self._written is not None and not self._written.done():
             return
         node, led = self.node, self._leads
-        if not led and self._is_meeting():
+        if not led and self._is_meeting() and not node.switches.leads_at_once:
             return
         self._leads = self.leader == node.id and not node.leaving
         if not self._leads:
@@ -226,7 +226,7 @@ class Duties:
         self.node.event("DEPLOYMENT_COMPLETED", summary, details)
 
     def _is_meeting(self) -> bool:
-        """A real node is connected to the nodes on duty before it leads. This one dials only twice a second."""
+        """A real node is mostly connected to the nodes on duty before it leads. This one dials only twice a second."""
         on_duty = {peer for peer, entry in self.node.store.items("lifecycle/") if entry["state"] == "ON_DUTY" and entry["host"]}
         return self.node.now() < self._meets_until and not on_duty <= set(self.node.members())
 

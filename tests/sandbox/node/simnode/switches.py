@@ -34,6 +34,7 @@ class Switches:
     lost_vote: bool = False  # this node waits for a vote that is lost: nobody decides anything until it restarts
     unled: bool = False  # it missed the vote about the leader, and knows none until it restarts
     misses_peer: str = ""  # it does not dial this node unless its peer list has it
+    leads_at_once: bool = False  # it leads before it has dialled the members that its peer list lacks
     never_ready: bool = False
     boot_delay: float = 0.0  # added to the start-up time
     hang_writes: str = ""  # before | after: a write never answers, and is not / is applied

@@ -24,8 +24,8 @@ from simulated_plays import April
 def members(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     with contextlib.ExitStack() as stack:
-        yield lambda size: stack.enter_context(
-            contextlib.closing(April(tmp_path, monkeypatch, size))
+        yield lambda size, **switches: stack.enter_context(
+            contextlib.closing(April(tmp_path, monkeypatch, size, **switches))
         )
 
 
@@ -52,10 +52,10 @@ def carry_out(plays, steps):
 @pytest.mark.parametrize(
     "size, leaving, drained, begins",
     [
-        (5, "n5 n4", "", "restart n2, stop n5, restart n3"),
-        (5, "n5 n4", "n5 n4", "restart n4, stop n5, restart n2"),
-        (5, "n5 n4", "n4", "stop n4, restart n2"),
-        (5, "n1 n5", "n5 n1", "stop n5, restart n3"),
+        (5, "n5 n4", "", "restart n3, stop n5, restart n2, stop n4, restart n1"),
+        (5, "n5 n4", "n5 n4", "restart n4, stop n5, restart n3"),
+        (5, "n5 n4", "n4", "stop n4, restart n3"),
+        (5, "n1 n5", "n5 n1", "stop n5, restart n4"),
         pytest.param(7, "n7 n6", "n7 n6", "restart n6, stop n7", marks=pytest.mark.slow),
     ],
 )
@@ -66,6 +66,27 @@ def test_no_member_is_cut_off(members, size, leaving, drained, begins):
     steps = plan(plays, remove=leaving.split())
     carry_out(plays, steps)
     assert order(steps).startswith(begins)
+
+
+@pytest.mark.parametrize("leaving", ["n5 n4", "n1 n5", "n2 n3"])
+def test_returning_leader_finds_no_member_that_its_list_lacks(members, leaving):
+    plays = members(5)
+    plays.cluster.defaults["leads_at_once"] = True
+    steps = plan(plays, remove=leaving.split())
+    carry_out(plays, steps)
+    assert order(steps).endswith(f"restart {min(plays.cluster.running())}")
+
+
+@pytest.mark.parametrize("leaving", ["n5 n4", "n5 n1"])
+def test_graceful_removal_lowers_a_count_once_and_restores_it(members, leaving):
+    plays = members(5, forgets_scaling=True)
+    plays.cluster.deploy("shop", cart=3)
+    for step in plan(plays, remove=leaving.split()):
+        plays.step({**step, "graceful": {"mark": "/mark", "timeout": 0}})
+        assert len(plays.cluster.hosts("cart")) == 2, order([step])
+    plays.names = step["peers"]
+    plays.task(drain, state="settled")
+    assert len(plays.cluster.hosts("cart")) == 3
 
 
 @pytest.mark.parametrize("has_event", [True, False])
@@ -83,11 +104,11 @@ def test_missed_connection_stops_the_change_and_the_next_plan_restores_it(member
     plays = members(5)
     plays.cluster.defaults["misses_peer"] = "n4"
     first, _stop, third, *_rest = plan(plays, remove=["n5", "n4"])
-    with pytest.raises(AetherError, match="n2 does not connect to n4"):
+    with pytest.raises(AetherError, match="n3 does not connect to n4"):
         plays.step(first)
     with pytest.raises(AetherError, match=r"n4 is to leave.*\[cut_off\]"):
         plays.step(third)
-    assert plays.started == ["n2", "n2"]
+    assert plays.started == ["n3", "n3"]
     carry_out(plays, plan(plays, remove=["n5", "n4"]))
 
 
