@@ -16,7 +16,7 @@
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   tasks:
     - name: Check the quorum, and carry out the host's step
-      ansible.builtin.import_role:
+      ansible.builtin.include_role:  # few runs get here, and each import is read at the start
         name: pragmatica.aether.aether_roll
         rolespec_validate: false  # check_inventory.yml has done that
       vars: {aether__only_step: true}

@@ -4,7 +4,7 @@
 
 """change: grow a cluster from 3 to 5, restart the 5, and shrink it to 3, by the plays and by a bare script.
 
-Simulated nodes at the product's real speed. The script does the same steps in the same order over ssh and curl and checks nothing
+Simulated nodes at the product's real speed, with the same start times in every run. The script does the same steps in the same order over ssh and curl and checks nothing
 beforehand. Each side adds hosts that have nothing yet. Seconds are those of the whole command.
 """
 
@@ -23,13 +23,13 @@ OLD = ["n1", "n2", "n3"]
 # The orders of the plan (docs/product.md 2), where n1 leads.
 GROW = "restart=n1 join={0} restart=n2 restart=n3 join={1}"
 ROLL = "restart=n2 restart=n3 restart={0} restart={1} restart=n1"
-SHRINK = "restart=n2 stop={1} restart=n3 restart=n1 stop={0}"
+SHRINK = "restart=n2 stop={1} restart=n3 stop={0} restart=n1"
 
 
 def measure(say, profile: bool = False) -> dict:
     plays, script = [], []
     hosts = OLD + ["n%d" % n for n in range(4, 4 + 4 * ROUNDS)]
-    with tempfile.TemporaryDirectory() as folder, Lab("bench-change", hosts, Path(folder)) as lab:
+    with tempfile.TemporaryDirectory() as folder, Lab("bench-change", hosts, Path(folder), seed=1) as lab:
         lab.form(OLD)
         for number in range(ROUNDS):
             new = hosts[3 + 4 * number:][:4]

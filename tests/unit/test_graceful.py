@@ -11,6 +11,9 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
+    session as any_api,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
     eviction,
@@ -24,7 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     trial,
 )
 from client import Repeated, failure
-from fakes import run
+from fakes import parameters, run
 from simnode.testing import SimCluster, with_application
 from slice_jars import slice_jar
 from test_node import Host, change
@@ -150,6 +153,33 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
         assert calls[1:] == [[TAX]]
         assert moments[1] - moments[0] > 30  # until then, the start may be repeated
         assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):
+    empty = moves.Moves.empty
+
+    def then_raised(*given):
+        is_empty = empty(*given)
+        made.post("n1", "/api/scale", {"artifact": TAX, "instances": 3})
+        return is_empty
+
+    monkeypatch.setattr(moves.Moves, "empty", then_raised)
+    with shop(tmp_path) as made:
+        restart(made, "n2")
+        assert counts(made) == [(2, 2, 2)] * 3
+        assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_a_stale_entry_on_the_free_member_lowers_no_count_to_one(tmp_path):
+    said = []
+    with shop(tmp_path, ghosts=True) as made:
+        with any_api.Session(parameters(drain, endpoints=made.endpoint_list())) as writing:
+            writing.observe()
+            assert eviction.Eviction(writing, "n3", THREE, 10).run() == ""
+        made.post("n1", "/api/node/activate/n3", {})
+        result = restart(made, "n2", timeout=1, say=said.append)[1]
+    assert any("UNLOADING on n3" in line or "no member is free" in line for line in said)
+    assert "/api/scale" not in [action["path"] for action in result["actions"]]
 
 
 def test_stale_entries_do_not_hold_it_up(tmp_path):

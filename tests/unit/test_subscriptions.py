@@ -36,7 +36,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     routes as repair,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
+    quorum_check,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from fakes import parameters, run
@@ -222,6 +225,15 @@ def test_aether_drain_costs_no_subscription():
             run(drain, cluster, name=member, state="active")
         assert "/api/config" in [action["path"] for action in planned["actions"]]
         assert cluster.losing("cart", "audit") == []
+
+
+def test_an_instance_that_a_new_leader_has_added_goes_without_the_subscription():
+    with shop(3, {"cart": 2, "mail": 2}) as cluster:
+        cluster.nodes["n1"].duties.slices.believed[artifact("mail")] = {"instances": 3}
+        cluster.wait(lambda: len(cluster.hosts("mail")) == 3, "a third instance")
+        with connect(cluster) as writing, every_subscription_kept(cluster):
+            quorum_check.make_whole(writing, 15)
+        assert len(cluster.hosts("mail")) == 2
 
 
 @pytest.mark.parametrize("by", ["a step", pytest.param("a keeper", marks=pytest.mark.slow)])

@@ -22,10 +22,11 @@ from ..basics.host_state import HostState
 from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
+from .booting import is_locked
 from .credentials import running_credentials
 from .disk import Disk
 from .liveness import hangs, keeper_hangs
-from .locking import DEFAULT_PATH, stale_lock
+from .locking import DEFAULT_PATH, holder_of
 from .machine import read_text
 from .maintenance import MARK
 from .node_jar import installed
@@ -179,3 +180,10 @@ def inspect_host(module: Any) -> HostState:
         marker=note(data_dir, notes.ROLLING),
         restarted_for=note(data_dir, notes.RESTARTED),
     )
+
+
+def stale_lock(path: str) -> Data:
+    """Describe the run that has died, and whose lock still keeps others out. Else empty."""
+    holder = holder_of(read_json(path), time.time())
+    is_stale = holder["left"] and not is_locked(path) and os.path.exists(path)
+    return holder if is_stale else {}

@@ -31,7 +31,6 @@ from typing import Any
 from ..basics.errors import Data, with_code
 from ..basics.files import read_json, replacing
 from ..basics.times import utc
-from .booting import is_locked
 from .maintenance import EXPIRES_AFTER
 
 Record = Data
@@ -67,16 +66,9 @@ def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: 
     return {**record, "format": FORMAT, "until": max(record["until"], now + lock["seconds"])}
 
 
-def _holder(record: Record, now: float) -> Data:
+def holder_of(record: Record, now: float) -> Data:
     names = {name: record.get(name, "") for name in ("run", "owner", "doing", "since")}
     return {**names, "left": round(max(0.0, record.get("until", 0.0) - now), 1)}
-
-
-def stale_lock(path: str) -> Data:
-    """Describe the run that has died, and whose lock still keeps others out. Else empty."""
-    holder = _holder(read_json(path), time.time())
-    is_stale = holder["left"] and not is_locked(path) and os.path.exists(path)
-    return holder if is_stale else {}
 
 
 @contextmanager
@@ -121,7 +113,7 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
         module.fail_json(msg=with_code(text % (os.path.dirname(path), error), "lock_file"))
     holder, text = {}, "The lock is free."
     if record:
-        holder = _holder(record, now)
+        holder = holder_of(record, now)
         text = (
             "%(owner)s, run %(run)s, has the lock since %(since)s for %(doing)s; it expires in"
             " %(left)d s." % holder

@@ -115,28 +115,11 @@
     tasks_from: begin.yml
   when: aether__own_play is truthy or not aether__plan.plan.done
 
-# A keeper of an earlier version ignores the maintenance mark, and may have a key that is about to go.
-- name: Update the keepers before the first member stops
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_keeper
-    tasks_from: update.yml
-  vars:
-    aether__other_batches: "{{ aether__own_play.others | default([]) }}"
-  when: aether__host_plan.updates_keeper
-
-- name: Finish the step that an earlier run began
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_roll
-    tasks_from: finish.yml
-  when: aether__host_plan.finishes_step
-
-- name: Take the members that leave out of the load balancer
-  pragmatica.aether._aether_balancer:
-    name: "{{ aether_node_id | default(inventory_hostname, true) }}"
-    state: out
-    graceful: "{{ aether__host_plan.leaves_balancer }}"
-  throttle: 1  # each checks that it is not the last one there
-  when: aether__host_plan.leaves_balancer is truthy
+- name: Bring keepers and the load balancer up to date before the first step
+  ansible.builtin.include_tasks: before_steps.yml
+  when: >-
+    aether__host_plan.updates_keeper or aether__host_plan.finishes_step
+    or aether__host_plan.leaves_balancer is truthy
 
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:

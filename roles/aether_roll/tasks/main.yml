@@ -17,12 +17,12 @@
       ansible.builtin.include_tasks: wait.yml
       when: aether__member_step.waits
 
-    # aether_node checks once more directly before the stop, so that nothing slow comes between.
+    # Before hooks and the load balancer. aether_node itself checks directly before the stop.
     - name: Check the quorum before the change
       pragmatica.aether.aether_quorum_check:
         members: "{{ aether__member_step.quorum_before }}"
         timeout: 45  # an election takes up to 18 s
-      when: aether__member_step.quorum_before is truthy
+      when: aether__member_step.quorum_before is truthy and not aether__member_step.is_plain
 
     - name: Drain and change the member, with its hooks and the load balancer
       ansible.builtin.include_tasks: sequence.yml

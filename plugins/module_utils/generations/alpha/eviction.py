@@ -59,7 +59,6 @@ class Eviction:
         """Drain the member. Returns why it still runs slices; empty if it does not."""
         try:
             self._evict()
-            return ""
         except (AetherError, EndpointTrouble) as error:
             with suppress(AetherError):
                 self.session.observe()
@@ -67,6 +66,9 @@ class Eviction:
                 self.guard.repair()
                 self.guard.before_drain(self.node, keep_room=False)
             return str(error)
+        with suppress(AetherError, EndpointTrouble):
+            self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
+        return ""
 
     def make_room_early(self) -> None:
         """While members leave, lower the counts that the last restart would have to lower.
@@ -96,16 +98,23 @@ class Eviction:
         """While the member is stopped, lower counts unload nothing, and make room for the next."""
         with suppress(AetherError):
             self._wait_while_shown(lambda entry: entry.node == self.node)
-            layout = self.session.observe().layout
-            if layout.on(self.node):
-                return
-            others = len(layout.on_duty - {self.node})
-            counts = {a: others for a, count in layout.targets.items() if count > others > 0}
-            self._allow(counts)
-            for artifact, count in counts.items():
-                self.moves.scale(artifact, count)
-            if counts:  # a leader that returns may go by the blueprints, and fill its member again
-                align_blueprints(self.session, {})
+            if not self.session.observe().layout.on(self.node):
+                self._fit_counts()
+
+    def _fit_counts(self) -> None:
+        """Want no instance that only the empty member could run.
+
+        The leader would start it as soon as the member connects, and that write spoils its sync.
+        """
+        layout = self.session.last.layout
+        others = len(layout.on_duty - {self.node})
+        counts = {a: others for a, count in layout.targets.items() if count > others > 0}
+        if not counts:
+            return
+        self._allow(counts)
+        for artifact, count in counts.items():
+            self.moves.scale(artifact, count)
+        align_blueprints(self.session, {})  # a leader that returns may go by them
 
     def _evict(self) -> None:
         for _attempt in range(ATTEMPTS):

@@ -23,6 +23,7 @@ from .serving import why_not_serving
 from .trial import application_of, applications
 
 UNKNOWN = "its routes cannot be read"
+MOVES_COST = "Moving slices takes minutes, and can lose requests or messages. switchover moves none."
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
@@ -38,6 +39,7 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
         return [
             "Each member leaves the load balancer and is drained before it stops.",
             *_about_health_checks(session, stopping),
+            *([MOVES_COST] if plan.steps[0].ran else []),
         ]
     return [
         "Each member is drained before it stops.",

@@ -1,0 +1,26 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# A keeper of an earlier version ignores the maintenance mark, and may have a key that is about to go.
+- name: Update the keepers before the first member stops
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_keeper
+    tasks_from: update.yml
+  vars:
+    aether__other_batches: "{{ aether__own_play.others | default([]) }}"
+  when: aether__host_plan.updates_keeper
+
+- name: Finish the step that an earlier run began
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_roll
+    tasks_from: finish.yml
+  when: aether__host_plan.finishes_step
+
+- name: Take the members that leave out of the load balancer
+  pragmatica.aether._aether_balancer:
+    name: "{{ aether_node_id | default(inventory_hostname, true) }}"
+    state: out
+    graceful: "{{ aether__host_plan.leaves_balancer }}"
+  throttle: 1  # each checks that it is not the last one there
+  when: aether__host_plan.leaves_balancer is truthy
