@@ -4,5 +4,9 @@ bugfixes:
     Such a member now stops or restarts first, and members that leave get no requests once peer lists shrink.
   - A playbook that changes members fails if a slice that ran before is gone, and stops no member while writes hang.
   - A graceful step no longer lowers a slice to one instance because of a stale entry.
+  - remove_node - members that leave stop before the leader restarts, which could otherwise remove their instances and subscriptions.
+  - A step keeps the subscriptions of an instance that a new leader has started too many, and no longer wants one on the member that restarts.
+  - Ctrl-C at the start of a task could end the run with "A worker was found in a dead state", and leave its lock.
 minor_changes:
+  - remove_node - a graceful run moves fewer instances.
   - The last lines of a change name the routes and subscriptions that it has repaired, and for how long they may have been lost.

@@ -31,7 +31,8 @@ ROLES = "pragmatica.aether.aether_"
 def lab(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("roles")
     (folder / "ansible.cfg").write_text(CONFIG)
-    with Lab("t-roles", FIVE, folder, time_factor=0.2, formation="ok") as made:
+    pool = "t-roles-old" if request.param in CORES else "t-roles"
+    with Lab(pool, FIVE, folder, time_factor=0.2, formation="ok") as made:
         made.more = {"ANSIBLE_CONFIG": str(folder / "ansible.cfg")}
         made.variables = {"aether_keeper": True, "aether_yes": True, "aether_trial_seconds": 1}
         if request.param in CORES:

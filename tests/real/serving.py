@@ -11,6 +11,7 @@ import json
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
+from pathlib import Path
 
 import judge
 from autoscaler import Autoscaler
@@ -276,7 +277,7 @@ class Run:
         if name == "deploy" and announces_loss(result.output):
             self.gaps.append(Period(began, time.time()))
         if result.code:
-            raise ScenarioFailed(f"{name} failed: {judge.reason(result.output)}")
+            raise ScenarioFailed(f"{Path(name).name} failed: {judge.reason(result.output)}")
         self.cluster.members = dict(after)
 
     @property
