@@ -278,7 +278,7 @@ class Lab:
         """Run a play and call ``then(process)`` as soon as its output has ``line``; the result once it has ended."""
         start, output = time.monotonic(), []
         process = subprocess.Popen(
-            self.command(playbook(name), hosts, **variables),
+            ["env", "--default-signal=INT", *self.command(playbook(name), hosts, **variables)],  # a background job ignores Ctrl-C
             cwd=self.folder, env=self.environment(), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True,
         )
         done = False

@@ -24,7 +24,7 @@ from environments import CORES, core
 
 OLDEST = min(CORES)
 NEWEST = ".".join(ansible_version.split(".")[:2])  # that this Python supports
-# A callback plugin. It presses Ctrl-C while the first host has its worker, and the second has not.
+# A callback plugin. It presses Ctrl-C while two hosts have their workers, and the third has none.
 INTERRUPTER = """
 import signal, time
 from ansible.executor.process.worker import WorkerProcess
@@ -33,7 +33,7 @@ from ansible.plugins.callback import CallbackBase
 create = WorkerProcess.__init__
 
 def interrupted(worker, **given):
-    if (given["task"].name, given["host"].name) == ("Change the cluster", "n2"):
+    if (given["task"].name, given["host"].name) == ("Change the cluster", "n3"):
         time.sleep(0.5)
         signal.raise_signal(signal.SIGINT)
     create(worker, **given)

@@ -89,6 +89,15 @@ def test_graceful_removal_lowers_a_count_once_and_restores_it(members, leaving):
     assert len(plays.cluster.hosts("cart")) == 3
 
 
+def test_removal_resumes_when_only_the_leader_is_left_to_restart(members):
+    plays = members(5)
+    carry_out(plays, plan(plays, remove=["n5", "n4"])[:-1])
+    plays.drift = {name: {"enabled": False} for name in ("n4", "n5")}
+    rest = plan(plays, remove=["n5", "n4"])
+    carry_out(plays, rest)
+    assert order(rest) == "restart n1"
+
+
 @pytest.mark.parametrize("has_event", [True, False])
 def test_member_that_is_back_on_duty_still_lacks_its_address(members, has_event):
     plays = members(5)
