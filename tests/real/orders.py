@@ -109,6 +109,7 @@ def runbook_scale_after_peak(cluster: Cluster) -> None:
             time.sleep(4)
             return minimum(cluster, artifact) > 3
 
+        cluster.lab.wait(lambda: has_only_active_entries(cluster), "stale entries to go", 400)
         with peak(cluster):
             cluster.lab.wait(has_raised, "the autoscaler", PEAK_FOR)
         cluster.lab.wait(is_calm, "the end of the peak", PEAK_FOR)
@@ -145,6 +146,12 @@ def peak(cluster: Cluster) -> Iterator[None]:
             command = ["nice", "-n", "19", "sha256sum", "/dev/zero"]
             stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
         yield
+
+
+def has_only_active_entries(cluster: Cluster) -> bool:
+    """Any other, also a stale one, keeps the autoscaler from acting."""
+    slices = cluster.lab.get(cluster.members["n1"], "/api/slices")["slices"]
+    return all(entry["state"] == "ACTIVE" for each in slices for entry in each["instances"])
 
 
 def is_calm() -> bool:

@@ -5,7 +5,6 @@
 """A graceful step on simulated nodes whose slices call each other, while a client asks."""
 
 import contextlib
-import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
@@ -140,18 +139,15 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
     make_room, calls = eviction.RouteGuard.lower, []
 
     def interfering(self, wanted, keep_room):
-        moments.append(time.monotonic())
         make_room(self, wanted, keep_room)
         calls.append(sorted(wanted))
         if len(calls) == 1:
             made.autoscale("n1", TAX, 3)  # which raises the minimum, too
 
-    moments = []
     monkeypatch.setattr(eviction.RouteGuard, "lower", interfering)
     with shop(tmp_path) as made:
         assert restart(made, "n2")[0] == []
         assert calls[1:] == [[TAX]]
-        assert moments[1] - moments[0] > 30  # until then, the start may be repeated
         assert settled(made) == [(3, 3, 2)] * 3
 
 

@@ -6,11 +6,9 @@
 
 from __future__ import annotations
 
-import time
 from contextlib import suppress
 
 from ...basics.errors import AetherError
-from ...basics.times import seconds_of
 from ...cluster.failures import changed_by_autoscaler
 from ...cluster.placement import Numbers, autoscaled, wanted_numbers
 from ...operations.applications.released import read_documents
@@ -19,27 +17,6 @@ from ...operations.via_leader import ask
 from ...saving.blueprint_files import from_note, note_of
 from .missing_instances import apply_again, downgraded
 from .route_guard import RouteGuard
-
-REPEATED_WITHIN = 34.0  # seconds; a write without an acknowledgement is sent again after 30
-
-
-def wait_after_autoscaler(session: Session) -> None:
-    """Unload nothing while writes of the autoscaler's last starts can still be repeated.
-
-    It starts many instances at once, so acknowledgements get lost. A repeated activation fails if
-    its instance has gone, and that failure can hit the next one there (docs/product.md 5).
-    """
-    raised_at = 0
-    for event in session.events():
-        if event.kind == "SCALE_UP":
-            with suppress(ValueError):
-                whole_seconds = event.at.rstrip("Z").partition(".")[0]
-                raised_at = max(raised_at, seconds_of(f"{whole_seconds}Z"))
-    age = max(0.0, time.time() - raised_at)  # the member's clock may be ahead
-    if age < REPEATED_WITHIN:
-        session.say("The autoscaler has just started instances. Waiting until they are stable.")
-        time.sleep(REPEATED_WITHIN - age)
-        session.observe()
 
 
 def own_minimum(session: Session, artifact: str) -> int | None:
@@ -71,7 +48,6 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
     lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
     if lower_counts:
-        wait_after_autoscaler(session)
         guard = RouteGuard(session)
         with suppress(AetherError):
             guard.lower(lower_counts)

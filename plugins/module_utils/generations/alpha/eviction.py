@@ -23,7 +23,6 @@ from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
-from .autoscaling import wait_after_autoscaler
 from .intents import intents_of
 from .missing_instances import align_blueprints
 from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
@@ -82,7 +81,6 @@ class Eviction:
         if not counts:
             return
         with suppress(AetherError, EndpointTrouble):
-            wait_after_autoscaler(self.session)
             self._allow(counts)
             self._announce(counts)
             self.guard.lower_where_easy(counts)
@@ -118,7 +116,6 @@ class Eviction:
 
     def _evict(self) -> None:
         for _attempt in range(ATTEMPTS):
-            wait_after_autoscaler(self.session)
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
@@ -149,6 +146,8 @@ class Eviction:
             return [entry for a in too_few for entry in view.placed[a] if entry.state in GONE]
 
         def poll() -> Polled:
+            self.session.observe()
+            self.guard.repair()  # the keepers stand back for all these minutes
             entries = blocking_entries()
             shown = some([f"{short(e.artifact)} is {e.state} on {e.node}" for e in entries])
             return not entries, f"{shown}, so no member is free. That can last six minutes."

@@ -23,7 +23,9 @@ from .serving import why_not_serving
 from .trial import application_of, applications
 
 UNKNOWN = "its routes cannot be read"
-MOVES_COST = "Moving slices takes minutes, and can lose requests or messages. switchover moves none."
+MOVES_COST = (
+    "Moving slices takes minutes, and can lose requests or messages. switchover moves none."
+)
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
 
