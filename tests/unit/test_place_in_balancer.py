@@ -129,8 +129,8 @@ def test_a_member_leaves_when_others_have_the_traffic(keepers, others, code):
 
 
 def test_the_plan_names_members_that_nobody_checks(keepers):
-    def lines(**settings):
-        steps = [SimpleNamespace(node=i, action="restart", running=THREE) for i in THREE]
+    def lines(ran=(), **settings):
+        steps = [SimpleNamespace(node=i, action="restart", running=THREE, ran=ran) for i in THREE]
         hosts = [Host(i, graceful=True, has_keeper=True, keeper_port=1, **settings) for i in THREE]
         plan = SimpleNamespace(steps=steps, anew=False)
         return " ".join(traffic.effect_on_clients(keepers.session, plan, hosts))
@@ -138,3 +138,13 @@ def test_the_plan_names_members_that_nobody_checks(keepers):
     keepers.seen = {"n1": [USING], "n2": []}
     assert "come from lb." in lines() and "of n2, and no hook is set" in lines()
     assert "no hook" not in lines(has_hooks=True)
+    assert "switchover" in lines(ran=["cart"]) and "switchover" not in lines()
+
+
+@pytest.mark.parametrize(("failed_checks", "waits"), [(3, True), (30, False)])
+def test_a_member_that_left_long_ago_needs_no_second_delay(keepers, failed_checks, waits):
+    said = []
+    keepers.session.say = said.append
+    keepers.seen["n2"] = [replace(OUT, in_a_row=failed_checks)]
+    assert keepers.outcome("out", delay=0.1) == "ok"
+    assert bool(said) == waits

@@ -56,6 +56,7 @@ class Host:
     wanted_generation: str = ""
     installed: bool = False  # aether_release: the host must have that JAR already
     graceful: bool = False
+    must_drain: bool = False  # its step fails if the drain is refused
     has_keeper: bool = False
     keeper_port: int = 0
     has_hooks: bool = False

@@ -98,6 +98,7 @@ class Want:
     ``gone``: these never come back.
     ``hung``: these stop before the first step, and so count as down.
     ``once_drained``: those of ``remove`` that were drained since their start.
+    ``must_drain``: whether a drain without room fails the change.
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
     every 19 s, because their gossip goes to the former address (docs/product.md 2).
@@ -129,6 +130,7 @@ class Want:
     gone: Sequence[str] = ()
     hung: Sequence[str] = ()
     once_drained: Sequence[str] = ()
+    must_drain: bool = False
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
     last_ids: Sequence[str] = ()

@@ -17,6 +17,7 @@ from fnmatch import fnmatch
 from glob import glob
 from typing import Any
 
+from ..basics.errors import Data
 from ..basics.files import read_json
 from ..basics.host_state import HostState
 from ..basics.options import options

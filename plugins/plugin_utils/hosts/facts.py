@@ -94,6 +94,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             retired=False,
             errors=errors,
             graceful=not errors and value_of("aether_graceful", variables),
+            must_drain=not errors and value_of("aether_drain", variables) == "always",
             keeper_port=0 if errors else value_of("aether_keeper_port", variables),
             has_hooks=any(variables.get(f"aether_{when}_member") for when in ("before", "after")),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),

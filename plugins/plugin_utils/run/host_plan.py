@@ -39,6 +39,7 @@ class HostPlan:
     updates_keeper: bool
     finishes_step: bool  # one that an earlier run began
     leaves_balancer: Graceful | None  # how, if its member is removed after others restart
+    acts_before_steps: bool  # any of these three
     starts_node: bool
     release_from: str  # the member's host with a release that this one lacks
     release: str
@@ -74,6 +75,8 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     # In check mode a new host gets neither the folder nor the library for its key.
     stays_bare = variables.get("ansible_check_mode") and not state.peers
     is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
+    updates_keeper = needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan)
+    leaves_balancer = early_leave(run, variables)
     return HostPlan(
         cluster=cluster,
         hook_files=hook_files,
@@ -85,9 +88,10 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         checks_new_hosts=bool(plan.new) and not fences,
         confirmation=confirmation,
         saves_or_asks=plan.anew or plan.save or asks,
-        updates_keeper=needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan),
+        updates_keeper=updates_keeper,
         finishes_step=bool(state.unfinished_step),
-        leaves_balancer=early_leave(run, variables),
+        leaves_balancer=leaves_balancer,
+        acts_before_steps=bool(updates_keeper or state.unfinished_step or leaves_balancer),
         starts_node=starts_node,
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",

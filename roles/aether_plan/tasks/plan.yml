@@ -117,9 +117,7 @@
 
 - name: Bring keepers and the load balancer up to date before the first step
   ansible.builtin.include_tasks: before_steps.yml
-  when: >-
-    aether__host_plan.updates_keeper or aether__host_plan.finishes_step
-    or aether__host_plan.leaves_balancer is truthy
+  when: aether__host_plan.acts_before_steps
 
 - name: Copy missing JARs of slices
   pragmatica.aether.aether_slice_jars:

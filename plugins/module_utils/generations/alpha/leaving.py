@@ -97,6 +97,8 @@ def _with_turns(cluster: Situation, change: Change, leader: str) -> Change:
     layout = cluster.look.layout
     if not (change.stop and layout.targets) or change.new(cluster.running):
         return change
+    if cluster.want.must_drain and max(layout.targets.values()) >= len(change.peers):
+        return change  # only a member that leaves has room for the leader's instances
     highest_first = sorted(change.peers, reverse=True)  # a lower count tends to empty those
     turns = sorted(highest_first, key=lambda member: len(layout.on(member)))
     preferred = replace(change, turns=tuple(turns))

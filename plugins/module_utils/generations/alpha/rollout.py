@@ -57,7 +57,7 @@ class Rollout(PlainRollout):
             return
         with super().guarding_routes():
             yield
-            self.unload_surplus()
+            self._unload_surplus()
         self._end_interim_counts()
         if self.plan.new_minimum:
             self._align_blueprint()
@@ -119,7 +119,7 @@ class Rollout(PlainRollout):
 
     # --- afterwards
 
-    def unload_surplus(self) -> None:
+    def _unload_surplus(self) -> None:
         """Reach the lower counts. Raises AetherError (``routes_at_risk``)."""
         if not self._lowered:
             return

@@ -183,7 +183,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
             raise refused(impossible)
         resumed = replace(want, restarted_within=within, unmaintained=unmaintained(began, hosts))
         drained = generation.members.once_drained(session, look, want.remove)
-        resumed = replace(resumed, crosses=crosses, once_drained=drained)
+        must_drain = any(host.must_drain for host in hosts)
+        resumed = replace(resumed, crosses=crosses, once_drained=drained, must_drain=must_drain)
         order = generation.members.order(look, resumed)
         order = stopped_first(order, want.hung)
         # A node that has ended during this wait does not run, whatever its host has shown before.

@@ -89,6 +89,14 @@ def test_graceful_removal_lowers_a_count_once_and_restores_it(members, leaving):
     assert len(plays.cluster.hosts("cart")) == 3
 
 
+def test_a_drain_that_must_succeed_keeps_its_room(members):
+    plays = members(5)
+    plays.cluster.deploy("shop", cart=3)
+    hosts = [{**host, "must_drain": True} for host in plays.hosts()]
+    plays.hosts = lambda: hosts
+    assert order(plan(plays, remove=["n5", "n4"])).endswith("restart n1, stop n4")
+
+
 def test_removal_resumes_when_only_the_leader_is_left_to_restart(members):
     plays = members(5)
     carry_out(plays, plan(plays, remove=["n5", "n4"])[:-1])
