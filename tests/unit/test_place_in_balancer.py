@@ -141,10 +141,10 @@ def test_the_plan_names_members_that_nobody_checks(keepers):
     assert "switchover" in lines(ran=["cart"]) and "switchover" not in lines()
 
 
-@pytest.mark.parametrize(("failed_checks", "waits"), [(3, True), (30, False)])
+@pytest.mark.parametrize(("failed_checks", "waits"), [(3, True), (300, False)])
 def test_a_member_that_left_long_ago_needs_no_second_delay(keepers, failed_checks, waits):
     said = []
     keepers.session.say = said.append
     keepers.seen["n2"] = [replace(OUT, in_a_row=failed_checks)]
-    assert keepers.outcome("out", delay=0.1) == "ok"
+    assert keepers.outcome("out", delay=1) == "ok"
     assert bool(said) == waits

@@ -82,6 +82,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         errors = wrong_settings(variables, starts, to_be) if check else []
         if jar["problem"] and not installed:
             errors.append(jar["problem"])
+        drain = None if variables.wrong("aether_drain") else variables.get("aether_drain")
         member.update(
             in_play=variables.host in inventory.play_hosts(),
             seen=seen if "active" in seen else {},
@@ -94,7 +95,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             retired=False,
             errors=errors,
             graceful=not errors and value_of("aether_graceful", variables),
-            must_drain=not errors and value_of("aether_drain", variables) == "always",
+            must_drain=drain == "always",
             keeper_port=0 if errors else value_of("aether_keeper_port", variables),
             has_hooks=any(variables.get(f"aether_{when}_member") for when in ("before", "after")),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
