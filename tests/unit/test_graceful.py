@@ -5,6 +5,7 @@
 """A graceful step on simulated nodes whose slices call each other, while a client asks."""
 
 import contextlib
+import threading
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
@@ -42,6 +43,7 @@ def quick(monkeypatch, tmp_path):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(moves, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
+    monkeypatch.setattr(eviction, "REPEATED_WITHIN", 3.0)
 
 
 @contextlib.contextmanager
@@ -149,6 +151,27 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
         assert restart(made, "n2")[0] == []
         assert calls[1:] == [[TAX]]
         assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_no_instance_starts_while_an_unload_may_be_repeated(tmp_path, monkeypatch):
+    lower, hit = eviction.RouteGuard.lower, []
+
+    def repeat_on(member):
+        hit.append(TAX in made.get(member, "/api/node/slices").get("slices", []))
+
+    def lower_and_repeat(self, wanted, keep_room):
+        lower(self, wanted, keep_room)
+        (free,) = set(THREE).difference(self.session.observe().layout.active(TAX))
+        threading.Timer(2.5, repeat_on, [free]).start()
+
+    with shop(tmp_path, unloads="cart=n3 news=n3 tax=n3") as made:
+        restart(made, "n3")
+        made.autoscale("n1", TAX, 3)
+        made.wait(lambda: counts(made)[2] == (3, 3, 3), "the third instance")
+        monkeypatch.setattr(eviction.RouteGuard, "lower", lower_and_repeat)
+        restart(made, "n2")
+        made.wait(lambda: hit, "the repeat")
+    assert hit == [False]
 
 
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):

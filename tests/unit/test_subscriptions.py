@@ -22,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     autoscaling,
     eviction,
     left_override,
+    lost_parts,
     lost_subscriptions,
     moves,
     own_drain,
@@ -227,12 +228,27 @@ def test_aether_drain_costs_no_subscription():
         assert cluster.losing("cart", "audit") == []
 
 
-def test_an_instance_that_a_new_leader_has_added_goes_without_the_subscription():
+def start_missing_as_keeper(cluster, reading):
+    host = Mock(me="n1", connect=partial(connect, cluster, watches=True))
+    host.shelf.copy.state.names.return_value = [artifact("cart"), artifact("mail")]
+    host.shelf.removals.by_product = {}
+    host.all_keepers.return_value.restorers.return_value = ["n1"]
+    lost_parts.LostParts(host).try_again(reading, reading.look())
+    cluster.wait(lambda: len(cluster.hosts("mail")) == 2, "the unload")
+
+
+@pytest.mark.parametrize("by", ["playbook", "keeper"])
+def test_an_instance_that_a_new_leader_has_added_goes_without_the_subscription(by, monkeypatch):
+    monkeypatch.setattr(lost_parts, "FIRST", 0)
     with shop(3, {"cart": 2, "mail": 2}) as cluster:
         cluster.nodes["n1"].duties.slices.believed[artifact("mail")] = {"instances": 3}
         cluster.wait(lambda: len(cluster.hosts("mail")) == 3, "a third instance")
         with connect(cluster) as writing, every_subscription_kept(cluster):
-            quorum_check.make_whole(writing, 15)
+            if by == "keeper":
+                cluster.wait(lambda: lost_parts.given_up(writing.observe()), "its start")
+                start_missing_as_keeper(cluster, writing)
+            else:
+                quorum_check.make_whole(writing, 15)
         assert len(cluster.hosts("mail")) == 2
 
 

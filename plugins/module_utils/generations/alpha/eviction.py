@@ -10,8 +10,8 @@ settles its drains. So the restarted member is empty, and takes the slices of th
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterator, Mapping
+from contextlib import contextmanager, suppress
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
@@ -31,6 +31,7 @@ from .route_guard import RouteGuard
 ATTEMPTS = 3  # the autoscaler may take the room again
 FEWEST = 2  # instances of a slice
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
+REPEATED_WITHIN = 33.0  # seconds until a node has sent an unacknowledged write again
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 
 
@@ -65,7 +66,7 @@ class Eviction:
                 self.guard.repair()
                 self.guard.before_drain(self.node, keep_room=False)
             return str(error)
-        with suppress(AetherError, EndpointTrouble):
+        with self._optional_lowering():
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
         return ""
 
@@ -80,7 +81,7 @@ class Eviction:
         counts = {artifact: most for artifact in crowded if artifact not in self.lowered}
         if not counts:
             return
-        with suppress(AetherError, EndpointTrouble):
+        with self._optional_lowering():
             self._allow(counts)
             self._announce(counts)
             self.guard.lower_where_easy(counts)
@@ -94,10 +95,18 @@ class Eviction:
 
     def keep_free(self) -> None:
         """While the member is stopped, lower counts unload nothing, and make room for the next."""
-        with suppress(AetherError):
+        with self._optional_lowering():
             self._wait_while_shown(lambda entry: entry.node == self.node)
             if not self.session.observe().layout.on(self.node):
                 self._fit_counts()
+
+    @contextmanager
+    def _optional_lowering(self) -> Iterator[None]:
+        """Report an error, and go on: without the lower count, the step only takes longer."""
+        try:
+            yield
+        except (AetherError, EndpointTrouble) as error:
+            self.session.say(f"An instance count could not be lowered: {error}")
 
     def _fit_counts(self) -> None:
         """Want no instance that only the empty member could run.
@@ -119,11 +128,14 @@ class Eviction:
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
+            is_lowered_again = any(artifact in self.lowered for artifact in counts)
             self._allow(counts)
             if counts:
                 self.moves.activate(self.node)
                 self._announce(counts)
                 self.guard.lower(counts, keep_room=True)
+            if is_lowered_again:
+                self._outlast_repeated_unloads()
             self.guard.before_drain(self.node, keep_room=True)
             # The moves for that can leave a stale entry on the only free member.
             has_room = not without_room(self.moves.leaders_view(), self.node)
@@ -136,6 +148,20 @@ class Eviction:
             self.session.observe()
             self.guard.repair()
         raise AetherError("not_drained", "No other member stays free for its slices.")
+
+    def _outlast_repeated_unloads(self) -> None:
+        """The drain starts instances where others have just unloaded. A repeat would hit them.
+
+        No answer shows that one is due. It was seen only where a count had to be lowered again,
+        after the autoscaler or a stale entry (docs/product.md 5).
+        """
+
+        def poll() -> Polled:
+            self.session.observe()
+            self.guard.repair()
+            return False, "A busy member may repeat an unload for 30 s, so the drain waits."
+
+        self.session.wait(poll, REPEATED_WITHIN)
 
     def _counts_with_room(self) -> dict[str, int]:
         """Find the counts to lower. None goes below two because of a stale entry, which passes."""
@@ -181,8 +207,8 @@ class Eviction:
         self.moves.allow(counts)
 
     def _announce(self, counts: Mapping[str, int]) -> None:
-        names = some([short(artifact) for artifact in counts])
-        self.session.say(f"One instance less runs until the playbook ends: {names}.")
+        names = some([f"{short(artifact)} to {count}" for artifact, count in counts.items()])
+        self.session.say(f"Until the playbook ends, instances may go down: {names}.")
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

@@ -15,7 +15,7 @@ from ...operations.applications.jars import upload_through
 from ...operations.session import Session
 from ...operations.state.upkeep import KeeperHost, log
 from ...operations.via_leader import key_refusals
-from .missing_instances import apply_again, downgraded, start_missing
+from .missing_instances import apply_again, downgraded
 
 # Seconds until lost parts are applied again: first, and at most.
 FIRST, LONGEST = 20.0, 600.0
@@ -75,8 +75,9 @@ class LostParts:
             self.host.restore(copy.path)
         with self.host.connect() as writing:
             now = writing.look()  # older counts would unload what another keeper has just added
-            numbers = wanted_numbers(now)
-            for sentence in start_missing(writing, now) + apply_again(writing, numbers, replaced):
+            started = writing.generation.members.start_missing(writing, now)
+            numbers = wanted_numbers(writing.last)
+            for sentence in started + apply_again(writing, numbers, replaced):
                 log(sentence)
 
     def _is_due(self, lacks: set[str]) -> bool:
