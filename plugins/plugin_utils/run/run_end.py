@@ -109,6 +109,9 @@ def unsettled(run: RunState) -> list[str]:
 def vanished_slices(run: RunState) -> list[str]:
     """Say which slices ran before the change, and have no active instance now."""
     gone = vanished(run.ran_before, _active_instances(run))
+    is_unknown = (run.own.status.get("document") or {}).get("slices", ()) is None
+    if gone and is_unknown:
+        return [f"No member shows whether {', '.join(gone)} still runs."]
     return [refusal.sentence for refusal in found(vanished=gone)]
 
 

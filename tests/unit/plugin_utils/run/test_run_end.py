@@ -11,10 +11,11 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import
 CART, TAX = "org.example:cart:1.0.0", "org.example:tax:1.0.0"
 
 
-def end_with(verified=1.5, **slices):
+def end_with(verified=1.5, shown=(), **slices):
     """The cluster calls itself settled: it has all that it wants now."""
     plan = {"steps": [], "at": 2.5, "everyone": ["n1"], "ran": {CART: 2, TAX: 1}}
     status = {"settled": True, "has_minimum": True, "slices": slices}
+    status["document"] = {"slices": shown}
     hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}}
     hostvars["n1"]["aether__verified_plan"] = verified
     return build_run_end(RunState(hostvars, "n1"), {})
@@ -25,6 +26,12 @@ def test_slice_that_has_vanished_fails_the_run(left, gone):
     end = end_with(n1=left, n2=left)
     assert not end.has_enough_instances
     assert end.unsettled[0].startswith(f"{gone} ran before this change")
+
+
+def test_status_without_a_view_fails_the_run_and_calls_nothing_gone():
+    end = end_with(shown=None, n1=[])
+    assert not end.has_enough_instances
+    assert end.unsettled == [f"No member shows whether {CART}, {TAX} still runs."]
 
 
 def test_another_version_is_the_same_slice():
