@@ -6,7 +6,7 @@ bugfixes:
   - A graceful step no longer lowers a slice to one instance because of a stale entry.
   - remove_node - members that leave stop before the leader restarts, which could otherwise remove their instances and subscriptions.
   - A step keeps the subscriptions of an instance that a new leader has started too many, and no longer wants one on the member that restarts.
-  - A graceful step that has to lower a count again waits 33 seconds, because a repeated unload could remove the next instance.
+  - If the entry of an unloaded instance comes back, a drain waits 33 seconds. A repeated unload could remove the next instance.
   - Keepers keep the subscription of a slice when they remove a surplus instance.
   - Ctrl-C at the start of a task could end the run with "A worker was found in a dead state", and leave its lock.
 minor_changes:

@@ -5,7 +5,7 @@
 """A graceful step on simulated nodes whose slices call each other, while a client asks."""
 
 import contextlib
-import threading
+import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
@@ -43,7 +43,7 @@ def quick(monkeypatch, tmp_path):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(moves, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
-    monkeypatch.setattr(eviction, "REPEATED_WITHIN", 3.0)
+    monkeypatch.setattr(moves, "REPEATED_WITHIN", 5.0)
 
 
 @contextlib.contextmanager
@@ -153,25 +153,28 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
         assert settled(made) == [(3, 3, 2)] * 3
 
 
-def test_no_instance_starts_while_an_unload_may_be_repeated(tmp_path, monkeypatch):
-    lower, hit = eviction.RouteGuard.lower, []
+@pytest.mark.parametrize(("by", "comes_back"), [("step", True), ("module", True), ("step", False)])
+def test_a_drain_waits_while_an_unload_may_be_repeated(by, comes_back, tmp_path, monkeypatch):
+    write, counted_hosts, written_at = moves.Moves.write, moves.Moves._counted_hosts, {}
 
-    def repeat_on(member):
-        hit.append(TAX in made.get(member, "/api/node/slices").get("slices", []))
+    def noting(self, request, *more):
+        written_at[request[1]] = time.monotonic()
+        write(self, request, *more)
 
-    def lower_and_repeat(self, wanted, keep_room):
-        lower(self, wanted, keep_room)
-        (free,) = set(THREE).difference(self.session.observe().layout.active(TAX))
-        threading.Timer(2.5, repeat_on, [free]).start()
+    def with_entry(self, artifact):
+        """A real leader counts it for a second; the simulated one removes it at once."""
+        is_back = comes_back and time.monotonic() < written_at.get("/api/scale", 0) + 1
+        return counted_hosts(self, artifact) | ({"n3"} if is_back else set())
 
+    monkeypatch.setattr(moves.Moves, "write", noting)
+    monkeypatch.setattr(moves.Moves, "_counted_hosts", with_entry)
     with shop(tmp_path, unloads="cart=n3 news=n3 tax=n3") as made:
-        restart(made, "n3")
-        made.autoscale("n1", TAX, 3)
-        made.wait(lambda: counts(made)[2] == (3, 3, 3), "the third instance")
-        monkeypatch.setattr(eviction.RouteGuard, "lower", lower_and_repeat)
-        restart(made, "n2")
-        made.wait(lambda: hit, "the repeat")
-    assert hit == [False]
+        if by == "step":
+            restart(made, "n2")
+        else:
+            run(drain, made, name="n2", make_room=True)
+    pause = written_at["/api/node/drain/n2"] - written_at["/api/scale"]
+    assert (pause > moves.REPEATED_WITHIN) == comes_back
 
 
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):

@@ -31,7 +31,6 @@ from .route_guard import RouteGuard
 ATTEMPTS = 3  # the autoscaler may take the room again
 FEWEST = 2  # instances of a slice
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
-REPEATED_WITHIN = 33.0  # seconds until a node has sent an unacknowledged write again
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 
 
@@ -128,14 +127,11 @@ class Eviction:
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
-            is_lowered_again = any(artifact in self.lowered for artifact in counts)
             self._allow(counts)
             if counts:
                 self.moves.activate(self.node)
                 self._announce(counts)
                 self.guard.lower(counts, keep_room=True)
-            if is_lowered_again:
-                self._outlast_repeated_unloads()
             self.guard.before_drain(self.node, keep_room=True)
             # The moves for that can leave a stale entry on the only free member.
             has_room = not without_room(self.moves.leaders_view(), self.node)
@@ -148,20 +144,6 @@ class Eviction:
             self.session.observe()
             self.guard.repair()
         raise AetherError("not_drained", "No other member stays free for its slices.")
-
-    def _outlast_repeated_unloads(self) -> None:
-        """The drain starts instances where others have just unloaded. A repeat would hit them.
-
-        No answer shows that one is due. It was seen only where a count had to be lowered again,
-        after the autoscaler or a stale entry (docs/product.md 5).
-        """
-
-        def poll() -> Polled:
-            self.session.observe()
-            self.guard.repair()
-            return False, "A busy member may repeat an unload for 30 s, so the drain waits."
-
-        self.session.wait(poll, REPEATED_WITHIN)
 
     def _counts_with_room(self) -> dict[str, int]:
         """Find the counts to lower. None goes below two because of a stale entry, which passes."""

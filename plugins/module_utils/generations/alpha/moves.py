@@ -34,6 +34,8 @@ STUCK_AFTER = 9.0  # without progress; a slice seems to have no room while it mo
 INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
 UNLOADED_WITHIN = 10.0  # less than a keeper leaves the override of topic names alone
 RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
+CAME_BACK_AFTER = 0.1  # every entry outlasts its instance by one write
+REPEATED_WITHIN = 33.0  # a node sends an unacknowledged write again after 30 s
 EMPTY_AFTER = 3.0  # for the leader to notice that a node is empty
 
 
@@ -69,12 +71,14 @@ class Moves:
     """``node``: a member that may be about to go, and gets writes last.
 
     ``waited``: the sum of all waits. In check mode, writes are only listed.
+    ``may_repeat_until``: the moment until which a member may carry out an unload once more.
     """
 
     def __init__(self, session: Session, node: str = ""):
         self.session = session
         self.node = node
         self.waited = Waited()
+        self.may_repeat_until = float("-inf")
 
     def scale(self, artifact: str, count: int, timeout: float = 0.0) -> None:
         """Set a count, and wait for the instances. An entry may be stale, so that may time out."""
@@ -95,9 +99,7 @@ class Moves:
         with keeping_subscriptions(self.session, unloading, artifact) as has_subscriptions:
             self.write(request, f"{count} wanted", lambda: self._shows(artifact, count))
             if unloading and (has_subscriptions or waits) and not self.session.check_mode:
-                # If an entry comes back, the leader's recount unloads another instance.
-                stable_for = RECOUNTS_AFTER if has_subscriptions else 0.0
-                self._wait_until_unloaded(artifact, hosts, count, stable_for)
+                self._wait_until_unloaded(artifact, hosts, count)
 
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts."""
@@ -186,9 +188,7 @@ class Moves:
         entries = self.leaders_view().placed.get(artifact, ())
         return {entry.node for entry in entries if entry.state not in GONE}
 
-    def _wait_until_unloaded(
-        self, artifact: str, hosts_before: set[str], count: int, stable_for: float
-    ) -> None:
+    def _wait_until_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> None:
         """Set the count again if the leader has missed a removal. It then removes that entry."""
         missed = Lasting()
         why = f"remove a stale entry of {short(artifact)}"
@@ -198,12 +198,15 @@ class Moves:
             views = self.session.observe().answering
             still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
             has_missed = len(counted) > count >= len(counted & still_loaded)
+            if missed.has_lasted(has_missed, CAME_BACK_AFTER):
+                self.may_repeat_until = time.monotonic() + REPEATED_WITHIN
             if missed.has_lasted(has_missed, RECOUNTS_AFTER):
                 missed.reset()
                 self.write(self.session.dialect.scale(artifact, count), why, lambda: True)
             return len(counted | (still_loaded & hosts_before)) <= count, ""
 
-        wait_until(poll, UNLOADED_WITHIN, stable_for=stable_for, longest_pause=SOON)
+        # If an entry comes back, the leader's recount unloads another instance.
+        wait_until(poll, UNLOADED_WITHIN, stable_for=RECOUNTS_AFTER, longest_pause=SOON)
 
     def _shows(self, artifact: str, count: int) -> bool:
         return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}

@@ -18,7 +18,7 @@ from dataclasses import replace
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
-from ...basics.waiting import wait_for
+from ...basics.waiting import Polled, wait_for
 from ...cluster.extra_instances import NOTE, Extra, describe, wanted_counts
 from ...cluster.model import DRAINING
 from ...cluster.placement import unsettled, wanted_numbers
@@ -195,10 +195,28 @@ class RouteGuard:
             count = planner.layout.targets[artifact]
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
+        if keep_room:
+            self._outlast_repeated_unloads()
 
     def lower_where_easy(self, counts: Mapping[str, int]) -> None:
         """Unload those instances that can go without any other move."""
         self._follow(lambda planner: planner.unloading(counts))
+        self._outlast_repeated_unloads()
+
+    def _outlast_repeated_unloads(self) -> None:
+        """A drain starts instances where others have just unloaded, and a repeat would hit them.
+
+        It follows the second unload of an entry that has come back (docs/product.md 5).
+        """
+
+        def poll() -> Polled:
+            self.session.observe()
+            self.repair()
+            return False, "A member may repeat an unload for 30 s, so the drain waits."
+
+        seconds = self._moves.may_repeat_until - time.monotonic()
+        if seconds > 0:
+            self.session.wait(poll, seconds)
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
