@@ -148,6 +148,16 @@ def test_a_stale_entry_on_the_only_free_member_does_not_block_the_repair(
         assert cluster.wait_for_entry("cart", "UNLOADING") == member
 
 
+def test_scaling_that_a_stale_active_entry_blocks_names_the_remedy():
+    with routed_cluster(3, {"cart": 3}) as cluster:
+        entry = {f"instance/{artifact('cart')}/n3": None}
+        cluster.set("n1", misses_removals=1)
+        cluster._call(lambda: cluster.nodes["n1"].consensus.submit(entry))
+        cluster.wait(lambda: not cluster.nodes["n1"].switches.misses_removals, "the removal")
+        with pytest.raises(AetherError, match=r"stale entry on n3\. Run site"):
+            change(cluster, artifact=artifact("cart"), instances=3, timeout=22)
+
+
 def test_a_replacement_that_frees_no_member_is_tried_again_at_once(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 0.0)

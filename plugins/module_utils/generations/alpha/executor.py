@@ -18,7 +18,7 @@ from ...cluster.blueprints import Blueprint, with_counts
 from ...cluster.look import Look
 from ...cluster.report import short
 from ...cluster.slice_plan import SlicePlan, minimums
-from ...cluster.stale_entries import BLOCKED, blocking
+from ...cluster.stale_entries import BLOCKED, blocking, harmful
 from ...operations.applications import executor
 from ...operations.applications.follow import wait_until_removed
 from ...operations.applications.new_events import NewEvents
@@ -135,3 +135,6 @@ class Executor(executor.Executor):
         for artifact, member in blocking(self.session.entries.unloaded, self.session.last):
             if artifact in goal.wanted:
                 yield f"{BLOCKED % (short(artifact), member)} Run site, which restarts one member."
+        for artifact, member in harmful(self.session.entries.shown_by, self.session.last.layout):
+            if artifact in goal.wanted:
+                yield f"{short(artifact)} has a stale entry on {member}. Run site to remove it."
