@@ -8,6 +8,7 @@ bugfixes:
   - A step keeps the subscriptions of an instance that a new leader has started too many, and no longer wants one on the member that restarts.
   - If the entry of an unloaded instance comes back, a drain waits 33 seconds. A repeated unload could remove the next instance.
   - Keepers keep the subscription of a slice when they remove a surplus instance.
+  - aether_drain - a stale entry on another member no longer refuses a drain with ``unsettled``.
   - Ctrl-C at the start of a task could end the run with "A worker was found in a dead state", and leave its lock.
 minor_changes:
   - remove_node - a graceful run lowers counts first, so that an instance mostly moves once.

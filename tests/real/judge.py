@@ -100,7 +100,7 @@ def spells(entries: Sequence[Mapping[str, object]], last: float) -> List[list]:
 
 def reason(output: str) -> str:
     """The beginning of the last failure that a play printed."""
-    failures = re.findall(r"^fatal: \[.*?\]: \w+! => (\{.*\}$|\{$(?s:.*?)^\})", output, re.M)
+    failures = re.findall(r"^(?:fatal: \[.*?\]: \w+!|failed: \[.*?\)) => (\{.*\}$|\{$(?s:.*?)^\})", output, re.M)
     if not failures:
         return (output.strip().splitlines() or ["no output"])[-1]
     text = " ".join(json.loads(failures[-1]).get("msg", "").split())

@@ -158,6 +158,18 @@ def test_scaling_that_a_stale_active_entry_blocks_names_the_remedy():
             change(cluster, artifact=artifact("cart"), instances=3, timeout=22)
 
 
+def test_the_stale_entry_of_one_drain_does_not_refuse_the_next(monkeypatch):
+    monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
+    with routed_cluster(5, {"cart": 2}, ghosts=True) as cluster:
+        first, second = cluster.hosts("cart")
+        cluster.post("n1", f"/api/node/drain/{first}", {})
+        assert cluster.wait_for_entry("cart", "UNLOADING") == first
+        cluster.wait(lambda: not cluster.get(first, "/api/node/slices"), "the unload")
+        cluster.set("n1", ghosts=False)
+        run(drain, cluster, name=second)
+        assert not cluster.get(second, "/api/node/slices")
+
+
 def test_a_replacement_that_frees_no_member_is_tried_again_at_once(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 0.0)

@@ -178,6 +178,9 @@ class Drain:
         if self.interrupted or self.started_again:  # refusals may pass, as after a restart
             self.moves.until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
         self.session.look()
+        if self._doubtful_refusals():
+            self.moves.until(self._doubtful_refusals, PATIENCE)
+            self.session.look()
         plan = self._planned()
         minimums = self.look.layout.minimums
         lowers_minimum = any(minimums.get(a, 0) > counts["to"] for a, counts in plan.scale.items())
@@ -188,6 +191,11 @@ class Drain:
             text = "The drain of %s is refused%s: %s" % (self.node, nothing, explain(refusals))
             raise AetherError("refused", text, refusals=[r.as_data() for r in refusals])
         return plan.scale
+
+    def _doubtful_refusals(self) -> list[str]:
+        """Find those that a stale entry may cause. It takes several looks to recognize one."""
+        refusals = self._planned().refusals if self.session.entries.contradicted else []
+        return [refusal.sentence for refusal in refusals if refusal.code == "unsettled"]
 
     def _planned(self) -> DrainPlan:
         params, deployments = self.params, []
