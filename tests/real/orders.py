@@ -25,6 +25,7 @@ from serving import (
     new_messages,
     scale_by_api,
     serving,
+    wait_for_instances,
 )
 from subscriptions import kill_restart_during_drain, members_with, next_subscriber, require_topics
 
@@ -109,6 +110,9 @@ def runbook_scale_after_peak(cluster: Cluster) -> None:
             time.sleep(4)
             return minimum(cluster, artifact) > 3
 
+        if not cluster.running("n1", cluster.members["n1"]):  # only the leader's calls count
+            scale_by_api(cluster, artifact, 4)
+            wait_for_instances(cluster, artifact, 4)
         cluster.lab.wait(lambda: has_only_active_entries(cluster), "stale entries to go", 400)
         with peak(cluster):
             cluster.lab.wait(has_raised, "the autoscaler", PEAK_FOR)
