@@ -190,7 +190,7 @@ class Eviction:
 
     def _announce(self, counts: Mapping[str, int]) -> None:
         names = some([f"{short(artifact)} to {count}" for artifact, count in counts.items()])
-        self.session.say(f"Until the playbook ends, instances may go down: {names}.")
+        self.session.say(f"Scaling down where possible, until the playbook ends: {names}.")
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""
