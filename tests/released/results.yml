@@ -711,10 +711,12 @@ Return the lock:
   msg: str
 Look at every host:
   active: bool
+  boot_id: str
   changed: bool
   changed_since_start: *id001
   command: *id002
   configured_ports: *id004
+  credentials: *id004
   default_group: str
   digests: *id006
   drains: *id001
@@ -731,6 +733,7 @@ Look at every host:
   jar_releases: *id004
   java: str
   java_version: int
+  keeper_collection: str
   last_id: str
   left_behind: *id001
   machine: {cores: int, memory_mb: int, available_mb: int, load: float, disk_mb: int, cpu: null}
@@ -742,6 +745,7 @@ Look at every host:
   other_nodes: *id001
   paths: *id004
   peers: *id001
+  permissions: *id006
   python: str
   release: str
   releases: *id001
@@ -751,11 +755,14 @@ Look at every host:
   restart_since: str
   restarted_for: str
   running_jar: str
+  saved_states: *id004
   secret_digest: str
   shared_folders: *id001
   slice_jars: *id004
+  stale_lock: *id004
   standby: {phase: str, other: str, blueprint: str}
   unfinished_step: str
+  unit_digests: *id004
   user_exists: bool
 Plan a restart of every member:
   actions: *id001
@@ -820,6 +827,7 @@ Plan a restart of every member:
       release: str
       release_from: str
       running: [str]
+      ran: [str]
       disk_lists: {}
       numbers:
         '*': [int]
@@ -834,6 +842,7 @@ Plan a restart of every member:
     new: []
     everyone: [str]
     baseline: [str]
+    ran: {'*': int}
     leader: str
     refusals: []
     notes: []
@@ -867,6 +876,7 @@ Show the plan:
 Look at each host:
   active: bool
   apt: bool
+  boot_id: str
   changed: bool
   clock: &id018 {began: float, ended: float, sent: float, received: float}
   cores: int

@@ -86,7 +86,8 @@ tasks_from:  # of roles, as their pages name them
    aether_tls: [main, authority, from_authority]}
 role:
   [aether_hooks, aether_install, aether_keeper, aether_lock, aether_monitoring, aether_plan,
-   aether_preflight, aether_reboot, aether_roll, aether_service, aether_step, aether_tls]
+   aether_preflight, aether_reboot, aether_roll, aether_service, aether_step, aether_tls,
+   aether_verify]
 defaults_of_role:  # which a play can read after the role
   aether_install:
     [aether_config_dir, aether_data_dir, aether_download_dir, aether_install_dir, aether_jar,
@@ -190,6 +191,22 @@ parameters_of_role:
   aether_reboot:
     [aether_dnf_releasever, aether_maintenance_tasks, aether_reboot, aether_reboot_timeout,
      aether_upgrade_packages]
+  aether_roll:
+    [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_checks,
+     aether_balancer_delay, aether_before_member, aether_cluster_port, aether_config,
+     aether_config_dir, aether_data_dir, aether_drain, aether_drain_allow, aether_drain_timeout,
+     aether_environment, aether_extra_env, aether_gc, aether_graceful, aether_heap,
+     aether_host_config, aether_install_dir, aether_java, aether_java_options, aether_make_room,
+     aether_management_port, aether_node_id, aether_purge, aether_ready_timeout,
+     aether_repositories, aether_restart_sec, aether_service_name, aether_stop_timeout,
+     aether_sync_attempts, aether_sync_interval_ms, aether_user, aether_user_group]
+  aether_service:
+    [aether_app_access, aether_app_http_port, aether_cluster_port, aether_config, aether_config_dir,
+     aether_data_dir, aether_environment, aether_extra_env, aether_gc, aether_heap,
+     aether_host_config, aether_install_dir, aether_java, aether_java_options,
+     aether_management_port, aether_node_id, aether_repositories, aether_restart_sec,
+     aether_service_name, aether_stop_timeout, aether_sync_interval_ms, aether_user,
+     aether_user_group]
   aether_step:
     [aether_after_member, aether_app_access, aether_app_http_port, aether_balancer_checks,
      aether_balancer_delay, aether_before_member, aether_cluster_port, aether_config,
@@ -457,8 +474,8 @@ options:  # of modules; in brackets the values that an option may have
   aether_host_info:
     any:
       [config_dir, cpu_seconds, data_dir, group, install_dir, java, java_version, keep_releases,
-       keeper, keeper_service_name, paths, refuse_foreign, refuse_standby, service, state_dir, user,
-       wanted_release]
+       keeper, keeper_service_name, lock_path, paths, refuse_foreign, refuse_standby, service,
+       state_dir, user, wanted_release]
   aether_info:
     any:
       [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
@@ -485,11 +502,12 @@ options:  # of modules; in brackets the values that an option may have
   aether_plan_info:
     any:
       [abandoned, allow_even, allow_large, allow_overload, allow_small, api_key, ca_path,
-       client_cert, client_key, cluster_secret, confirmed_dead, connect_timeout, dead, disk_lists,
-       endpoints, former, hosts, keep_lists, leaving, machines, members, minted_certificates, phase,
-       purge, read_timeout, recover, remove, remove_dead, removing, repeated_replacements, replace,
-       replacing, restarted, retired, roll_lists, since, stale, state_dir, stopped, to_fence,
-       trial_seconds, use_proxy, validate_certs, voters, window]
+       client_cert, client_key, cluster_secret, confirmed_dead, connect_timeout, dead, differing,
+       disk_lists, endpoints, former, hosts, keep_lists, leaving, machines, members,
+       minted_certificates, order, phase, purge, read_timeout, recover, remove, remove_dead,
+       removing, repeated_replacements, replace, replacing, restarted, retired, roll_lists, since,
+       stale, state_dir, stopped, to_fence, trial_seconds, use_proxy, validate_certs, voters,
+       window]
     api: [auto, rc4, runbook, v1]
     change: [add, adopt, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -541,9 +559,9 @@ options:  # of modules; in brackets the values that an option may have
     any: [content, group, mode, owner, path, secret_content, shared]
   aether_service:
     any:
-      [absent, cluster_port, enabled, files, former, identity, install_dir, lock, management_port,
-       node_id, process, purge, release, replace_foreign, report, restart_on_change, service,
-       settle, snapshot, soon, timeout]
+      [absent, cluster_port, enabled, files, for_next_start, former, identity, install_dir, lock,
+       management_port, node_id, process, purge, release, replace_foreign, report,
+       restart_on_change, service, settle, snapshot, soon, timeout]
     state: [restarted, started, stopped]
   aether_service.files:
     any:
@@ -633,12 +651,13 @@ results:
   aether_drain:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
-    [active, changed_since_start, command, configured_ports, default_group, digests, drains,
-     drop_ins, enabled, fenced, foreign, full_restart, group_exists, hangs, has_drains, has_secrets,
-     has_states, jar_releases, java, java_version, last_id, left_behind, machine, maintained_at,
-     makes_group, marker, node_id, obstacles, other_nodes, paths, peers, python, release, releases,
-     reload_needed, removable, repositories, restart_since, restarted_for, running_jar,
-     secret_digest, shared_folders, slice_jars, standby, unfinished_step, user_exists]
+    [active, boot_id, changed_since_start, command, configured_ports, credentials, default_group,
+     digests, drains, drop_ins, enabled, fenced, foreign, full_restart, group_exists, hangs,
+     has_drains, has_secrets, has_states, jar_releases, java, java_version, keeper_collection,
+     last_id, left_behind, machine, maintained_at, makes_group, marker, node_id, obstacles,
+     other_nodes, paths, peers, permissions, python, release, releases, reload_needed, removable,
+     repositories, restart_since, restarted_for, running_jar, saved_states, secret_digest,
+     shared_folders, slice_jars, stale_lock, standby, unfinished_step, unit_digests, user_exists]
   aether_info:
     [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
      imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,
@@ -653,9 +672,9 @@ results:
     [actions, api, capacity, cluster, endpoints, failure, msg, plan, quorum, slices, waited]
   aether_preflight: [failure, findings, lines, msg, ready]
   aether_preflight_info:
-    [active, apt, clock, cores, disks, jar_releases, java, java_version, keeper_without_httpx,
-     lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles, old_systemd,
-     package_manager, peers, ports, releases, spare_port, unprivileged_port_start]
+    [active, apt, boot_id, clock, cores, disks, jar_releases, java, java_version,
+     keeper_without_httpx, lacks_java_package, listen_errors, memory_mb, node_id, nonce, obstacles,
+     old_systemd, package_manager, peers, ports, releases, spare_port, unprivileged_port_start]
   aether_quorum_check:
     [actions, api, cluster, endpoints, failure, lists, msg, quorum, restart, settled, waited]
   aether_reach_info: [arrived, probes]
