@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from importlib import import_module
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
@@ -29,6 +30,9 @@ IN_TEMPLATES = re.compile(
     r"|java_(install|package|version)|package_timeout|lock\w*|reboot\w*)"
 )
 JAR = ("aether_jar", "aether_jar_url", "aether_release")
+
+# Loaded once here: Ansible forks a process from this one for each host of a task.
+import_module("..filter.filters", __package__)
 
 
 class ActionModule(ActionBase):
