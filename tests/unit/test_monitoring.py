@@ -462,7 +462,7 @@ def test_a_key_that_may_only_read_is_enough_and_none_is_told(exporter):
         assert (
             numbers("aether_cluster_quorum") == 1
             and numbers("aether_cpu_usage_ratio", node="n2") == 0.12
-            and "4712" not in numbers.text
+            and "may-read" not in numbers.text
         )
         numbers = scrape(exporter, watch(exporter, cluster))
         assert {
