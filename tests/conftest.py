@@ -22,6 +22,8 @@ def pytest_configure(config):
     if not link.is_symlink():
         link.symlink_to(os.path.relpath(ROOT, link.parent))
     os.environ.setdefault("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
+    # Ansible loses a local async job where HOME is not the account's home, as in some containers.
+    os.environ.setdefault("ANSIBLE_ASYNC_DIR", str(COLLECTIONS.parent / "async"))
     os.environ.setdefault("ANSIBLE_STDOUT_CALLBACK", "ansible.builtin.default")  # tests read its output
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
