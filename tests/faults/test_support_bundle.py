@@ -18,7 +18,8 @@ CLUSTER_SECRET = "sesame-of-the-cluster-4711"
 KEY = "key-of-the-operators-4712"
 JAVA_PASSWORD, HIDDEN_VALUE = 'pass%s$word "4713"', "licence-without-a-name-4714"
 # Short, but not a possible part of a timestamp, a process id or a digest.
-ENVIRONMENT_PASSWORD, OPTION_IN_ENVIRONMENT = "47~5", "word-in-an-environment-4716"
+ENVIRONMENT_PASSWORD = "47~5"
+OPTION_IN_ENVIRONMENT = "word-in-an-environment-4716"
 TLS_KEY = "MHcCAQEEIBsecretsecretsecret4717"
 SECRETS = (CLUSTER_SECRET, KEY, JAVA_PASSWORD, HIDDEN_VALUE, ENVIRONMENT_PASSWORD, OPTION_IN_ENVIRONMENT, TLS_KEY)
 OF_THE_SERVICE = "MESSAGE=%s\nOBJECT_SYSTEMD_UNIT=aether.service\n"
