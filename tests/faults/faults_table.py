@@ -10,12 +10,12 @@ import re
 
 HEAD = """# What goes wrong, and what happens then
 
-Written by `bin/test --all` from its own run (part `faults`): each line is a test on systemd hosts, with its plays' real ends. A run of single tests, `bin/test tests/faults/FILE`, renews the lines of
+Written by `bin/test --all` from its own run (part `faults`): each line is a test on systemd hosts, with its playbooks' real ends. A run of single tests, `bin/test tests/faults/FILE`, renews the lines of
 those tests. The majority is sampled every 200 ms from outside, by a witness that shares no code with the collection; a dash: that witness is not used.
-*Afterwards*: the play that ran when the fault was fixed. Where a test provokes several faults one after the other, one play at its end serves them all;
-a dash: the play survived the fault, or the test ends there.
+*Afterwards*: the playbook that ran when the fault was fixed. Where a test provokes several faults one after the other, one playbook at its end serves them all;
+a dash: the playbook survived the fault, or the test ends there.
 
-All nodes here are simulated. No play has run on a real node of 1.0.0-rc4; [real.md](real.md) has the runs on the April builds.
+All nodes here are simulated. No playbook has run on a real node of 1.0.0-rc4; [real.md](real.md) has the runs on the April builds.
 
 | while | fault | API | what happened | majority | afterwards |
 |---|---|---|---|---|---|

@@ -136,7 +136,7 @@ def test_nodes_that_run_and_do_not_answer_are_not_restarted(lab):
     assert "n1, n2, n3: the node hangs, also on its own host." in result.text and {h: lab.started(h) for h in THREE} == before, result.tail()
 
 
-@pytest.mark.fault("no play runs", "a host is powered off and boots at once")
+@pytest.mark.fault("no playbook runs", "a host is powered off and boots at once")
 def test_a_host_that_boots_at_once_is_back_by_itself(lab):
     """After an unclean stop the unit waits at boot until the others have dropped the node."""
     with lab.witness() as witness:
@@ -180,7 +180,7 @@ def test_a_member_that_does_not_start_with_its_new_configuration(lab):
     assert all("-Dmy.option=1" in lab.pool.exec(h, "ps", "-C", "java", "-o", "args=").stdout for h in THREE)
 
 
-@pytest.mark.fault("the restart of a member", "another process takes its gossip port: the play stops there")
+@pytest.mark.fault("the restart of a member", "another process takes its gossip port: the playbook stops there")
 def test_a_member_that_starts_with_less_than_it_should(lab):
     """The product runs on without the port, and does not say so."""
     before = {h: lab.started(h) for h in THREE}

@@ -36,7 +36,7 @@ def is_back(lab, host):
     return lab.has_state(host) and lab.get(host, "/api/logging/levels") == {"org.example": "DEBUG"} and lab.active(host) > 2
 
 
-@pytest.mark.fault("no play runs", "all hosts lose power and boot together, but one never returns", then=None)
+@pytest.mark.fault("no playbook runs", "all hosts lose power and boot together, but one never returns", then=None)
 def test_all_hosts_lose_power_and_one_never_returns(kept):
     for host in THREE:
         kept.pool.kill(host)
@@ -46,14 +46,14 @@ def test_all_hosts_lose_power_and_one_never_returns(kept):
     assert "2 of 3 healthy" in kept.play("status", THREE, ok=None, aether_keeper=True).text
 
 
-@pytest.mark.fault("no play runs", "two of three hosts lose power, and boot together", then=None)
+@pytest.mark.fault("no playbook runs", "two of three hosts lose power, and boot together", then=None)
 def test_the_cluster_forms_anew_after_a_lost_majority(kept):
     lose_power(kept, "n2", "n3")
     kept.wait(lambda: all(is_back(kept, host) for host in THREE), "the state to come back", 200)
     assert "sync interval" not in kept.play("status", THREE, aether_keeper=True).text
 
 
-@pytest.mark.fault("no play runs", "two of three hosts lose power, and the keeper of the third does not run", then=None)
+@pytest.mark.fault("no playbook runs", "two of three hosts lose power, and the keeper of the third does not run", then=None)
 def test_an_urgent_start_is_named_until_the_state_is_saved(kept):
     """The first member that returns asks the survivor for the state sooner than usual."""
     kept.pool.exec("n1", "systemctl", "stop", "aether-keeper")

@@ -31,7 +31,7 @@ def failing(lab):
     return [host for host in THREE if failure(f"{lab.ips[host]}:8070", "GET", "/cart")]
 
 
-@pytest.mark.fault("no play runs", "members lose the routes of a slice", play=1)
+@pytest.mark.fault("no playbook runs", "members lose the routes of a slice", play=1)
 def test_verify_fails_and_site_repairs(lab):
     lab.request("DELETE", "n1", f"/api/blueprint/{artifact('blog')}")
     lab.wait(lambda: failing(lab), "a lost route")

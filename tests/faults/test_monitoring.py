@@ -70,7 +70,7 @@ def test_what_is_on_the_host_and_that_again_changes_nothing(lab):
     lab.pool.exec(WATCHER, "promtool", "check", "config", "/etc/prometheus/prometheus.yml")
 
 
-@pytest.mark.fault("no play runs", "a member of a watched cluster freezes: alerted of within two scrapes and what the alert waits for")
+@pytest.mark.fault("no playbook runs", "a member of a watched cluster freezes: alerted of within two scrapes and what the alert waits for")
 def test_a_frozen_node(lab):
     quiet(lab)
     begin = time.monotonic()

@@ -15,7 +15,7 @@ NEW_SECRET = {"aether_cluster_secret": "another secret of the cluster"}
 KEY = "0123456789abcdef"
 
 
-@pytest.mark.fault("no play runs", "a host reboots, and its node stays down", play=2, api="rc4")
+@pytest.mark.fault("no playbook runs", "a host reboots, and its node stays down", play=2, api="rc4")
 def test_a_restart_and_a_reboot_cost_no_majority(tmp_path):
     with Rc4Lab("t-seats", THREE, tmp_path, founder_retires=True) as lab, lab.watched():
         lab.variables["aether_keeper"] = False

@@ -250,7 +250,7 @@ def test_no_private_key_and_no_passphrase_is_left_anywhere(runbook, left, monkey
     nowhere(lab, left, passing, [*outputs, refused.output, done.output], words, ["/etc/aether/node.key"])
 
 
-@pytest.mark.fault("no play runs", "a certificate is near its end", play=4, then=5)
+@pytest.mark.fault("no playbook runs", "a certificate is near its end", play=4, then=5)
 @pytest.mark.fault("known beforehand", "a certificate has ended", play=7)
 def test_a_certificate_that_ends(runbook):
     """What is wrong is said as it is; one near its end is made anew by the next roll, and one that has ended by site.yml once its node is stopped."""

@@ -150,7 +150,7 @@ def answers_after_a_power_cut(cluster: Cluster) -> None:
         if time.monotonic() - booted > 240:
             break
         time.sleep(0.5)
-    seconds, what = time.monotonic() - booted, "no play: 5 hosts lose power; "
+    seconds, what = time.monotonic() - booted, "no playbook: 5 hosts lose power; "
     cluster.judged(what + "until the last one has booted", "well", booted - powered)
     ended = "well" if seconds <= 30 else "the application answered after %.0f s" % seconds
     cluster.judged(what + "from then until the application answers on each", ended, seconds)
@@ -168,7 +168,7 @@ def apart_after_a_power_cut(cluster: Cluster) -> None:
     for host in cluster.members.values():
         cluster.lab.pool.wait_until_booted(host)
     cluster.lab.pool.heal()
-    cluster.measure_return("no play: 5 hosts lose power, and two do not connect at first", 300)
+    cluster.measure_return("no playbook: 5 hosts lose power, and two do not connect at first", 300)
 
 
 def corrected_first_release(cluster: Cluster) -> None:
@@ -185,7 +185,7 @@ def corrected_first_release(cluster: Cluster) -> None:
     }
     wrong = {node: both for node, both in found.items() if both != ([good.artifact],) * 2}
     ended = "shown and saved: %s" % wrong if wrong else "well"
-    cluster.judged("no play: only the corrected first version stays", ended, WATCHED)
+    cluster.judged("no playbook: only the corrected first version stays", ended, WATCHED)
     cluster.wipe()  # the next scenario needs the first version
 
 
@@ -238,7 +238,7 @@ def former_version_goes_again(cluster: Cluster) -> None:
         return all(cluster.running(*member) == [new.artifact] for member in cluster.members.items())
 
     cluster.lab.wait(is_back, "the keepers", 180)
-    what = "no play: the autoscaler starts a former version; until the released one runs again"
+    what = "no playbook: the autoscaler starts a former version; until the released one runs again"
     cluster.judged(what, "well", time.monotonic() - began)
     cluster.wipe()  # the next scenario needs the first version
 

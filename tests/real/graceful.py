@@ -109,7 +109,7 @@ def graceful_killed_leader(cluster: Cluster) -> None:
         while time.monotonic() - began < 50:  # an election, and the return of the leader
             answers |= {why_not_ready(cluster, node) for node in ("n2", "n3")}
             time.sleep(0.25)
-        what = "no play: the leader of 3 is killed; `/ready` of the others stays 200"
+        what = "no playbook: the leader of 3 is killed; `/ready` of the others stays 200"
         cluster.judged(what, "; ".join(filter(None, answers)) or "well", time.monotonic() - began)
         cluster.play_first("site", cluster.members)
 

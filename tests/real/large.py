@@ -42,7 +42,7 @@ def lose_power_and_shrink(cluster: Cluster) -> None:
     time.sleep(10)
     cluster.lose_power(*cluster.members)
     cluster.boot(*cluster.members)
-    cluster.measure_return("no play: all 9 hosts lose power", 480)
+    cluster.measure_return("no playbook: all 9 hosts lose power", 480)
     scale(cluster, 7)
     before, after = cluster.members, cluster.without("n8", "n9")
     leave = ("-e", "aether_remove=n9,n8", "-e", "aether_yes=true")

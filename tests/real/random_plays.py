@@ -33,7 +33,7 @@ def random_plays(cluster: Cluster) -> None:
     """scale, deploy, add, remove and restart at random, for --minutes and by --seed"""
     settings = cluster.settings
     chance = random.Random(settings.seed)
-    what = f"random plays for {settings.minutes:g} minutes"
+    what = f"random playbooks for {settings.minutes:g} minutes"
     with serving(cluster, 5), measured(cluster, what) as run:
         run.gap_after_autoscaler = REPAIRED_WITHIN
         for number, kind in enumerate(kinds(settings.seed), start=1):

@@ -99,7 +99,7 @@ QUESTIONS = (
     ),
     Question(
         "Does every route stay reachable?",
-        "two slices in turn|second application|of all slices|erases routes|random plays",
+        "two slices in turn|second application|of all slices|erases routes|random playbooks",
         "Five members with keepers and `aether_graceful`, and 3 instances of each slice. No\n"
         "request may fail after a playbook. Scaling must reach the exact counts, with at most 1\n"
         "failed request for each removed instance and 2 for each restart. A second application\n"

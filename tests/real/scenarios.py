@@ -114,14 +114,14 @@ def majority_returns(cluster: Cluster) -> None:
     cluster.prepare(3)
     away, between = random.choice((20, 45, 60)), random.choice((0, 15))
     lose_power_for_a_while(cluster, random.sample(sorted(cluster.members), 2), away, between)
-    cluster.measure_return("no play: 2 of 3 hosts lose power for 20 to 60 s", 240)
+    cluster.measure_return("no playbook: 2 of 3 hosts lose power for 20 to 60 s", 240)
 
 
 def majority_of_5_returns(cluster: Cluster) -> None:
     """three of five hosts lose power for five minutes, and boot together; no play runs"""
     cluster.prepare(5)
     lose_power_for_a_while(cluster, random.sample(sorted(cluster.members), 3), 300)
-    cluster.measure_return("no play: 3 of 5 hosts lose power for 5 minutes", 240)
+    cluster.measure_return("no playbook: 3 of 5 hosts lose power for 5 minutes", 240)
 
 
 def survivor_cut_off(cluster: Cluster) -> None:
@@ -136,14 +136,14 @@ def survivor_cut_off(cluster: Cluster) -> None:
     cluster.boot(*others)
     time.sleep(60)
     cluster.lab.pool.heal()
-    cluster.measure_return("no play: 2 of 3 hosts lose power, the third is cut off for 60 s", 240)
+    cluster.measure_return("no playbook: 2 of 3 hosts lose power, the third is cut off for 60 s", 240)
 
 
 def power_cut(cluster: Cluster) -> None:
     """five hosts lose power, and boot at the same moment, in any order; no play runs"""
     cluster.prepare(5)
     lose_power_for_a_while(cluster, random.sample(sorted(cluster.members), 5), 5)
-    cluster.measure_return("no play: all 5 hosts lose power", 240)
+    cluster.measure_return("no playbook: all 5 hosts lose power", 240)
 
 
 def power_cut_with_database(cluster: Cluster) -> None:
@@ -158,7 +158,7 @@ def power_cut_with_database(cluster: Cluster) -> None:
     cluster.boot(*cluster.members)
     time.sleep(120)
     cluster.database.start()
-    cluster.measure_return("no play: all 3 hosts lose power, and their database for 2 minutes more", 240)
+    cluster.measure_return("no playbook: all 3 hosts lose power, and their database for 2 minutes more", 240)
 
 
 def power_cut_while_scaling(cluster: Cluster) -> None:
@@ -169,7 +169,7 @@ def power_cut_while_scaling(cluster: Cluster) -> None:
     cluster.lab.request("POST", cluster.members["n1"], "/api/scale", body)
     cluster.lose_power("n1", "n2", "n3")
     cluster.boot("n3", "n2", "n1")
-    cluster.measure_return("no play: all 3 hosts lose power while a slice is scaled", 240)
+    cluster.measure_return("no playbook: all 3 hosts lose power while a slice is scaled", 240)
 
 
 def first_never_returns(cluster: Cluster) -> None:

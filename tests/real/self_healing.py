@@ -63,7 +63,7 @@ def second_start(cluster: Cluster) -> None:
 
 def heap_runs_out(cluster: Cluster) -> None:
     """all members of a new cluster run out of a small heap; it serves again with its state"""
-    what = f"no play: all members run out of a heap of {SMALL_HEAP}; until all serve again"
+    what = f"no playbook: all members run out of a heap of {SMALL_HEAP}; until all serve again"
     with small_heap(cluster), serving(cluster, MEMBERS):
         deployed = [result for result in cluster.lab.results if result.name == "deploy"][-1]
         cluster.lab.request("POST", cluster.members["n1"], "/api/logging/levels", json.dumps(MARK))
@@ -85,7 +85,8 @@ def heap_runs_out(cluster: Cluster) -> None:
 def freeze(cluster: Cluster, node: str, role: str) -> None:
     lab, host = cluster.lab, cluster.members[node]
     slices = set(counts(cluster))
-    with measured(cluster, f"no play: the JVM of {role} is frozen; until it serves again") as run:
+    what = f"no playbook: the JVM of {role} is frozen; until it serves again"
+    with measured(cluster, what) as run:
         run.linger = AFTERWARDS
         started = {other: lab.started(other) for other in cluster.members.values()}
 

@@ -196,7 +196,7 @@ def start_keepers(cluster: Cluster) -> None:
 def cut_power(cluster: Cluster, what: str, application: Application, *routes: str) -> None:
     time.sleep(SAVED_WITHIN)
     boot_anew(cluster)
-    what = "no play: 5 hosts with %s lose power; from the last boot until each answers" % what
+    what = "no playbook: 5 hosts with %s lose power; from the last boot until each answers" % what
     wait_for_answers(cluster, what, application, *routes)
 
 

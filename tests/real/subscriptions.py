@@ -50,7 +50,7 @@ def messages_scale(cluster: Cluster) -> None:
 def messages_api_call(cluster: Cluster) -> None:
     """a direct API call scales a subscriber down; messages flow again within 30 seconds"""
     require_topics(cluster)
-    what = "no play: an API call scales a subscriber down; until messages flow again"
+    what = "no playbook: an API call scales a subscriber down; until messages flow again"
     with serving(cluster, MEMBERS):
         artifact = next_subscriber(cluster)
         before = members_with(cluster, artifact)

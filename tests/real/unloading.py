@@ -79,7 +79,7 @@ def routes_new_version(cluster: Cluster) -> None:
 
 def routes_lost(cluster: Cluster) -> None:
     """a direct API call erases routes; status names them, and the keepers repair them"""
-    what = "no play: an API call erases routes; `status`, then the keepers' repair"
+    what = "no playbook: an API call erases routes; `status`, then the keepers' repair"
     with serving(cluster, MEMBERS), second_application(cluster), measured(cluster, what) as run:
         with run.disturbed():
             with keepers_waiting(cluster):

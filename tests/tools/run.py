@@ -152,14 +152,14 @@ PARTS = (
     ),
     Part(
         "again",
-        "no play of the manual changes anything with --check, or in a second run",
+        "no playbook of the manual changes anything with --check, or in a second run",
         (*OF_README, *THREE_AT_A_TIME),
         always=False,
         settings=(RETRY_MARKED, "AETHER_PLAYS_AGAIN=1"),
     ),
     Part(
         "slow",
-        "long series, the play recover, and further runs of plays",
+        "long series, the playbook recover, and further runs of playbooks",
         (*UNIT, "tests/tree", "tests/plays", "-m", "slow", "-n", "3"),
         always=False,
         settings=(RETRY_MARKED,),
@@ -236,7 +236,7 @@ def parse(argv: list[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="bin/test",
         description="Run the parts that are quick enough for every change, or those named.",
-        epilog=f"parts:\n{parts}\nbin/test real --help: the plays on the real product.",
+        epilog=f"parts:\n{parts}\nbin/test real --help: the playbooks on the real product.",
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--all", action="store_true", help="also the parts that take longer")
