@@ -26,14 +26,17 @@ NAMED = re.compile(r"secret|passw|passphrase|pass$|pwd|token|credential|keys?$",
 _WORDS = r"secret|passw|passphrase|pwd|token|credential|(?:api|access|private)[-_.]?key"
 # Repetitions have a limit, so that no line of a journal takes long.
 _PORT = r"[0-9]{1,5}(?:[/?#\s,;\"']|$)"
+# The patterns below are slow where they fail, so they only begin if an @ is within their reach.
+_AFTER_SCHEME = r"()(?<=://)(?=[^@]{0,401}@)"
 _IN_A_URL = re.compile(
     # A URL's user and password, also a password with / or ? in it. http://host:8080/a@b has none.
-    r"()(?<=://)([^\s\"/?#]{1,300}|[^\s\"/?#:@\[]{0,100}:(?!%s)[^\s\"]{1,300})(?=@)" % _PORT
+    _AFTER_SCHEME + r"([^\s\"/?#]{1,300}|[^\s\"/?#:@\[]{0,100}:(?!%s)[^\s\"]{1,300})(?=@)" % _PORT
 )
 # A password that was not encoded reaches to the last @. It may have a quote, and its user an @.
 # If it begins like a port, the "host" before it has no dot, and the real one has a path or a port.
 _UNENCODED = re.compile(
-    r"()(?<=://)((?:[^\s\"/?#:\[]{0,100}:(?!%s)|[\w%%-]{1,100}:(?=\d+[/?#]\S{0,300}@[\w.-]+[:/]))"
+    _AFTER_SCHEME
+    + r"((?:[^\s\"/?#:\[]{0,100}:(?!%s)|[\w%%-]{1,100}:(?=\d+[/?#]\S{0,300}@[\w.-]+[:/]))"
     r"(?:[^\s\"]|\"(?![,:}\]])){1,300})(?=@)" % _PORT
 )
 # The whole value is a URL, so its password may have blanks.
