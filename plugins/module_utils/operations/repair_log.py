@@ -24,7 +24,7 @@ class RepairLog:
         """Note that a repair begins, or with INTACT that everything is reachable."""
         if self._path and self._path.parent.is_dir():
             with self._path.open("a", encoding="utf-8") as log:
-                print(json.dumps([time.time(), damage]), file=log)
+                log.write(json.dumps([time.time(), damage]) + "\n")
 
     def sentences(self, since: float) -> list[str]:
         """Describe each finished repair. Its gap lies between two moments when all was intact."""
