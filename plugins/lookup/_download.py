@@ -9,7 +9,7 @@ name: _download
 short_description: Private - a URL apart from its credentials
 version_added: 0.9.0
 description:
-  - Gives what M(ansible.builtin.get_url) needs, or explains its error without any secret of the
+  - Gives what C(ansible.builtin.get_url) needs, or explains its error without any secret of the
     URL. Any version may change this.
 options:
   _terms:

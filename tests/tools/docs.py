@@ -57,7 +57,7 @@ def for_sphinx(page: Path) -> str:
     def link(match: re.Match) -> str:
         text, path, anchor = match.groups("")
         target = (page.parent / path).resolve()
-        name = text.strip("`")
+        name = text.replace("`", "")
         if target.parent == ROOT / "plugins" / "modules":
             return f"{{ansplugin}}`{name} <pragmatica.aether.{target.stem}#module>`"
         if target.match("roles/*/README.md"):
