@@ -26,7 +26,6 @@ CROSSING_WINDOW = 1.9  # two nodes that both began to connect within this time m
 CROSSING_CHANCE = 2 / 3
 SILENCE = 17.7
 SILENCE_OF_A_REPLACED = 43.5  # of a node that was killed and came back too early
-GOSSIP_GIVES_UP = 19.0  # on a member that does not answer at the address that the own peer list has for it
 # How long a survivor believes in the last member that a majority needs, and how long after a write that gets none.
 LOST_BY_THE_LEADER, LOST_BY_OTHERS, LOST_AFTER_A_WRITE = 36.0, 84.0, 49.0
 # Sooner, when it has sent so many bytes without an answer: then nothing more can be sent, and that ends the connection after so many seconds.
@@ -291,7 +290,7 @@ class Network(asyncio.DatagramProtocol):
         """Members that run elsewhere than the own peer list says. The lower id dials the other one again."""
         now = self.node.now()
         for peer, link in list(self.links.items()):
-            if self.gossip.get(peer, link.address) != link.address and now - link.since > self.node.t(GOSSIP_GIVES_UP):
+            if self.gossip.get(peer, link.address) != link.address and now - link.since > self.node.t(self.node.switches.gossip_gives_up):
                 self.drop(peer)
                 if self.node.id < peer:
                     self.forgotten.discard(peer)

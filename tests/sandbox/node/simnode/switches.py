@@ -35,6 +35,7 @@ class Switches:
     unled: bool = False  # it missed the vote about the leader, and knows none until it restarts
     misses_peer: str = ""  # it does not dial this node unless its peer list has it
     leads_at_once: bool = False  # it leads before it has dialled the members that its peer list lacks
+    gossip_gives_up: float = 19.0  # on a member that does not answer at the address in the own peer list
     never_ready: bool = False
     boot_delay: float = 0.0  # added to the start-up time
     hang_writes: str = ""  # before | after: a write never answers, and is not / is applied
