@@ -27,6 +27,7 @@ _WORDS = r"secret|passw|passphrase|pwd|token|credential|(?:api|access|private)[-
 # Repetitions have a limit, so that no line of a journal takes long.
 _PORT = r"[0-9]{1,5}(?:[/?#\s,;\"']|$)"
 # The patterns below are slow where they fail, so they only begin if an @ is within their reach.
+# That reach must cover their longest match: a user of 100, a colon, and a password of 300.
 _AFTER_SCHEME = r"()(?<=://)(?=[^@]{0,401}@)"
 _IN_A_URL = re.compile(
     # A URL's user and password, also a password with / or ? in it. http://host:8080/a@b has none.
