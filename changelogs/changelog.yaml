@@ -524,3 +524,197 @@ releases:
         name: watched_groups
         namespace: null
     release_date: '2026-12-30'
+  0.9.0:
+    changes:
+      breaking_changes:
+      - Certificates, unit settings, and owners and modes of files count as drift. The
+        full porting guide is ``docs/site/upgrade-the-collection.md``.
+      - Without ``ansible_host``, a member's address is ``ansible_ssh_host``. It was the
+        inventory name. Set ``aether_address`` to keep the peer lists of a running cluster.
+      - undeploy - with the id of the deployed version, it removes the application. It
+        did nothing if Aether had it under an earlier id.
+      bugfixes:
+      - A failed restart is rolled back also if no leader was known, as always with
+        the runbook's API.
+      - A graceful step no longer lowers a slice to one instance because of a stale
+        entry.
+      - A host that was cloned, renamed or given another member's address is explained.
+        The advice was to purge or remove a healthy member.
+      - A keeper never restores an older state in place of one that has a newer format.
+      - A node of 1.0.0-rc4 has 120 s to get its seat in playbooks, too, unless you
+        set ``aether_ready_timeout``.
+      - A playbook that changes members fails if a slice that ran before is gone,
+        and stops no member while writes hang.
+      - A renewed certificate is drift. Certificates are written in the member's step,
+        and a rollback restores the previous ones.
+      - A started node that refuses the key or certificate of the playbooks is not
+        restarted again. A member is rolled back.
+      - A step keeps the subscriptions of an instance that a new leader has started
+        too many, and no longer wants one on the member that restarts.
+      - A variable whose value is ``omit`` counts as not set.
+      - An authority from plain ``openssl req -x509`` also works from Python 3.13
+        on. Other errors of a certificate have OpenSSL's reason.
+      - An event log of more than 2 MiB could hide a lost subscription.
+      - An upload is not sent to another member after its receiver has stopped answering,
+        as with a full heap.
+      - Ctrl-C at the start of a task could end the run with "A worker was found in
+        a dead state", and leave its lock.
+      - Each imported playbook checks its variables, not only the first one of a run.
+      - If a stale ``UNLOADING`` or ``UNLOAD`` entry keeps an instance from starting,
+        ``status`` says so, and ``site`` and the other playbooks that change members
+        restart one member.
+      - If the entry of an unloaded instance comes back, a drain waits 33 seconds.
+        A repeated unload could remove the next instance.
+      - Keepers keep the subscription of a slice when they remove a surplus instance.
+      - Keepers resume their repairs at most 90 seconds after a playbook was killed,
+        not after up to an hour. They stand back for as long as a run lives, also
+        after its lock has expired. Run the playbook ``keeper`` to get this.
+      - Peer lists use ``ansible_ssh_host`` where ``ansible_host`` is not set.
+      - The advice to use ``--ask-become-pass`` also appears with sudo-rs and doas.
+      - The playbook ``keeper``, and those that change members, restart a keeper that
+        hangs.
+      - The playbooks respect ``ansible_pipelining=false`` in the inventory. Secrets
+        then pass through Ansible's temporary files.
+      - The role ``aether_tls`` refuses certificate files for an API that ignores
+        them, and another cluster secret for a running node.
+      - The roles ``aether_plan`` and ``aether_step`` in one serial play no longer
+        report healthy hosts as unreachable.
+      - The support bundle no longer says that a node with the runbook's API runs
+        without its configuration and TLS.
+      - Variables of plays, ``vars_files``, imports and roles count in plans, peer
+        lists, endpoints and checks. An imported ``site`` with ``aether_jar`` in its
+        ``vars`` started no node, and ``upgrade`` found nothing to change.
+      - With an ``aether_stop_timeout`` above 70 seconds, a keeper's restart could
+        leave its node stopped.
+      - Your own variables ``host_plan``, ``run_end`` and ``member_step`` no longer
+        break the playbooks.
+      - '``bin/test`` no longer retries a test that has seen a lost majority, lost
+        messages or lost data.'
+      - aether_drain - a refusal with ``routes_at_risk`` names the playbook after
+        which the drain is safe.
+      - aether_drain - a stale entry on another member no longer refuses a drain with
+        ``unsettled``.
+      - aether_install - installing Java keeps the host's default ``java``.
+      - aether_install - without a JAR, it refuses before it changes the host.
+      - aether_preflight - with ``serial``, the hosts of later batches do not count
+        as unreachable.
+      - authority - a wrong or missing ``aether_tls_ca_passphrase`` fails. It replaced
+        the key of the authority.
+      - remove_node - a member that was drained before could be cut off while it still
+        served, and the application could be lost. Such a member now stops or restarts
+        first, and members that leave get no requests once peer lists shrink.
+      - remove_node - members that leave stop before the leader restarts, which could
+        otherwise remove their instances and subscriptions.
+      - remove_node - names a dead member as removed, and no longer advises to repair
+        its host.
+      - scale_slices, aether_blueprint, aether_drain - a minimum that the autoscaler
+        has raised no longer refuses a lower count or ``make_room``. Lowering it needs
+        an ADMIN key.
+      - scale_slices, undeploy, aether_blueprint - find a version that ``deploy``
+        has released under a new blueprint id. Scaling was refused with ``owned``,
+        and a deletion did nothing.
+      - support_bundle callback - where a play sets secrets or addresses that a second
+        command would lack, it says how to gather the bundle instead.
+      known_issues:
+      - On the April builds, a graceful change can still fail requests and lose messages,
+        above all if the leader leaves. ``docs/real.md`` has the figures. Use ``switchover``
+        if you cannot afford that.
+      major_changes:
+      - 'aether_roll - with ``aether_install`` and ``aether_tls`` in your own play
+        with ``serial: 1``, the role forms a cluster and rolls in a changed setting,
+        JAR or certificate. The playbooks use it for each member, too.'
+      minor_changes:
+      - A playbook warns when it downgrades a keeper, and refuses if that keeper could
+        not read the newest saved state.
+      - A relative file that is not in the working directory is also found beside
+        the playbook or role, and in its ``files``.
+      - In your own play, each role checks its variables before it changes a host,
+        and follows ``aether_instance``. It refuses a parameter of one role that the
+        plan or the node would miss.
+      - Plans, ``preflight`` and the role ``aether_tls`` check certificate files and
+        API keys before a host changes. A change of authority that skips a step is
+        refused, with the missing step. Certificate files have only run on simulated
+        nodes.
+      - README's installation no longer holds back ``cryptography``.
+      - The certificate files of a node may be DER, PKCS#7 or PKCS#12. With ``aether_tls_own_ca``,
+        ``aether_tls_ca`` may name the trusted authorities.
+      - The last lines of a change name the routes and subscriptions that it has repaired,
+        and for how long they may have been lost.
+      - Without ``aether_api_key`` and a cluster secret, playbooks, keepers and the
+        exporter use the first ADMIN key of ``aether_api_keys``.
+      - '``bin/quickstart`` and ``bin/test`` work in a container and without root.
+        There, or with ``--local``, the quickstart grows a cluster of local processes
+        with the modules, because the playbook ``add_node`` needs systemd.'
+      - aether_host_info - new option ``lock_path`` and result ``stale_lock``.
+      - aether_host_info - new results ``unit_digests``, ``permissions``, ``saved_states``,
+        ``keeper_collection`` and ``boot_id``. ``aether_preflight_info`` returns ``boot_id``,
+        too.
+      - aether_host_info - return ``credentials``.
+      - aether_plan - ``aether_change=apply`` chooses the change by itself. The role
+        publishes its order as the group ``aether_nodes_planned``.
+      - aether_plan_info - new options ``differing`` and ``order``.
+      - aether_service - add the option ``for_next_start``.
+      - aether_service - the role writes a node's files for its next start.
+      - remove_node - a graceful run lowers counts first, so that an instance mostly
+        moves once.
+      - status - names a lock whose run has died, with the command that breaks it.
+      - status - names a removed node that is connected again, and a saved state that
+        the keepers have passed over.
+      - status, site - drift covers all that a restart would write. That includes
+        each setting of the unit, the path of Java, and the owner and mode of each
+        file.
+      release_summary: '**Do not remove members with version 0.8.0.** On Aether 1.0.0-alpha
+        and the April candidate, its
+
+        ``remove_node`` can take the application down after a drain, and still succeed.
+
+
+        **A killed playbook stopped the keepers'' repairs for up to an hour.** Run
+        ``site`` once: it installs
+
+        keepers that resume within two minutes.
+
+
+        **Variables of plays, imports and roles now take effect.** They were partly
+        ignored, so run your
+
+        playbooks with ``--check`` first.
+
+
+        ``docs/site/upgrade-the-collection.md`` has the steps, and names the secrets
+        that you should replace.
+
+        The roles now form and change a cluster in your own playbook. Support of Aether
+        1.0.0-rc4 is a
+
+        preview that has run only on simulated nodes.
+
+        '
+      security_fixes:
+      - A full restart sends the secrets of the nodes with pipelining, too.
+      - A part of the password in ``aether_jar_url`` was printed and logged if it
+        had a ``/``. Such passwords now work. Passwords in ``aether_monitoring_pip_arguments``
+        and in the URL of a proxy could be shown, too. Change those that your logs
+        have.
+      - A private key in the file of ``aether_tls_cert`` or ``aether_tls_ca`` is no
+        longer copied to ``node.pem`` or ``ca.pem``, which every user of the host
+        could read. Replace such a key. Certificates no longer open ``aether_config_dir``
+        to all users.
+      - support_bundle - removes the arguments of ``aether_state_copy``, and the parts
+        of a password that an error quotes.
+    fragments:
+    - credentials.yml
+    - drift-and-hosts.yml
+    - keepers-and-scaling.yml
+    - quickstart.yml
+    - removal.yml
+    - roles.yml
+    - settings.yml
+    - summary.yml
+    objects:
+      role:
+      - description: Part of the playbook verify and of aether\_roll \- check the
+          cluster, and release its lock
+        name: aether_verify
+        namespace: null
+    release_date: '2026-12-31'
