@@ -25,6 +25,7 @@ from serving import (
     new_messages,
     scale_by_api,
     serving,
+    usual_counts,
     wait_for_instances,
 )
 from subscriptions import kill_restart_during_drain, members_with, next_subscriber, require_topics
@@ -165,11 +166,18 @@ def is_calm() -> bool:
 def grow(cluster: Cluster, size: int) -> None:
     what = f"`add_node` {size} -> {size + 2}"
     with serving(cluster, size):
-        grown = cluster.with_new(*ids(size + 2)[size:])
-        for host in set(grown.values()).difference(cluster.members.values()):
-            cluster.lab.wipe(host)  # so each run includes the installation
+        grown = with_two_empty_hosts(cluster)
         with within_limits(cluster, what, stops=size) as run:
+            run.must_run = usual_counts(cluster, len(grown))
             run.change("add_node", grown)
+
+
+def with_two_empty_hosts(cluster: Cluster) -> dict[str, str]:
+    size = len(cluster.members)
+    grown = cluster.with_new(*ids(size + 2)[size:])
+    for host in set(grown.values()).difference(cluster.members.values()):
+        cluster.lab.wipe(host)  # so each run includes the installation
+    return grown
 
 
 def remove(run: Run, *nodes: str) -> None:

@@ -56,6 +56,14 @@ class Question(NamedTuple):
 
 QUESTIONS = (
     Question(
+        "Does scaling out add capacity, and keep it meanwhile?",
+        "under load: ",
+        "With `aether_graceful`. An instance of `work` serves 10 requests a second, and rejects\n"
+        "one that would wait for 2 s. Its blueprint has 3 instances. At most 2 requests may fail\n"
+        "for each member that stops, except during the leader's step of `add_node`. At the end,\n"
+        "every instance must get its share.",
+    ),
+    Question(
         "Does the scaling runbook keep the application up?",
         "^runbook: ",
         "With `aether_graceful`. The client goes on for two minutes after the playbook. All\n"

@@ -25,6 +25,7 @@ import self_healing
 import several_slices
 import subscriptions
 import switchover
+import under_load
 import unloading
 from adopt import adopt
 from api_keys import keys_of_the_manual
@@ -348,6 +349,7 @@ SCENARIOS = {
         *unloading.SCENARIOS,
         *subscriptions.SCENARIOS,
         *orders.SCENARIOS,
+        *under_load.SCENARIOS,
         *own_roles.SCENARIOS,
         *self_healing.SCENARIOS,
         random_plays,

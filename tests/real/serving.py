@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import math
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,7 +18,7 @@ import judge
 from autoscaler import Autoscaler
 from balancer import has_keeper
 from built import Application
-from client import Requests
+from client import REQUESTS_PER_SECOND, Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
 from instances import Instances
 from reachable import loaded_routes, lost_routes
@@ -57,9 +58,19 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
         cluster.lab.variables = previous
 
 
+def usual_counts(cluster: Cluster, size: int) -> dict[str, int]:
+    """Return the blueprint's counts, or those of -e aether_slice_instances=N% for this size."""
+    for option in cluster.settings.play_options:
+        name, _, share = option.partition("=")
+        if name == "aether_slice_instances":
+            count = math.ceil(size * int(share.removesuffix("%")) / 100)
+            return dict.fromkeys(cluster.deployed.slices, count)
+    return cluster.deployed.slices
+
+
 def restores_counts(cluster: Cluster) -> bool:
     """Undo what an earlier scenario or the autoscaler has scaled, and tell whether that worked."""
-    slices = cluster.deployed.slices
+    slices = usual_counts(cluster, len(cluster.members))
     wanted = counts(cluster)
     if not slices.keys() <= wanted.keys():
         return False
@@ -322,7 +333,7 @@ class Run:
 
 
 @contextlib.contextmanager
-def measured(cluster: Cluster, what: str) -> Iterator[Run]:
+def measured(cluster: Cluster, what: str, rate: float = REQUESTS_PER_SECOND) -> Iterator[Run]:
     """Report the block as one run. The client goes on for a while, then every route is asked."""
     lab = cluster.lab
     name = time.strftime("%H%M%S ") + what
@@ -333,7 +344,7 @@ def measured(cluster: Cluster, what: str) -> Iterator[Run]:
     messages = new_messages(cluster)
     asks = messages.among(chosen(cluster).requests)
     with (
-        Requests(servers, asks=asks) as requests,
+        Requests(servers, asks=asks, rate=rate) as requests,
         Autoscaler(cluster) as autoscaler,
         Instances(cluster) as instances,
     ):

@@ -9,13 +9,13 @@ from __future__ import annotations
 import contextlib
 import os
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 
 import judge
 from blue_green import MANAGEMENT, BlueGreen, direction, printed_options
 from built import Application
-from client import Requests, send
+from client import REQUESTS_PER_SECOND, Requests, send
 from cluster import MEASURED, SMALL, Cluster, ScenarioFailed, TargetMissed, ids
 from lab import Result
 from serving import VARIABLES, deploy_options, new_messages, settled_losses
@@ -57,17 +57,20 @@ class Pair:
         servers: Sequence[str] = (),
         runs: Application | None = None,
         within: float = float("inf"),
+        rate: float = REQUESTS_PER_SECOND,
+        check: Callable[[Requests], list[str]] | None = None,
     ) -> Result:
         """Switch to the idle side under requests, and report it.
 
         ``failing_with``: a part of the output of a play that must fail, and leave the traffic.
+        ``check``: returns further faults in what the client has seen.
         """
         messages = new_messages(self.cluster)
         asks = messages.among(self.application.requests)
-        with Requests(servers or self.sides.servers, asks=asks) as requests:
+        with Requests(servers or self.sides.servers, asks=asks, rate=rate) as requests:
             result = self.play("switchover", *direction(self.idle), *words)
             time.sleep(self.cluster.settings.linger)
-        faults = []
+        faults = check(requests) if check else []
         if not result.code:
             self.active = self.idle
         if failing_with and not (result.code and failing_with in result.text):

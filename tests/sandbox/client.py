@@ -90,6 +90,15 @@ class Ask:
         return self.expect in answer.text if self.expect else answer.is_success
 
 
+@dataclass(frozen=True)
+class Served:
+    """A request that has succeeded."""
+
+    sent: float  # seconds since the client's start
+    seconds: float
+    answer: Answer
+
+
 class Repeated:
     """Calls ``once()`` every ``every`` seconds in the background while a ``with`` block runs."""
 
@@ -147,17 +156,23 @@ class Requests(Repeated):
     """Requests at a fixed rate through HAProxy, without retries.
 
     It sends one request, given by ``path`` and ``body``, or each of ``asks`` equally often.
-    ``failures``: (seconds since the start, why) of each that failed.
+    ``failures``: (seconds since the start, why) of each that failed. ``served``: the others.
     """
 
     def __init__(
-        self, members: Sequence[str], path: str = "", body: str = "", asks: Sequence[Ask] = ()
+        self,
+        members: Sequence[str],
+        path: str = "",
+        body: str = "",
+        asks: Sequence[Ask] = (),
+        rate: float = REQUESTS_PER_SECOND,
     ):
-        super().__init__(members, 1 / REQUESTS_PER_SECOND)
+        super().__init__(members, 1 / rate)
         self.asks = list(asks) or [Ask(path, body)]
         self.sent = 0
         self._round: list[Ask] = []
         self.failures: list[tuple[float, str]] = []
+        self.served: list[Served] = []
         self._stack = ExitStack()
 
     @property
@@ -178,7 +193,7 @@ class Requests(Repeated):
     def __enter__(self):
         self.start_balancer()
         # A request that hangs must not slow down the others.
-        self._workers = self._stack.enter_context(ThreadPoolExecutor(max_workers=120))
+        self._workers = self._stack.enter_context(ThreadPoolExecutor(max_workers=400))
         self._began = time.monotonic()
         return super().__enter__()
 
@@ -194,8 +209,10 @@ class Requests(Repeated):
         self._workers.submit(self._request, self._round.pop())
 
     def _request(self, ask: Ask) -> None:
-        began = round(self.elapsed, 2)
+        began = round(self.elapsed, 3)
         clock = time.strftime("%H:%M:%S")
         answer = ask.send(self.destination())
-        if not ask.accepts(answer):
+        if ask.accepts(answer):
+            self.served.append(Served(began, self.elapsed - began, answer))
+        else:
             self.failures.append((began, f"{clock} {answer.server or '-'} {ask.path} {answer}"))
