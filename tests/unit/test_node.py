@@ -248,7 +248,7 @@ def test_another_member_leads_before_the_leader_starts_again(three, monkeypatch)
     assert sorted(({k: i[k] for k in ("nodeId", "state")} for i in instances), key=str) == cart
 
 
-@pytest.mark.parametrize(("is_broken", "outcome"), [(False, "runs again"), (True, "is stopped")])
+@pytest.mark.parametrize(("is_broken", "outcome"), [(False, "runs again"), (True, "is stopped, and does not start (n1: No space")])
 def test_a_leader_whose_files_cannot_be_written_starts_again(three, is_broken, outcome):
     class Full(Host):
         def __call__(self, module, options):

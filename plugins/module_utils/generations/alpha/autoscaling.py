@@ -6,12 +6,10 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-
-from ...basics.errors import AetherError
 from ...cluster.failures import changed_by_autoscaler
 from ...cluster.placement import Numbers, autoscaled, wanted_numbers
 from ...operations.applications.released import read_documents
+from ...operations.best_effort import best_effort
 from ...operations.session import Session
 from ...operations.via_leader import ask
 from ...saving.blueprint_files import from_note, note_of
@@ -49,9 +47,10 @@ def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
     if lower_counts:
         guard = RouteGuard(session)
-        with suppress(AetherError):
+        with best_effort(session, "lower the autoscaled counts step by step"):
             guard.lower(lower_counts)
-        with suppress(AetherError):  # the blueprint then unloads the rest, and a repair follows
+        # After a failure the blueprint unloads the rest, and a repair follows.
+        with best_effort(session, "lower the autoscaled counts at once"):
             guard.lower_at_once(lower_counts)
     now = wanted_numbers(session.last)
     if not set(before) <= set(now):

@@ -10,8 +10,7 @@ settles its drains. So the restarted member is empty, and takes the slices of th
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Callable, Collection, Mapping
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
@@ -21,6 +20,7 @@ from ...cluster.extra_instances import wanted_counts
 from ...cluster.model import Instance
 from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
+from ...operations.best_effort import best_effort
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
 from .intents import intents_of
@@ -31,6 +31,7 @@ from .route_guard import RouteGuard
 ATTEMPTS = 3  # the autoscaler may take the room again
 FEWEST = 2  # instances of a slice
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
+LOWER_COUNT = "lower an instance count"  # without that, the step only takes longer
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 
 
@@ -59,13 +60,9 @@ class Eviction:
         try:
             self._evict()
         except (AetherError, EndpointTrouble) as error:
-            with suppress(AetherError):
-                self.session.observe()
-                self.moves.activate(self.node)  # else the leader moves slices during the stop
-                self.guard.repair()
-                self.guard.before_drain(self.node, keep_room=False)
+            self._repair_after_failure()
             return str(error)
-        with self._optional_lowering():
+        with best_effort(self.session, LOWER_COUNT):
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
         return ""
 
@@ -80,32 +77,36 @@ class Eviction:
         counts = {artifact: most for artifact in crowded if artifact not in self.lowered}
         if not counts:
             return
-        with self._optional_lowering():
+        with best_effort(self.session, LOWER_COUNT):
             self._allow(counts)
             self._announce(counts)
             self.guard.lower_where_easy(counts)
 
     def before_leader_changes(self) -> None:
         """A new leader activates each LOADED entry, and may go by the blueprints' counts."""
-        with suppress(AetherError):
+        with best_effort(self.session, "wait for loaded instances before the leader changes"):
             self._wait_while_shown(lambda entry: entry.state == LOADED and entry.node != self.node)
+        with best_effort(self.session, "update the blueprints' counts before the leader changes"):
             self.session.observe()
             align_blueprints(self.session, {})
 
     def keep_free(self) -> None:
         """While the member is stopped, lower counts unload nothing, and make room for the next."""
-        with self._optional_lowering():
+        with best_effort(self.session, LOWER_COUNT):
             self._wait_while_shown(lambda entry: entry.node == self.node)
             if not self.session.observe().layout.on(self.node):
                 self._fit_counts()
 
-    @contextmanager
-    def _optional_lowering(self) -> Iterator[None]:
-        """Report an error, and go on: without the lower count, the step only takes longer."""
-        try:
-            yield
-        except (AetherError, EndpointTrouble) as error:
-            self.session.say(f"An instance count could not be lowered: {error}")
+    def _repair_after_failure(self) -> None:
+        """Try each repair, also if the one before it fails: the member stops in any case."""
+        with best_effort(self.session, "read the cluster after the failed drain"):
+            self.session.observe()
+        with best_effort(self.session, f"put {self.node} back on duty"):
+            self.moves.activate(self.node)  # else the leader moves slices during the stop
+        with best_effort(self.session, "repair lost routes"):
+            self.guard.repair()
+        with best_effort(self.session, f"protect the routes of {self.node} before its stop"):
+            self.guard.before_drain(self.node, keep_room=False)
 
     def _fit_counts(self) -> None:
         """Want no instance that only the empty member could run.

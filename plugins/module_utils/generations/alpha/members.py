@@ -7,9 +7,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import suppress
 
-from ...basics.errors import AetherError, Data, Options
+from ...basics.errors import Data, Options
 from ...basics.findings import Finding
 from ...cluster.delivery import Delivery
 from ...cluster.host import Host
@@ -18,6 +17,7 @@ from ...cluster.placement import given_up
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...cluster.routes import Routing
+from ...operations.best_effort import best_effort
 from ...operations.members.quorum_check import restarts_for_slices
 from ...operations.session import Session
 from . import drain, missing_instances
@@ -79,7 +79,8 @@ class Members:
 
     def start_missing(self, session: Session, look: Look) -> list[str]:
         if any(count > look.layout.targets[artifact] for artifact, count in given_up(look).items()):
-            with suppress(AetherError):  # a blueprint would unload them, and their subscriptions
+            # A blueprint would unload them, and their subscriptions.
+            with best_effort(session, "unload surplus instances"):
                 RouteGuard(session).unload_surplus()
             look = session.observe()
         return missing_instances.start_missing(session, look)

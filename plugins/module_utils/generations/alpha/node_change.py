@@ -330,8 +330,8 @@ class NodeChange:
             outcome = "runs again, maybe with some of the new files"
             try:
                 self.as_it_is()
-            except AetherError:
-                outcome = "is stopped"
+            except AetherError as failed_start:
+                outcome = f"is stopped, and does not start ({failed_start.message.rstrip('.')})"
             text = "%s. %s %s. Run the play again."
             error.message = text % (error.message.rstrip("."), self.name, outcome)
             raise
@@ -357,7 +357,9 @@ class NodeChange:
             with session.client.within(0.5):  # a write that hangs ends when this node is back
                 request = v1.change_nothing()
                 write_through(session, request, why, another_leads)
-            session.wait(poll, HANDOVER_TIMEOUT, longest_pause=FIRST_PAUSE)
+            handover = session.wait(poll, HANDOVER_TIMEOUT, longest_pause=FIRST_PAUSE)
+            if not handover.met:
+                session.say(f"{handover.last} That takes too long. The change of {node} continues.")
         except AetherError as error:
             session.say("%s The change of %s continues." % (error.message, node))
 

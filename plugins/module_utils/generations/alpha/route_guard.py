@@ -13,10 +13,8 @@ from __future__ import annotations
 import time
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
-from contextlib import suppress
 from dataclasses import replace
 
-from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
 from ...cluster.extra_instances import NOTE, Extra, describe, wanted_counts
@@ -25,6 +23,7 @@ from ...cluster.placement import unsettled, wanted_numbers
 from ...cluster.report import short
 from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents
+from ...operations.best_effort import best_effort
 from ...operations.routes import check_routes
 from ...operations.session import Session
 from ...operations.via_leader import WriteFailed, write_through
@@ -463,7 +462,7 @@ class RouteGuard:
         if not is_noted:
             self._intents.store(self._intents.make(member, {}, hold=False))
         is_empty = False
-        with suppress(AetherError, EndpointTrouble):
+        with best_effort(self.session, f"move the instances of {member}"):
             is_empty = self.empty(member)
             wait_for(is_over, 2 * PER_SLICE if is_empty else 0)
         if not is_empty:
