@@ -31,13 +31,14 @@ from ..reading import (
 )
 from .applications import Applications
 from .blueprints import Blueprints
+from .counters import CounterReads
 from .repository import Repository
 from .settings import DEFAULT_THRESHOLDS, Settings
 
 Read = Callable[[Client, Endpoint], Any]
 
 
-class Api(Applications, Blueprints, Repository, Settings, ABC):
+class Api(Applications, Blueprints, CounterReads, Repository, Settings, ABC):
     """``NAME``: for the option ``api``. ``HAS_...`` and ``SHOWS_STATE``: what it shows.
 
     ``CAN_...``: what it can do. Operations ask these before they send a request that a dialect

@@ -52,6 +52,8 @@ class V1(Api):
     STATUS = "/api/status"
     HEALTH = "/api/health"
     METRICS = "/api/metrics"
+    PROMETHEUS = "/api/metrics/prometheus"
+    INVOCATIONS = "/api/invocation-metrics"
     CERTIFICATE = "/api/certificate"
     SLICES = "/api/slices"
     SCALE = "/api/scale"

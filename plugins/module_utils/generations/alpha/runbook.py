@@ -10,6 +10,8 @@ Node lists may have strings or objects.
 
 from __future__ import annotations
 
+import time
+
 from ...api.client import Answer, Client, Endpoint, Write
 from ...api.management.api import Api
 from ...api.minting import by_hand
@@ -22,6 +24,7 @@ from ...api.reading import (
     read_list,
 )
 from ...basics.errors import Data
+from ...cluster.counters import Counters
 from ...cluster.model import Instance, View
 
 
@@ -93,6 +96,10 @@ class Runbook(Api):
         load = self.own_metrics(client, endpoint)
         del load["heap_used"]
         return {"node": endpoint.name, **load, "requests": None, "latency": None}
+
+    def read_counters(self, client: Client, endpoint: Endpoint) -> Counters:
+        """This API shows no counters."""
+        return Counters(time.monotonic())
 
     def certificate(self, client: Client, endpoint: Endpoint) -> Data:
         """The times of the member's certificate, from its TLS connection (docs/product.md 10)."""

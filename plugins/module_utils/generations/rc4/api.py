@@ -50,6 +50,8 @@ class Rc4(Applications, Handlers):
     STATUS = "/api/v1/nodes/status"
     HEALTH = "/health/ready"
     METRICS = "/api/v1/metrics"
+    PROMETHEUS = "/api/v1/metrics/prometheus"
+    INVOCATIONS = "/api/v1/invocations/metrics"
     CERTIFICATE = "/api/v1/certificates"
     SLICES = "/api/v1/slices"
     SCALE = "/api/v1/scale"

@@ -43,7 +43,7 @@ CONTROLLER = {
     },
 }
 # Paths whose answer in a cluster nobody uses for anything is always the same.
-EMPTY_OBJECTS = ("/api/cluster/governors", "/api/deploy", "/api/invocation-metrics", "/api/storage", "/api/streams", "/api/ab-tests")
+EMPTY_OBJECTS = ("/api/cluster/governors", "/api/deploy", "/api/storage", "/api/streams", "/api/ab-tests")
 EMPTY_LISTS = ("/api/alerts/active", "/api/alerts/history", "/api/backups", "/api/traces", "/api/observability/depth")
 
 
@@ -104,7 +104,8 @@ class Api:
         yield "GET", "/api/events", self.events
         yield "GET", "/api/certificate", lambda r: self.certificate()
         yield "GET", "/api/metrics", self.metrics
-        yield "GET", "/api/metrics/prometheus", lambda r: Response(200, "# HELP jvm_info  \n# TYPE jvm_info gauge\njvm_info 1\n", "text/plain; charset=UTF-8")
+        yield "GET", "/api/metrics/prometheus", lambda r: self.node.meter.prometheus(self.node.switches.heap_mb * 2**20)
+        yield "GET", "/api/invocation-metrics", lambda r: self.node.meter.invocations()
         yield "GET", "/api/node-metrics", lambda r: [{"nodeId": m, "cpuUsage": 0.0, "heapUsedMb": 0, "heapMaxMb": 0} for m in self.node.members()]
         yield "GET", "/api/alerts", lambda r: {"active": "[]", "history": "[]"}
         yield "POST", "/api/alerts/clear", lambda r: {"status": "alerts_cleared"}
@@ -199,7 +200,7 @@ class Api:
             "uptimeSeconds": int(node.now() - node.started),
             "cluster": {"nodeCount": len(node.members()), "leaderId": leader or "none", "nodes": [{"id": m, "isLeader": m == leader} for m in node.members()]},
             "sliceCount": self.local_count(),
-            "metrics": {"requestsPerSecond": node.switches.requests, "successRate": 100.0, "avgLatencyMs": node.request_latency()},
+            "metrics": node.meter.lifetime_summary(),
             "nodeId": node.id, "status": "running", "isLeader": leader == node.id, "leader": leader or "none",
         }
 
@@ -631,13 +632,12 @@ class Api:
         if request.method == "POST":
             try:
                 values = json.loads(request.body)
+                node.meter.advance()
                 node.switches.update(values)
             except (KeyError, ValueError) as error:
                 return Response(500, {"error": str(error)})
             if "http_503" in values:
                 node.failing_until = node.now() + node.t(node.switches.http_503)
-            if "request_latency_rise" in values:
-                node.slower_since = time.monotonic()
         return Response(200, node.switches.as_data())
 
 

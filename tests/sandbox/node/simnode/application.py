@@ -15,7 +15,6 @@ import asyncio
 import json
 import re
 import zipfile
-from collections import Counter
 from typing import Any, NamedTuple
 
 from .calls import Calls
@@ -36,6 +35,10 @@ class Route(NamedTuple):
     path: str
     security: str
 
+    @property
+    def slice_method(self) -> str:
+        return re.sub(r"\W", "", self.method.lower() + self.path)
+
     def matches(self, request: Request) -> bool:
         parts = map(re.escape, PARAMETER.split(self.path))
         return self.method == request.method and re.fullmatch("[^/]+".join(parts), request.path)
@@ -44,15 +47,6 @@ class Route(NamedTuple):
 class Application:
     def __init__(self, node):
         self.node, self.calls = node, Calls(node)
-        self.served: Counter[tuple[str, str]] = Counter()  # by artifact and method
-
-    def metrics(self) -> dict[str, float]:
-        """Six values for each method that this process has ever served."""
-        values = {}
-        for (artifact, method), count in self.served.items():
-            own = dict(count=count, success=count, failure=0, totalNs=0, p50ns=0, p95ns=0)
-            values.update({f"inv|{artifact}|{method}|{name}": float(own[name]) for name in own})
-        return values
 
     def _called_by(self, artifact: str) -> list[str]:
         """The wanted version of each slice that it calls."""
@@ -95,8 +89,7 @@ class Application:
             return _problem(404, "Not Found", f"No route found for {request.method} {request.path}")
         if self.node.leaving:
             return _problem(500, "Internal Server Error", "Local router not found")
-        if route.artifact in self.node.duties.slices.loaded():
-            self.served[route.artifact, re.sub(r"\W", "", route.method.lower() + route.path)] += 1
+        self.calls.count_request(route.artifact, route.slice_method)
         for called in self._called_by(route.artifact):
             if not await self.calls.succeeds(called):
                 return _problem(500, "Internal Server Error", "Target node departed")

@@ -24,6 +24,7 @@ from .application import Application
 from .consensus import Consensus
 from .duties import Duties
 from .http import HttpServer
+from .meter import Meter
 from .network import BEAT, Network
 from .repository import Repository
 from .routes import RouteTable
@@ -52,12 +53,12 @@ class Node:
         self.frozen = False
         self.leaving = self.gone = False
         self.failing_until = 0.0
-        self.slower_since = time.monotonic()
         self.controller: Dict[str, Any] = {}
         self.realm, self.certificate = realm(settings.secret), None
         self.network = Network(self)
         self.consensus = Consensus(self)
         self.duties = Duties(self)
+        self.meter = Meter(switches, self.duties.slices.loaded)
         self.repository = Repository(self)
         self.application = Application(self)
         self.routes = RouteTable(self)
@@ -120,14 +121,11 @@ class Node:
 
     def load(self) -> Dict[str, float]:
         switches = self.switches
-        cpu = min(1.0, os.getloadavg()[0] / (os.cpu_count() or 1)) if switches.cpu is None else switches.cpu
+        cpu = min(1.0, os.getloadavg()[0] / (os.cpu_count() or 1)) if switches.cpu is None else min(1.0, switches.cpu + switches.other_cpu)
+        used = switches.heap + switches.garbage
         heap = float(switches.heap_mb * 2**20)
-        own = {"cpu.usage": cpu, "heap.used": switches.heap * heap, "heap.max": heap, "heap.usage": switches.heap, "mgmt.port": float(self.settings.management_port)}
-        return {**own, **self.application.metrics()}
-
-    def request_latency(self) -> float:
-        """Milliseconds, as it says itself; of real time, for what is measured is a window of real seconds."""
-        return self.switches.request_latency + self.switches.request_latency_rise * (time.monotonic() - self.slower_since)
+        own = {"cpu.usage": cpu, "heap.used": used * heap, "heap.max": heap, "heap.usage": used, "mgmt.port": float(self.settings.management_port)}
+        return {**own, **self.meter.gossiped()}
 
     def event(self, kind, summary, details, severity="INFO"):
         self._last_event = max(time.time_ns(), self._last_event + 1000)

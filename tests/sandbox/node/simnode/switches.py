@@ -77,11 +77,15 @@ class Switches:
     broken_jar: str = ""  # and of these comes without its first byte
     health_503: bool = False  # runbook: /health without a quorum is 503, not 200
     node_list: str = "id"  # runbook: the node list holds objects with this key, or "strings"
-    cpu: Optional[float] = None  # the cpu.usage that it tells; None: as the product, the host's load average of one minute by processors, at most 1
-    heap: float = 0.25
+    cpu: Optional[float] = None  # its own share of its cores; None: what this process uses, with the host's real load average
+    other_cpu: float = 0.0  # the share of other processes, which only cpu.usage has
+    cores: int = 2
+    heap: float = 0.25  # the live share
+    garbage: float = 0.0  # a further share, which heap.usage includes
     heap_mb: int = 256
-    requests: float = 0.0  # a second, as it says itself
-    request_latency: float = 0.0  # milliseconds, as it says itself; not how long it really takes to answer (latency)
+    requests: float = 0.0  # calls a second to each slice that this node runs, beside real requests
+    requested: str = ""  # only artifacts that contain this text get those
+    request_latency: float = 0.0  # milliseconds that it counts for a call; not how long it really takes to answer (latency)
     request_latency_rise: float = 0.0  # milliseconds by which that grows every second, from when it is set
     no_metrics: bool = False  # it answers everything but what it carries
 

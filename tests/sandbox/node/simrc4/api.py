@@ -101,6 +101,7 @@ ENDPOINTS = {
     "GET /events": Endpoint(LOCAL, views.events),
     "GET /metrics": Endpoint(LOCAL, views.metrics),
     "GET /metrics/prometheus": Endpoint(LOCAL, views.prometheus),
+    "GET /invocations/metrics": Endpoint(LOCAL, lambda node, request: node.meter.invocations()),
     "GET /certificates": Endpoint(LOCAL, views.certificate),
     "GET /alerts": Endpoint(LOCAL, lambda node, request: {}),
     "GET /alerts/active": Endpoint(LOCAL, lambda node, request: []),
@@ -187,6 +188,7 @@ def _switches(node: Node, request: Request) -> Response:
     values = body_of(request) if request.method == "POST" else {}
     if "time_factor" in values:
         raise Failure(400, "The time_factor of a running node cannot change.")
+    node.meter.advance()
     try:
         return Response(200, asdict(node.switches.update(values)))
     except ValueError as error:

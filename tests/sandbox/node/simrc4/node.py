@@ -14,6 +14,7 @@ import math
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from simnode.meter import Meter
 from simnode.tls import realm
 
 from . import replacements, seats, slices, targets
@@ -52,6 +53,8 @@ class Node:
         self.leader = ""
         self.candidates = [self.id]
         self.loaded: Table = {}
+        self.meter = Meter(switches, lambda: self.loaded)
+        self.forwarded_requests = 0
         self.certificate: Any = None  # set by who serves its ports with TLS
         self.is_armed = self.has_majority = self.is_listening = False
         self._in_sync_at = self._halts_at = self._ends_at = math.inf
@@ -106,7 +109,7 @@ class Node:
             [member.address for member in view.members.values() if member.state == "Member"],
             self.candidates,
             self.loaded,
-            [switches.cpu, switches.heap],
+            switches.load(),
             state.origin,
             [state.term, state.index],
             state,

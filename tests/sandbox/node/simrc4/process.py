@@ -141,6 +141,8 @@ class Process:
                 self._sent = None  # it has not heard from this node yet
             if known is None or known.beacon != beacon:
                 self._stirred.set()
+        elif "served" in message:
+            self.node.meter.count(*message["served"])
         elif "request" in message:
             asyncio.ensure_future(self._answer_forwarded(message, source))
         elif message["number"] in self._answers:
@@ -149,7 +151,12 @@ class Process:
             self._answers[message["number"]] = Response(status, body, kind)
 
     async def _serve(self, request: Request) -> Response:
-        return serving.serve(self.node, request)
+        return serving.serve(self.node, request, self._count_on)
+
+    def _count_on(self, peer: str, artifact: str, method: str) -> None:
+        for source, link in self._links.items():
+            if link.beacon.node_id == peer:
+                self._send(source, served=[artifact, method])
 
     async def _manage(self, request: Request) -> Response:
         result = await self._committed(api.receive, request)

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from simnode.http import Request, Response
@@ -17,12 +18,14 @@ from .settings import Key, derived_key
 if TYPE_CHECKING:
     from .node import Node
 
+CountOn = Callable[[str, str, str], None]  # another node's id, artifact and method
 
-def serve(node: Node, request: Request) -> Response:
+
+def serve(node: Node, request: Request, count_on: CountOn) -> Response:
     if (request.method, request.path) == ("GET", "/health"):
         return Response(200, {"status": "UP", "nodeId": node.id})
     try:
-        return Response(200, {"from": _answering_slice(node, request)})
+        return Response(200, {"from": _answering_slice(node, request, count_on)})
     except Failure as failure:
         return problem(failure.status, str(failure), request.path)
 
@@ -40,7 +43,7 @@ def caller(node: Node, request: Request) -> Key:
     raise Failure(403, "Invalid API key")
 
 
-def _answering_slice(node: Node, request: Request) -> str:
+def _answering_slice(node: Node, request: Request, count_on: CountOn) -> str:
     if not node.has_majority:
         raise Failure(503, "The node has no quorum")
     matching = [(route, hosts) for route, hosts in slices.routes(node) if route.matches(request)]
@@ -48,13 +51,20 @@ def _answering_slice(node: Node, request: Request) -> str:
     if not matching:
         raise Failure(404, "No route found for %s %s" % request[:2])
     ready = set(node.ready())
-    served = [route.artifact for route, hosts in matching if ready.intersection(hosts)]
+    served = [(route, hosts) for route, hosts in matching if ready.intersection(hosts)]
     if not served or node.runtime != "ACTIVE":
         raise Failure(503, "No instance takes requests")
+    route, hosts = served[0]
+    if node.id in hosts:
+        node.meter.count(route.artifact, route.slice_method)
+    else:
+        others = sorted(ready.intersection(hosts))
+        node.forwarded_requests += 1
+        count_on(others[node.forwarded_requests % len(others)], route.artifact, route.slice_method)
     for text in (node.switches.app_errors, node.switches.app_throws):
-        if text and text in served[0]:
+        if text and text in route.artifact:
             raise Failure(500, "it broke (simulated)")
-    return served[0]
+    return route.artifact
 
 
 def _check_access(node: Node, request: Request, security: str) -> None:

@@ -76,10 +76,20 @@ class Switches:
     stuck_migration: bool = False
     artifacts: str = ""  # artifacts that begin so need no file, and serve no route
     certificate_days: float = 7.0
+    # The load, as in April's switches.
     cpu: float = 0.12
+    other_cpu: float = 0.0
+    cores: float = 2.0
     heap: float = 0.25
+    garbage: float = 0.0
     requests: float = 0.0
+    requested: str = ""
     request_latency: float = 0.0
+    request_latency_rise: float = 0.0
+
+    def load(self) -> list[float]:
+        """cpu.usage and heap.usage"""
+        return [min(1.0, self.cpu + self.other_cpu), self.heap + self.garbage]
 
     def update(self, values: Mapping[str, Any]) -> Switches:
         """Raises ValueError for an unknown name or a wrong value, and then changes nothing."""

@@ -210,16 +210,17 @@ def _policy(security: str) -> str:
 
 def metrics(node: Node, request: Request) -> Table:
     loads = {peer: beacon.load for peer, beacon in node.membership.heard.items()}
-    loads[node.id] = [node.switches.cpu, node.switches.heap]
+    loads[node.id] = node.switches.load()
     shown = {
         peer: {"cpu.usage": cpu, "heap.used": heap * HEAP, "heap.max": HEAP, "heap.usage": heap}
         for peer, (cpu, heap) in loads.items()
     }
+    shown[node.id].update(node.meter.gossiped())
     return {"load": shown}
 
 
 def prometheus(node: Node, request: Request) -> Response:
-    return Response(200, "# TYPE jvm_info gauge\njvm_info 1\n", "text/plain; charset=UTF-8")
+    return node.meter.prometheus(HEAP)
 
 
 def certificate(node: Node, request: Request) -> Table:

@@ -99,6 +99,7 @@ class World:
 
     def switch(self, host: str, **switches: Any) -> None:
         with self._changing():
+            self.running[host].meter.advance()
             self.running[host].switches.update(switches)
             self._heard.pop(host, None)
 
@@ -266,6 +267,11 @@ class World:
         for table in (self._beacons, self._heard, self._dials):
             table.pop(host, None)
 
+    def _count_on(self, peer: str, artifact: str, method: str) -> None:
+        for node in self.running.values():
+            if node.id == peer:
+                node.meter.count(artifact, method)
+
     def _answer(self, host: str, request: Request, application: bool) -> Response:
         node = self.running.get(host)
         if node is None or not node.is_listening or (application and not node.settings.app_port):
@@ -273,7 +279,10 @@ class World:
         if node.switches.hang and not request.path.startswith("/sim/"):
             raise TimeoutError("%s does not answer." % host)
         node.now = self.now
-        result = serving.serve(node, request) if application else api.receive(node, request)
+        if application:
+            result = serving.serve(node, request, self._count_on)
+        else:
+            result = api.receive(node, request)
         if isinstance(result, api.Forward):
             token = node.membership.heard[result.peer].token
             host, node = next((h, n) for h, n in self.running.items() if n.token == token)

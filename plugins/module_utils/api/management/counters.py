@@ -1,0 +1,63 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the counters of a member: calls of its slices, and processor time (docs/product.md 4)."""
+
+from __future__ import annotations
+
+import re
+import time
+
+from ...cluster.counters import Calls, Counters
+from ..client import MAX_ANSWER, Client, Endpoint
+from ..reading import Fields, Form, read
+
+NANOSECONDS = 1e9  # of a second
+MOST_METHODS = 10_000
+LARGEST_LONG = 2**63
+# A busy member's nanoseconds pass 2**53 within days.
+COUNTER = Form("a counter", (int, float), lambda value: 0 <= value <= LARGEST_LONG)
+# The text grows with each management path that was ever requested.
+LONGEST_TEXT = 4 * MAX_ANSWER
+
+
+class CounterReads:
+    INVOCATIONS: str
+    PROMETHEUS: str
+
+    def read_counters(self, client: Client, endpoint: Endpoint) -> Counters:
+        """Read the member's own counters. Raises EndpointTrouble."""
+        text = client.read(endpoint, self.PROMETHEUS, retries=0, most=LONGEST_TEXT).data
+        read_at = time.monotonic()
+        invocations = read(client, endpoint, self.INVOCATIONS, retries=0)
+        cpu_time = _sample(text, b"process_cpu_time_ns_total")
+        return Counters(
+            at=read_at,
+            calls=_calls_by_slice(invocations),
+            cpu_seconds=None if cpu_time is None else cpu_time / NANOSECONDS,
+            cores=_sample(text, b"system_cpu_count") or None,
+            live_heap=_sample(text, b"jvm_gc_live_data_size_bytes") or None,
+        )
+
+
+def _calls_by_slice(invocations: Fields) -> dict[str, Calls]:
+    calls: dict[str, Calls] = {}
+    for method in invocations.objects("snapshots", MOST_METHODS):
+        artifact = method.artifact("artifact")
+        count = method.whole("count") or 0
+        seconds = (method.get("totalDurationNs", COUNTER) or 0) / NANOSECONDS
+        calls[artifact] = calls.get(artifact, Calls()) + Calls(count, seconds)
+    return calls
+
+
+def _sample(text: bytes, name: bytes) -> float | None:
+    """Find a metric in Prometheus's text format. A JVM shows -1 or NaN for an unknown value."""
+    line = re.search(rb"^" + name + rb"(?:\{[^}\n]*\})? (\S{1,40})", text, re.MULTILINE)
+    if not line:
+        return None
+    try:
+        value = float(line[1])
+    except ValueError:
+        return None
+    return value if COUNTER.fits(value) else None

@@ -1,0 +1,93 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A member's counters, and what follows from two readings of them.
+
+Aether's own rates and means cover the whole life of a process (docs/product.md 4).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True)
+class Calls:
+    """Finished calls of a slice, and the seconds that they took together."""
+
+    count: int = 0
+    seconds: float = 0.0
+
+    def __add__(self, other: Calls) -> Calls:
+        return Calls(self.count + other.count, self.seconds + other.seconds)
+
+    def __sub__(self, other: Calls) -> Calls:
+        return Calls(self.count - other.count, self.seconds - other.seconds)
+
+    @property
+    def latency(self) -> float | None:
+        """The mean seconds of a call. Without calls there is none."""
+        return max(self.seconds, 0.0) / self.count if self.count else None
+
+
+@dataclass(frozen=True)
+class Counters:
+    """What a member has counted since its start. None for what it does not show."""
+
+    at: float  # by the reader's monotonic clock
+    calls: Mapping[str, Calls] | None = None  # by artifact
+    cpu_seconds: float | None = None
+    cores: float | None = None  # that its JVM may use
+    live_heap: float | None = None  # bytes that survived the last collection
+
+
+@dataclass(frozen=True)
+class Usage:
+    """What a member has done within ``seconds``."""
+
+    seconds: float
+    calls: Mapping[str, Calls] | None = None
+    cpu_seconds: float | None = None
+    cores: float | None = None
+
+    @property
+    def cpu(self) -> float | None:
+        """The node's own share of its cores, from 0 to 1."""
+        if self.cpu_seconds is None or not self.cores:
+            return None
+        return min(self.cpu_seconds / self.seconds / self.cores, 1.0)
+
+    @property
+    def total(self) -> Calls:
+        return sum((self.calls or {}).values(), Calls())
+
+    @property
+    def requests(self) -> float | None:
+        """Calls a second, of all slices."""
+        return None if self.calls is None else self.total.count / self.seconds
+
+    @property
+    def latency(self) -> float | None:
+        return self.total.latency
+
+
+def usage_between(before: Counters, after: Counters) -> Usage | None:
+    """Subtract two readings. Returns None if a restart has reset the counters between them."""
+    if after.at <= before.at:
+        return None
+    cpu_seconds = None
+    if before.cpu_seconds is not None and after.cpu_seconds is not None:
+        cpu_seconds = after.cpu_seconds - before.cpu_seconds
+        if cpu_seconds < 0:
+            return None
+    calls = None
+    if before.calls is not None and after.calls is not None:
+        calls = {
+            artifact: after.calls.get(artifact, Calls()) - before.calls.get(artifact, Calls())
+            for artifact in sorted({*before.calls, *after.calls})
+        }
+        if any(new.count < 0 for new in calls.values()):
+            return None
+    return Usage(after.at - before.at, calls, cpu_seconds, after.cores)
