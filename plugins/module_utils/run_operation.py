@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import traceback
 from collections.abc import Iterable
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any, Callable
 
 from ansible.module_utils.basic import AnsibleModule, env_fallback
@@ -70,17 +71,18 @@ def run_operation(
     params: Options,
     check_mode: bool = False,
     progress: Callable[[str], None] | None = None,
+    around: Callable[[Session], AbstractContextManager[object]] = nullcontext,
     **more: Any,
 ) -> Data:
     """The result of ``operation``; a failure has ``failed``, ``msg`` and ``failure``.
 
-    ``more``: for the session.
+    ``around``: a context in which it runs. ``more``: for the session.
     """
     show = BriefProgress(lambda line: progress(to_show(line))) if progress else None
     try:
         if not needs_cluster(operation):
             return dict(operation.run(params, Session))
-        with Session(params, check_mode, show, **more) as session:
+        with Session(params, check_mode, show, **more) as session, around(session):
             result = to_show(brief(operation.run(params, session)))
             return {**result, "endpoints": [str(e) for e in session.endpoints]}
     except AetherError as error:

@@ -15,7 +15,7 @@ from __future__ import annotations
 import importlib
 import os
 from collections.abc import Callable, Mapping
-from contextlib import closing
+from contextlib import AbstractContextManager, closing, nullcontext
 from functools import partial
 from typing import Any
 
@@ -32,6 +32,7 @@ from ..module_utils.api.redaction import scrubbed
 from ..module_utils.api.request_log import VERBOSITY, showing_requests
 from ..module_utils.api.routing import OUT_OF_REACH, taking
 from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import (
     bad_options,
     needs_cluster,
@@ -95,6 +96,10 @@ class OperationAction(ActionBase):
         if secret and any("https:" in url for url in as_list(arguments.get("endpoints") or [])):
             arguments = {**arguments, "minted_certificates": for_a_host(str(secret))}
         return host.run_task(self, f"pragmatica.aether.{module_of(self._task)}", arguments)
+
+    def around(self, inventory: Inventory, session: Session) -> AbstractContextManager[object]:
+        """Return the context in which the operation runs on the controller."""
+        return nullcontext()
 
     def finished(self, outcome: Data, arguments: Data, inventory: Inventory) -> Data:
         """Add to the operation's result what only the controller can do."""
@@ -236,6 +241,7 @@ class OperationAction(ActionBase):
                     options,
                     check_mode=self._task.check_mode,
                     progress=self._progress,
+                    around=partial(self.around, inventory),
                     on_host=on_host,
                     from_host=partial(fetch_file, RemoteHost(self, task_vars)),
                     folder=C.DEFAULT_LOCAL_TMP,
