@@ -11,6 +11,8 @@ short_description: Restart, start or stop a node safely, or wait until it is a m
 version_added: 0.1.0
 description:
   - Directly before a restart or a stop, the task checks with every member that the cluster survives it. If not, the task is refused.
+  - The members of a cluster change one at a time, also without C(serial), so the task can be a handler. After a member that does not come back,
+    no other stops. Waiting for the turn counts neither for O(timeout) nor for the keyword C(timeout).
   - After a start, the task waits until the node is in sync. A node can be ready and out of sync. Then it is restarted until it is in sync.
   - If a member does not get in sync with a new configuration or Aether version, it is rolled back. A new node is stopped again.
   - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,
@@ -23,7 +25,7 @@ options:
     required: true
   state:
     description:
-      - V(restarted), V(started) and V(stopped) change the node on the host of the task. They need C(become).
+      - V(restarted), V(started) and V(stopped) change the node on the host of the task. They need C(become), and refuse C(async) and C(delegate_to).
       - V(present) waits until the node is a member in sync. B(It can write to the cluster), to put a decommissioned node back on duty.
       - V(absent) waits until no member sees the node. At least one member must answer.
       - V(connected) waits until the node is connected to as many members as O(earlier) names, while a cluster forms.
@@ -89,7 +91,7 @@ EXAMPLES = r"""
   pragmatica.aether.aether_node:
     name: n4
 
-# These three run on the node's own host. For several members, give the play "serial: 1".
+# These three run on the node's own host. Several members take turns.
 - name: Restart n2 if the cluster survives that, and wait until it is in sync
   pragmatica.aether.aether_node:
     name: n2

@@ -1,0 +1,5 @@
+bugfixes:
+  - aether_node - in a play without ``serial``, for example as a handler, all members restarted at the same time.
+    Now they take turns, and after a member that does not come back no other stops.
+  - aether_drain - the hosts of a play take turns, so each check sees the drains before it. With ``poll=0`` that is
+    impossible, so a drain on several hosts or in a loop is refused.
