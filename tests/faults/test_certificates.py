@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import re
 import socket
 import ssl
 import urllib.request
@@ -71,6 +72,27 @@ class TlsLab(Lab):
         result = self.play(name, THREE, *arguments, ok=False, **variables)
         assert words in result.text and result.changed == 0, result.tail()
         assert self.state() == before
+
+    def expire(self, authority):
+        """Let the nodes run with expired certificates, which the controller has, too."""
+        self.trust(authority)
+        self.context.check_hostname = False
+        self.context.verify_mode = ssl.CERT_NONE
+        for name in [*THREE, "client"]:
+            old = Issued(name, authority, self.ips.get(name), days=(-9, -1))
+            private_file(self.folder / f"{name}.pem", old.pem + old.key_file())
+            if name not in THREE:
+                continue
+            files = {"ca.pem": authority.pem, "node.pem": old.pem, "node.key": old.key_file()}
+            for file, content in files.items():
+                self.pool.exec(name, "tee", f"/etc/aether/{file}", input=content.decode())
+            self.pool.exec(name, "systemctl", "restart", "aether")
+            self.wait(lambda: all(map(self.listens, THREE)), f"{name} to listen")
+            if authority is A:  # another one does not let this test in
+                self.wait(lambda: all(self.at_one(h, THREE) for h in THREE), f"{name} to be back")
+
+    def listens(self, host):
+        return f":{self.port} " in self.pool.exec(host, "ss", "-lntH").stdout
 
     def restart_one(self):
         """Press Ctrl-C when the first member is done."""
@@ -152,6 +174,50 @@ def test_a_renewal_is_drift_and_survives_an_interruption(lab):
     assert lab.served() == renewed
     site = lab.play("site")
     assert site.changed == 0 and "not_applied" not in site.text, site.tail()
+
+
+def test_the_printed_advice_renews_certificates_that_have_all_expired(lab):
+    lab.expire(A)
+    with lab.witness() as witness:
+        status = lab.play("status")
+        assert "Replace any certificate files" in " ".join(status.text.split()), status.tail()
+        assert "No play fixes this" not in status.text
+        playbook, option = re.search(r"\.aether\.(\w+) -e (\w+=\w+)", status.text).groups()
+        lab.refuses("Renew it", playbook, "-e", option)
+        renewed = lab.issue(A)
+        lab.refuses(f"run {playbook} with -e {option}", "site")
+        lab.play(playbook, THREE, "-e", option)
+    lab.judge(witness)
+    assert lab.served() == renewed and lab.active("n1") == 5
+    assert "Needs attention" not in lab.play("status").text
+
+
+def test_the_printed_advice_replaces_an_authority_that_has_expired(lab):
+    """The nodes let no witness in, so the surviving slices are the evidence."""
+    lab.expire(Issued("Expired authority", days=(-9, -1)))
+    lab.trust(A)
+    renewed = lab.issue(A)
+    lab.refuses("a play that has only the role aether_tls", aether_validate_certs=False)
+    lab.play(lab.own(roles=[TLS]))
+    for host in THREE:
+        lab.pool.exec(host, "systemctl", "restart", "aether")
+        lab.wait(lambda host=host: lab.at_one(host, THREE), f"{host} to be back")
+        print(lab.play("status").tail(30))
+    assert lab.served() == renewed and lab.active("n1") == 5
+
+
+def test_what_is_not_compared_or_not_written_is_said(lab):
+    before = lab.state()
+    lab.issue(A)
+    skipped = lab.own(roles=[TLS, {"role": ROLES[-1], "when": False}])
+    assert "run aether_tls in a play without it" in lab.play(skipped).text
+    assert lab.state() == before and lab.play(lab.own(roles=[TLS])).changed == 3
+    private_file(lab.folder / "n1.pem", vaulted((lab.folder / "n1.pem").read_bytes()))
+    (lab.folder / "n2.pem").unlink()
+    for name in ("status", "site"):
+        result = lab.play(name)
+        assert "n2: the certificates were not compared" in result.text, result.tail()
+        assert "aether_tls_cert is encrypted" in result.text, result.tail()
 
 
 def test_a_new_authority_survives_an_interruption_in_each_step(lab):

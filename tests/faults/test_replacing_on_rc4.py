@@ -64,7 +64,7 @@ def test_a_member_moves_to_another_host_while_the_cluster_takes_a_successor(tmp_
         assert "[cannot_replace]" in refused.text and lab.runs("n2"), refused.tail()
 
 
-@pytest.mark.fault("known beforehand", "the cluster secret is new", play=2, then=3, api="rc4")
+@pytest.mark.fault("known beforehand", "the cluster secret is new", play=2, then=4, api="rc4")
 def test_a_new_secret_needs_a_full_restart(tmp_path):
     with Rc4Lab("t-secret", THREE, tmp_path, founder_retires=True) as lab:
         lab.play("site")
@@ -72,6 +72,8 @@ def test_a_new_secret_needs_a_full_restart(tmp_path):
         advice = lab.play("status").text
         assert "aether.full_restart" in advice and "rolling_restart" not in advice
         assert "[other_secret]" in lab.play("rolling_restart", ok=False).text
+        role = lab.play_of([{"import_role": {"name": "pragmatica.aether.aether_tls"}}], "n1")
+        assert "full_restart writes the new secret itself" in lab.play(role, ok=False).text
         assert [*map(lab.node_id, THREE)] == ["n1-1", "n2-1", "n3-1"]
         lab.play("full_restart")
         assert lab.is_cluster(THREE) and "Needs attention" not in lab.play("status").text

@@ -253,7 +253,7 @@ def test_no_private_key_and_no_passphrase_is_left_anywhere(runbook, left, monkey
 @pytest.mark.fault("no playbook runs", "a certificate is near its end", play=4, then=5)
 @pytest.mark.fault("known beforehand", "a certificate has ended", play=7)
 def test_a_certificate_that_ends(runbook):
-    """What is wrong is said as it is; one near its end is made anew by the next roll, and one that has ended by site.yml once its node is stopped."""
+    """What is wrong is said as it is; one near its end is made anew by the next roll, and one that has ended as the message advises."""
     lab = runbook
     for variables, said in (
         ({"aether_client_cert": "", "aether_client_key": ""}, "it needs a client certificate"),
@@ -277,8 +277,8 @@ def test_a_certificate_that_ends(runbook):
     lab.wait(lambda: ":8080 " in lab.pool.exec("n2", "ss", "-lntH").stdout, "n2 to be up")
     refused = lab.play("rolling_restart", THREE, ok=False)
     assert "its certificate has expired or is not valid yet" in refused.text and refused.changed == 0, refused.tail()
-    lab.pool.exec("n2", "systemctl", "stop", "aether")
-    lab.play("site", THREE)
+    lab.play("authority", THREE)
+    lab.play("rolling_restart", THREE, "-e", "aether_validate_certs=false")
     lab.wait(lambda: lab.at_one("n2", THREE), "n2 to be back")
 
 

@@ -76,6 +76,7 @@ class Plays:
         self.folder, self.patches = folder, patches
         self.drift, self.note, self.reports = {}, Standby(), {}
         self.expected_starts = set()  # if a case says which nodes the remedy may start
+        self.validates = True  # aether_validate_certs of the play that runs
         self.file = folder / "shop.toml"  # what people give as FILE
         for module in (info, hung_nodes):
             patches.setattr(module, "ask_keepers", lambda *_where: self.reports)
@@ -105,7 +106,8 @@ class Plays:
         options = {"recover": True} if play == "recover" else {}
         if "remove" in given:
             options.update(remove=given["remove"].split(","), remove_dead="remove_dead" in given)
-        return self.change(CHANGES[play], **options)
+        with mock.patch.object(self, "validates", given.get("validate_certs") != "false"):
+            return self.change(CHANGES[play], **options)
 
     def scale_slices(self, artifact=None, instances=None, **file):
         if file:

@@ -20,6 +20,7 @@ import pytest
 import test_advice_on_hosts
 from advice_cases import Cases
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import (
     ACTIVE,
@@ -28,7 +29,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby i
     Standby,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies import REMEDIES
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
@@ -579,6 +580,23 @@ def not_renewed(april):
         return {"renewal": "FAILED" if is_old else "HEALTHY", "seconds_left": 6 * 86400}
 
     april.patches.setitem(v1.TELLS, "certificate", ("node", certificate))
+    yield
+
+
+@case("invalid_certificate")
+def all_have_expired(april):
+    """tests/faults/test_certificates.py has this case with real handshakes."""
+    read_view, expired = v1.read_view, list(april.cluster.nodes.values())
+
+    def verifying(asking, endpoint):
+        if april.validates and april.cluster.nodes[endpoint.name] in expired:
+            secure = replace(endpoint, url="https://node")
+            meaning = tls_trouble(secure, "certificate verify failed: it has expired", 1, False)
+            return View(endpoint.url, name=endpoint.name, trouble=Trouble("tls", meaning))
+        return read_view(asking, endpoint)
+
+    april.patches.setitem(vars(v1), "read_view", verifying)
+    april.expected_starts = set(april.names)
     yield
 
 

@@ -18,7 +18,8 @@ import re
 import ssl
 import tempfile
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 from ..basics.errors import AetherError, Data
@@ -113,12 +114,18 @@ def client_context(secret: str, minted: str | None = None) -> ssl.SSLContext:
 
 def load_chain(context: ssl.SSLContext, chain: bytes) -> None:
     """Give the context certificates and their key, as PEM."""
-    # The library only reads files, so this uses one in memory, where the system has that.
+    with as_file(chain) as path:
+        context.load_cert_chain(path)
+
+
+@contextmanager
+def as_file(content: bytes) -> Iterator[str]:
+    """Yield a path for ssl, which only reads files. It is in memory, where the system has that."""
     in_memory = hasattr(os, "memfd_create")
     with open(os.memfd_create("chain"), "wb") if in_memory else tempfile.TemporaryFile() as file:
-        file.write(chain)
+        file.write(content)
         file.flush()
-        context.load_cert_chain("/dev/fd/%d" % file.fileno())
+        yield f"/dev/fd/{file.fileno()}"
 
 
 def by_hand(times: tuple[float, float] | None) -> Data:

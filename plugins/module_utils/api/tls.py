@@ -8,14 +8,23 @@ from __future__ import annotations
 
 import re
 import ssl
+from contextlib import suppress
+from pathlib import Path
 from typing import NoReturn
 from urllib.parse import urlsplit
 
 from ..basics.errors import AetherError
 from . import minting
+from .conversions import conversion_of
 from .endpoints import Endpoint, EndpointTrouble
 from .routing import Way, connect_directly
 
+# A plan must ask every member, so it cannot verify the certificates that it is to replace.
+REPLACE = (
+    "Leave the nodes running. Replace any certificate files on the controller (with"
+    " aether_tls_own_ca, run the playbook authority). Then run rolling_restart with"
+    " -e aether_validate_certs=false"
+)
 # Texts of OpenSSL and of answers, and their meaning. The first match counts. Alerts come from the
 # node, other texts from this side.
 MEANINGS = (
@@ -26,8 +35,7 @@ MEANINGS = (
     ),
     (
         r"verify failed.*(has expired|not yet valid)",
-        "its certificate has expired or is not valid yet. Check the clocks. For a new certificate,"
-        " stop the service on its host and run site.yml",
+        f"its certificate has expired or is not valid yet. Check the clocks. {REPLACE}",
     ),
     (
         r"verify failed.*(issuer certificate|first certificate|self.signed|signature failure)",
@@ -36,15 +44,19 @@ MEANINGS = (
     ),
     (
         r"verify failed: ([^(]*[^( ])",
-        r"OpenSSL refuses its certificate: \1. Get certificates without this fault, stop the"
-        " service on its host and run site.yml",
+        rf"OpenSSL refuses its certificate: \1. {REPLACE}",
     ),
     (
         r"certificate[ _]required|handshake[ _]failure",
         "it needs a client certificate. Set 'client_cert' and 'client_key', or 'cluster_secret'",
     ),
     (
-        r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|expired|revoked)"
+        r"alert[ _]certificate[ _]expired",
+        "it refuses the client certificate, because that or its authority has expired. Check the"
+        " clocks. Renew 'client_cert' (with aether_tls_own_ca, run the playbook authority)",
+    ),
+    (
+        r"alert[ _](unknown[ _]ca|bad[ _]certificate|certificate[ _](unknown|revoked)"
         r"|unsupported[ _]certificate|decrypt[ _]error|access[ _]denied)",
         "it refuses the client certificate, which comes from another authority or has expired."
         " Use one that it accepts: members must trust a new authority first (step 1). If only this"
@@ -54,11 +66,6 @@ MEANINGS = (
         r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",
         "it uses plain HTTP. Write http:// in its endpoint",
     ),
-)
-TO_PEM = (
-    "It must be PEM, not encrypted by ansible-vault. Convert DER with 'openssl x509 -inform DER -in"
-    " FILE' or 'openssl pkey -inform DER -in FILE', and PKCS#12 with 'openssl pkcs12 -nodes"
-    " -in FILE'"
 )
 
 
@@ -87,7 +94,7 @@ def tls_context(
         try:
             context.load_cert_chain(client_cert, client_key or None, _refuse_passphrase)
         except OSError as error:
-            raise _unusable("'client_cert' or 'client_key'", error) from error
+            raise _unusable(error, client_cert=client_cert, client_key=client_key) from error
     return context
 
 
@@ -100,7 +107,7 @@ def _trusting(ca_path: str | None) -> ssl.SSLContext:
     try:
         context = ssl.create_default_context(cafile=ca_path)
     except OSError as error:
-        raise _unusable("'ca_path'", error) from error
+        raise _unusable(error, ca_path=ca_path) from error
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     context.verify_flags |= getattr(ssl, "VERIFY_X509_PARTIAL_CHAIN", 0)  # since Python 3.10
     return context
@@ -112,7 +119,8 @@ def _refuse_passphrase() -> NoReturn:
     raise AetherError("bad_input", message)
 
 
-def _unusable(options: str, error: OSError) -> AetherError:
+def _unusable(error: OSError, **paths: str | None) -> AetherError:
+    options = " or ".join(f"'{option}'" for option in paths)
     reason = getattr(error, "reason", None) or ""
     if not isinstance(error, ssl.SSLError):
         problem = f"{options} cannot be read: {error.strerror}"
@@ -121,8 +129,17 @@ def _unusable(options: str, error: OSError) -> AetherError:
     elif "_TOO_" in reason:  # such as EE_KEY_TOO_SMALL
         problem = f"OpenSSL refuses {options} ({reason}). Get a stronger certificate"
     else:
-        problem = f"{options} lacks its certificate or key. {TO_PEM}"
+        problem = _not_pem(paths) or f"{options} lacks its certificate or key as complete PEM"
     return AetherError("bad_input", f"The certificates cannot be used: {problem}.")
+
+
+def _not_pem(paths: dict[str, str | None]) -> str:
+    """Say how to convert the first file that has another format. ``paths``: by option."""
+    for option, path in paths.items():
+        with suppress(OSError):
+            if path and (advice := conversion_of(Path(path).read_bytes(), needs_pem=True)):
+                return f"'{option}' must be plain PEM. {advice.rstrip('.')}"
+    return ""
 
 
 def tls_trouble(

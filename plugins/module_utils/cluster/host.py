@@ -23,6 +23,7 @@ class WantedNode:
     unit_digests: Mapping[str, str] = field(default_factory=dict)
     permissions: Mapping[str, str] = field(default_factory=dict)
     secret_digest: str = ""
+    unread_certificates: str = ""  # why ``digests`` lacks them
     has_keys: bool = False
     environment: Sequence[str] = ()
     enabled: bool = True

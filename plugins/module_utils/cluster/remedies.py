@@ -110,6 +110,7 @@ REMEDIES = {
     "newer_release": BY_HAND,
     "short_interval": Remedy("keeper"),
     "node_certificate": A_RESTART,
+    "invalid_certificate": Remedy(f"{RESTART} -e aether_validate_certs=false"),
     "own_certificate": Remedy("authority"),
     "authority_certificate": BY_HAND,
     # Hosts that differ from the inventory

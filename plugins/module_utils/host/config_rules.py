@@ -99,10 +99,7 @@ def key_file_findings(config: Any, own_ca: str) -> Iterator[str]:
     """Private keys on the controller that others can read."""
     keys = open_keys([config["tls_key"], config["client_key"], authority_key(own_ca)])
     for path, mode in sorted(keys.items()):
-        yield (
-            "%s has a private key, and other users can read it (mode %s). Run chmod 600, or encrypt"
-            " it with ansible-vault." % (path, mode)
-        )
+        yield f"{path} has a private key, and other users can read it (mode {mode}). Run chmod 600."
 
 
 def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:

@@ -6,12 +6,15 @@
 
 from __future__ import annotations
 
+import re
+import ssl
 from codecs import BOM_UTF8
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any
 
-from ...module_utils.api.minting import CERTIFICATE
+from ...module_utils.api.conversions import conversion_of
+from ...module_utils.api.minting import CERTIFICATE, as_file
 
 with suppress(ImportError):  # ansible-core needs it, but ansible-test imports plugins without it
     from cryptography import x509
@@ -20,7 +23,7 @@ with suppress(ImportError):  # ansible-core needs it, but ansible-test imports p
     from cryptography.hazmat.primitives.serialization import Encoding, pkcs7, pkcs12
 
 PEM = b"-----BEGIN"
-FROM_PKCS12 = "Convert PKCS#12 with a password first: openssl pkcs12 -nodes -in FILE -out FILE.pem"
+FOLDED = re.compile(rb"-----BEGIN [A-Z0-9 ]+----- *\S")
 
 
 class BadCredential(ValueError):
@@ -57,18 +60,41 @@ def key_in(content: bytes, variable: str) -> Any:
 def certificates_text(certificates: Sequence[x509.Certificate], given: bytes = b"") -> str:
     """Make the file for a host, which everybody may read.
 
-    It is the ``given`` one if that has these certificates in this order, and no key.
+    It is the ``given`` one if that has no key, and OpenSSL reads these certificates from it.
     """
     if _is_text(given) and b"PRIVATE KEY" not in given and _from_pem(given) == list(certificates):
-        return _with_plain_lines(given)
+        text = _with_plain_lines(given)
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        with suppress(ssl.SSLError):
+            load_authorities(context, text)
+            if context.cert_store_stats()["x509"] == len(set(certificates)):
+                return text
     return "".join(one.public_bytes(Encoding.PEM).decode() for one in certificates)
 
 
-def key_text(key: Any, given: bytes = b"") -> str:
+def key_text(key: Any, chain_text: str, given: bytes = b"") -> str:
+    """Make the file for a host. It is the ``given`` one if OpenSSL reads that beside the chain.
+
+    cryptography reads more, such as a key whose lines YAML has folded.
+    """
     if _is_text(given):
-        return _with_plain_lines(given)
+        text = _with_plain_lines(given)
+        with suppress(ssl.SSLError):
+            load_identity(ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), chain_text, text)
+            return text
     form = serialization.PrivateFormat.PKCS8
     return str(key.private_bytes(Encoding.PEM, form, serialization.NoEncryption()).decode())
+
+
+def load_authorities(context: ssl.SSLContext, text: str) -> None:
+    with as_file(text.encode()) as path:
+        context.load_verify_locations(path)
+
+
+def load_identity(context: ssl.SSLContext, chain: str, key: str) -> None:
+    """Load two files, as a node does. Without a password, OpenSSL might ask on the terminal."""
+    with as_file(chain.encode()) as chain_path, as_file(key.encode()) as key_path:
+        context.load_cert_chain(chain_path, key_path, password="")
 
 
 def is_key_of(key: Any, certificate: x509.Certificate) -> bool:
@@ -90,8 +116,10 @@ def _with_plain_lines(content: bytes) -> str:
 
 
 def _unreadable(content: bytes, variable: str, what: str) -> BadCredential:
-    is_binary = content and PEM not in content
-    advice = FROM_PKCS12 if is_binary else "Check that it is the right file, and complete."
+    advice = conversion_of(content, needs_pem=False)
+    if not advice and FOLDED.search(content):
+        advice = "Its line breaks are lost. In YAML, write PEM text below '|'."
+    advice = advice or "Check that it is the right file, and complete."
     return BadCredential(f"{variable} has no {what} that can be read. {advice}")
 
 

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Tries a node's certificate in memory, so that OpenSSL judges it before any host has it."""
+"""Tries a node's files in memory, so that OpenSSL judges their bytes before a host has them."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ import ssl
 from contextlib import suppress
 from datetime import datetime, timezone
 
-from ...module_utils.api.minting import load_chain, validity
-from .formats import BadCredential, certificates_text, key_text
+from ...module_utils.api.minting import validity
+from .formats import BadCredential, load_authorities, load_identity
 from .node_tls import Identity
 
 with suppress(ImportError):  # ansible-core needs it, but ansible-test imports plugins without it
@@ -41,7 +41,7 @@ def prove_node(node: Identity, address: str | None) -> None:
         raise BadCredential(problems[0])
     client = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     client.check_hostname = address is not None
-    client.load_verify_locations(cadata=certificates_text(node.authorities))
+    load_authorities(client, node.files["ca.pem"])
     _connect(client, _server(node), address, "aether_tls_ca")
 
 
@@ -66,8 +66,8 @@ def _wrong_date(certificate: Certificate) -> str:
 def _server(node: Identity) -> ssl.SSLContext:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     try:
-        context.load_verify_locations(cadata=certificates_text(node.authorities))
-        load_chain(context, (certificates_text(node.chain) + key_text(node.key)).encode())
+        load_authorities(context, node.files["ca.pem"])
+        load_identity(context, node.files["node.pem"], node.files["node.key"])
     except ssl.SSLError as error:
         raise BadCredential(_unusable("aether_tls_cert", error)) from None
     return context

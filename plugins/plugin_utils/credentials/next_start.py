@@ -38,7 +38,8 @@ def refusals(inventory: Inventory, seen: Seen, proof: Proof) -> Iterator[Finding
         yield Finding(
             "other_secret",
             "The node runs with another aether_cluster_secret, and could not join the others after"
-            " its next start. Change the secret with full_restart.",
+            " its next start. Leave out this role: full_restart writes the new secret itself, while"
+            " all nodes are stopped. It cannot do that while they use TLS.",
         )
     if problem := _lockout(inventory, node, seen, generation):
         yield Finding("key_lockout", problem)

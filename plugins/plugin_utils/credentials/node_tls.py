@@ -33,7 +33,7 @@ from .formats import (
     key_in,
     key_text,
 )
-from .trust import Party, signs
+from .trust import Party, has_expired, signs
 
 with suppress(ImportError):  # ansible-core needs it, but ansible-test imports plugins without it
     from cryptography import x509
@@ -44,16 +44,13 @@ CA = "aether_tls_ca"
 CERT = "aether_tls_cert"
 KEY = "aether_tls_key"
 OWN_CA = "aether_tls_own_ca"
+ANY_BYTES = "latin-1"  # this encoding has a character for each byte
 FILE_NAME = re.compile(r".*\.\w{1,8}")  # any other value may be a key in an unknown form
-
-
-class Unavailable(BadCredential):
-    """The controller lacks a file, or the password of its vault."""
 
 
 @dataclass(frozen=True)
 class Identity(Party):
-    key: Any
+    files: dict[str, str]  # by name, what is written into aether_config_dir
 
 
 def has_tls_files(variables: Variables) -> bool:
@@ -65,18 +62,25 @@ def has_tls_files(variables: Variables) -> bool:
     return all(value_of(name, variables) for name in (CA, CERT, KEY))
 
 
+def require_tls_files(variables: Variables) -> None:
+    """Raise BadCredential if TLS is on, and the variables do not name all that a node needs."""
+    if has_tls_files(variables) or not value_of("aether_tls", variables):
+        return
+    if value_of(OWN_CA, variables):
+        raise BadCredential(f"The controller has no {AUTHORITY_KEY} in {OWN_CA}.")
+    raise BadCredential(f"Not all of {CA}, {CERT} and {KEY} are set.")
+
+
 def tls_texts(variables: Variables) -> dict[str, str]:
     """By name, the files in aether_config_dir.
 
     With a private authority, the key is on the host, and role aether_tls signs the certificate.
     """
+    if not value_of(OWN_CA, variables):
+        return _given_identity(variables).files
     content = _authorities_file(variables)
     texts = {"ca.pem": certificates_text(certificates_in(content, CA), content)}
-    if not value_of(OWN_CA, variables):
-        node = _given_identity(variables)
-        texts["node.pem"] = certificates_text(node.chain, _read(variables, CERT))
-        texts["node.key"] = key_text(node.key, _read(variables, KEY))
-    elif signed := HostResults(variables).signed_certificate:
+    if signed := HostResults(variables).signed_certificate:
         texts["node.pem"] = signed
     return texts
 
@@ -101,7 +105,9 @@ def identity_of(variables: Variables, address: str) -> Identity:
             issuer = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(extension.value)
             sample = sample.add_extension(issuer, critical=False)
     signed = sample.sign(_own_authority_key(variables, authority), hashes.SHA256())
-    return Identity(certificates_in(_authorities_file(variables), CA), [signed], key)
+    chain_text = certificates_text([signed])
+    files = {**tls_texts(variables), "node.pem": chain_text, "node.key": key_text(key, chain_text)}
+    return Identity(certificates_in(_authorities_file(variables), CA), [signed], files)
 
 
 def is_due(variables: Variables, running: Party | None) -> bool:
@@ -114,14 +120,32 @@ def is_due(variables: Variables, running: Party | None) -> bool:
     return ends_soon or not signs(_own_authority(variables), running.chain[0])
 
 
+def has_expired_for(running: Party, address: str) -> bool:
+    """Whether a running node's certificate names its address, and is past its date."""
+    names = [
+        name
+        for extension in running.chain[0].extensions
+        if isinstance(extension.value, x509.SubjectAlternativeName)
+        for name in extension.value
+    ]
+    return any(map(has_expired, running.chain)) and _name_for(address) in names
+
+
 def _given_identity(variables: Variables) -> Identity:
-    authorities = certificates_in(_read(variables, CA), CA)
-    certificates = certificates_in(_read(variables, CERT), CERT)
-    key = key_in(_read(variables, KEY), KEY)
+    given = {name: _read(variables, name) for name in (CA, CERT, KEY)}
+    authorities = certificates_in(given[CA], CA)
+    certificates = certificates_in(given[CERT], CERT)
+    key = key_in(given[KEY], KEY)
     chain = sorted(certificates, key=lambda certificate: not is_key_of(key, certificate))
     if not is_key_of(key, chain[0]):
         raise BadCredential(f"{KEY} is not the key of {CERT}. Use the two files of one request.")
-    return Identity(authorities, chain, key)
+    chain_text = certificates_text(chain, given[CERT])
+    files = {
+        "ca.pem": certificates_text(authorities, given[CA]),
+        "node.pem": chain_text,
+        "node.key": key_text(key, chain_text, given[KEY]),
+    }
+    return Identity(authorities, chain, files)
 
 
 def _name_for(address: str) -> x509.GeneralName:
@@ -175,13 +199,16 @@ def _read_file(variables: Variables, name: str, path: str) -> bytes:
         if not content.startswith(b"$ANSIBLE_VAULT"):
             return content
         loader = loader_of(getattr(variables, "data", variables).get("hostvars"))
+        if hasattr(loader, "get_text_file_contents"):  # since ansible-core 2.19
+            return bytes(loader.get_text_file_contents(str(file), ANY_BYTES), ANY_BYTES)
         lookup = lookup_loader.get("ansible.builtin.file", loader=loader)
         text: str = lookup.run([str(file)], {}, rstrip=False)[0]
         return text.encode(errors="surrogateescape")
     except OSError as error:
         shown = path if FILE_NAME.fullmatch(path) else "a file"
-        raise Unavailable(
+        raise BadCredential(
             f"{name} names {shown}, which the controller cannot read: {error.strerror}."
         ) from None
     except AnsibleError:
-        raise Unavailable(f"{name} is encrypted. Give the right password of the vault.") from None
+        message = f"{name} is encrypted. Give the right password of the vault."
+        raise BadCredential(message) from None

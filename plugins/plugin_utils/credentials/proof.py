@@ -20,10 +20,15 @@ from ..inventory.variables import HostVariables, typed
 from ..run_state import HostResults
 from .formats import BadCredential
 from .handshake import prove_client, prove_node
-from .node_tls import Identity, has_tls_files, identity_of
+from .node_tls import Identity, has_expired_for, has_tls_files, identity_of
 from .trust import Party
 
 CLIENT_FILES = ("ca_path", "client_cert", "client_key")
+EXPIRED_AUTHORITY = (
+    "The node runs with an authority that has expired, so it lets no playbook in. Write the new"
+    " files with a play that has only the role aether_tls. Then restart the service on one host at"
+    " a time, and wait until status shows that member as healthy."
+)
 
 
 class Proof:
@@ -60,7 +65,7 @@ class Proof:
         member = member_of(variables)
         try:
             node = identity_of(variables, member["address"])
-            prove_node(node, member["address"] if self._validates else None)
+            prove_node(node, member["address"] if self._checks_address(member) else None)
             if rolls:
                 self._prove_beside_running(member["id"], node)
             if connects and self._has_client_here():
@@ -74,13 +79,31 @@ class Proof:
             return error.message
         return ""
 
+    def lockout(self, variables: HostVariables) -> str:
+        """Say what to do if no client certificate can reach the host's running node. Else empty."""
+        if not has_tls_files(variables):
+            return ""
+        running = self._running.get(member_of(variables)["id"])
+        return EXPIRED_AUTHORITY if running and running.accepts_nobody() else ""
+
+    def _checks_address(self, member: Mapping[str, Any]) -> bool:
+        """The renewal of an expired certificate needs validate_certs=false, but only this once."""
+        if self._validates:
+            return True
+        running = self._running.get(member["id"])
+        return running is not None and has_expired_for(running, member["address"])
+
     def _has_client_here(self) -> bool:
         """With aether_via, that host may have the files."""
         is_here = all(map(os.path.exists, self.client_files.values()))
         return is_here or not self._inventory.variable("aether_via")
 
     def _prove_beside_running(self, name: str, node: Identity) -> None:
-        others = {other: party for other, party in self._running.items() if other != name}
+        others = {
+            other: party
+            for other, party in self._running.items()
+            if other != name and not party.accepts_nobody()  # no order of steps helps those
+        }
         if not all(party.trusts(node) for party in others.values()):
             raise BadCredential(
                 "Running members do not trust the authority of the new certificate. Do step 1"
@@ -139,4 +162,7 @@ def certificate_problems(
     rolls = arguments.get("change") != "full_restart"
     names = [host["host"] for host in hosts if not (host.get("retired") or host["errors"])]
     problems = {name: proof.problem(inventory.variables_of(name), rolls) for name in names}
+    if rolls:  # before a full restart, nodes without TLS may have old files that they do not use
+        for name in names:
+            problems[name] = problems[name] or proof.lockout(inventory.variables_of(name))
     return {name: problem for name, problem in problems.items() if problem}

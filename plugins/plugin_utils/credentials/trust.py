@@ -13,13 +13,17 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime, timezone
 from typing import Any
 
+from ...module_utils.api.minting import validity
 from .formats import BadCredential, certificates_in
 
 with suppress(ImportError):  # ansible-core needs it, but ansible-test imports plugins without it
     from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
-    from cryptography.x509 import Certificate
+    from cryptography.hazmat.primitives import hashes
+    from cryptography.hazmat.primitives.asymmetric import ec, padding, rsa
+    from cryptography.x509 import Certificate, SignatureAlgorithmOID
 
 
 @dataclass(frozen=True)
@@ -42,6 +46,11 @@ class Party:
         """Dates do not count here: a certificate that has expired must be replaceable."""
         return any(self.paths(other))
 
+    def accepts_nobody(self) -> bool:
+        """Whether all its root authorities have expired."""
+        roots = [one for one in self.authorities if one.issuer == one.subject]
+        return bool(roots) and all(map(has_expired, roots))
+
     def can_succeed(self, previous: Party) -> bool:
         """Whether it keeps every authority, and its certificate has the same root."""
         roots = [path[-1] for path in previous.paths(previous)]
@@ -60,13 +69,37 @@ class Party:
                 paths += [[*path, one] for one in known if one not in path and signs(one, last)]
 
 
+def has_expired(certificate: Certificate) -> bool:
+    _begin, end = validity(certificate)
+    return end < datetime.now(timezone.utc)
+
+
 def signs(issuer: Certificate, certificate: Certificate) -> bool:
+    """Verify the signature. cryptography has a method for that only since version 40."""
     if certificate.issuer != issuer.subject:
         return False
-    if not hasattr(certificate, "verify_directly_issued_by"):  # before cryptography 40
-        return True
-    try:
-        certificate.verify_directly_issued_by(issuer)
-    except (InvalidSignature, UnsupportedAlgorithm, TypeError, ValueError):
-        return False
-    return True
+    with suppress(UnsupportedAlgorithm, TypeError, ValueError):
+        key: Any = issuer.public_key()
+        for scheme in _signature_schemes(key, certificate):
+            with suppress(InvalidSignature):
+                key.verify(certificate.signature, certificate.tbs_certificate_bytes, *scheme)
+                return True
+    return False
+
+
+def _signature_schemes(key: Any, certificate: Certificate) -> list[tuple[Any, ...]]:
+    """List the last arguments with which ``key.verify`` may accept the certificate."""
+    if certificate.signature_algorithm_oid == SignatureAlgorithmOID.RSASSA_PSS:
+        # Older versions cannot read its parameters. Before 37 they need the length of the salt.
+        return [
+            (padding.PSS(padding.MGF1(one), getattr(padding.PSS, "AUTO", one.digest_size)), one)
+            for one in (hashes.SHA256(), hashes.SHA384(), hashes.SHA512())
+        ]
+    digest = certificate.signature_hash_algorithm
+    if digest is None:  # Ed25519 and Ed448
+        return [()]
+    if isinstance(key, rsa.RSAPublicKey):
+        return [(padding.PKCS1v15(), digest)]
+    if isinstance(key, ec.EllipticCurvePublicKey):
+        return [(ec.ECDSA(digest),)]
+    return [(digest,)]

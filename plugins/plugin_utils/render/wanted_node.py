@@ -12,7 +12,6 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from typing import Any
 
 from ...module_utils.basics.errors import Data
@@ -22,7 +21,8 @@ from ...module_utils.host.description import digest, permissions, unit_digests
 from ...module_utils.host.node_jar import generation_on
 from ...module_utils.host.running import text_of, without_secrets
 from ...module_utils.operations.members.comparison import USE_PORT
-from ..credentials.node_tls import Unavailable, is_due
+from ..credentials.formats import BadCredential
+from ..credentials.node_tls import is_due, require_tls_files
 from ..credentials.trust import Party
 from ..inventory.variables import Variables, value_of
 from .node_files import NO_STEP, NodeFiles
@@ -56,10 +56,15 @@ def wanted_node(
     line = COMMAND.findall(node.unit())[0].replace("%%", "%").replace("$$", "$")
     files = [file for file in node.files_from_variables() if not file.get("directory")]
     renewed = {}
-    with suppress(Unavailable):  # those who only watch a cluster may lack its private keys
+    unread_certificates = ""
+    try:
+        if not node.kind.HAS_CONFIG:
+            require_tls_files(variables)
         files += node.certificate_files()
         if is_due(variables, Party.running(seen.get("credentials") or {})):
             renewed[f"{node['config_dir']}/node.pem"] = "not signed yet"
+    except BadCredential as error:  # those who only watch a cluster may lack its private keys
+        unread_certificates = str(error)
     settings = unit_digests(node.unit())
     if len(endpoints) < len(peers) and "ExecStartPre" in seen.get("unit_digests", ()):
         # It lists members that the inventory lacks, which is a finding of its own.
@@ -70,6 +75,7 @@ def wanted_node(
         "unit_digests": settings,
         "permissions": {file["path"]: _permissions(file) for file in files if text_of(file)},
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
+        "unread_certificates": unread_certificates,
         "has_keys": node.has_keys,
         "environment": sorted(node.environment),
         "enabled": node.kind.RETURNS,

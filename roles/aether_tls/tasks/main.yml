@@ -16,6 +16,15 @@
     msg: "No credentials were written, because those of another host are refused. [configuration]"
   when: aether__proofs | selectattr('refused', 'defined') | length > 0
 
+# Ansible does not tell a role whether a condition or a tag will skip a later one.
+- name: Leave the credentials of a running node to aether_roll
+  ansible.builtin.debug:
+    msg: >-
+      aether_tls writes nothing on {{ inventory_hostname }}: its node runs, and this play lists
+      aether_roll, which writes the credentials when it restarts the node. If you skip that role,
+      run aether_tls in a play without it.
+  when: aether__credentials.runs and aether__rolls
+
 - name: Write the credentials for the node's next start
   when: not (aether__credentials.runs and aether__rolls)
   block:

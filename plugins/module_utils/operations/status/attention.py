@@ -12,6 +12,7 @@ from textwrap import TextWrapper
 from types import MappingProxyType
 from typing import Any, NamedTuple, Protocol
 
+from ...api.tls import REPLACE
 from ...basics.causes import once_each
 from ...cluster.extra_instances import Extra, describe
 from ...cluster.failures import Event
@@ -109,6 +110,10 @@ def needs_attention(
     keepers: Mapping[str, Report] | None,
 ) -> list[ToFix]:
     """The most urgent first. ``keepers``: what they answer, None if they were not asked."""
+    members = [
+        entry._replace(code="invalid_certificate") if REPLACE in entry.sentence else entry
+        for entry in members
+    ]
     if not look.holds("majority"):  # until it is back, no member may restart
         return list(members)
     of_saving = [] if keepers is None else of_keepers(keepers, look)

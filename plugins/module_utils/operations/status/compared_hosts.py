@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ..members.comparison import Comparison, merged
+from ..members.unread_certificates import unread_certificates
 from .attention import ToFix
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
@@ -55,9 +56,10 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     """Lines about what was left out."""
     members = [host for host in hosts if not host.retired]
     left = [host for host in members if not host.is_compared]
+    of_certificates = [finding.sentence for finding in merged(unread_certificates(members))]
     if not left:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
-        return [] if has_disks else [text]
+        return of_certificates if has_disks else [text, *of_certificates]
     reasons = [host.not_seen for host in left if host.not_seen]
     why = next(iter(reasons), "the play has not looked there as root")
     which = "The host of %s was" % ", ".join(host.id for host in left)
@@ -65,4 +67,5 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
         "%s not compared with the inventory (%s)."
         % ("The hosts were" if left == members else which, why),
         "So 'can lose' is true only if the peer lists there have the present addresses.",
+        *of_certificates,
     ]

@@ -6,10 +6,12 @@
 
 from __future__ import annotations
 
-import subprocess
 from itertools import product
 
 import pytest
+from ansible.parsing.dataloader import DataLoader
+from ansible.parsing.vault import VaultLib, VaultSecret
+from ansible.utils.display import Display
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Answers
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials import node_tls
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.proof import Proof
@@ -89,6 +91,9 @@ WRONG = [
     ("aether_tls_cert has no certificate", {"tls_cert": NODE.key_file()}),
     ("aether_tls_cert has no certificate", {"tls_cert": b""}),
     ("aether_tls_ca has no certificate", {"tls_ca": A.pem + B.pem[:200]}),
+    ("Check that it is the right file", {"tls_key": NODE.der}),
+    ("Check that it is the right file", {"tls_cert": b"<html>Not found</html>"}),
+    ("line breaks are lost", {"tls_key": NODE.key_file().decode().replace("\n", "\\n")}),
     ("names missing.pem", {"tls_ca": "missing.pem"}),
     (
         "aether_tls_key names a file",
@@ -164,20 +169,63 @@ def test_a_wrong_credential_is_named(tmp_path, words, changes):
     assert words in said and NODE.key_file().decode().splitlines()[1] not in said
 
 
-@pytest.mark.processes
-@pytest.mark.parametrize(
-    "command, changes",
-    [
-        ("openssl pkey -in FILE -out NEW", {"tls_key": NODE.key_file(passphrase=b"word")}),
-        ("openssl pkcs12 -nodes -in FILE -out FILE.pem", one_file(as_pkcs12(b"word"))),
-    ],
-)
-def test_the_advised_command_converts_the_file(tmp_path, command, changes):
-    assert command in problem(tmp_path, changes)
-    (tmp_path / "FILE").write_bytes(changes["tls_key"])
-    subprocess.run([*command.split(), "-passin", "pass:word"], cwd=tmp_path, check=True)
-    converted = (tmp_path / command.split()[-1]).read_bytes()
-    assert problem(tmp_path, dict.fromkeys(changes, converted)) == ""
+DAMAGE = {
+    "folded by YAML": lambda text: text.strip().replace("\n", " ") + "\n",
+    "one line": lambda text: text.replace("\n", ""),
+    "indented": lambda text: text.replace("\n", "\n  "),
+    "empty lines": lambda text: text.replace("\n", "\n\n"),
+    "CR alone": lambda text: text.replace("\n", "\r"),
+    "escaped line breaks": lambda text: text.replace("\n", "\\n"),
+    "a quote at the end": lambda text: text.strip() + '"',
+    "only the last block": lambda text: B.pem.decode() + text.replace("\n", " "),
+}
+
+
+@pytest.mark.parametrize("name", ["tls_ca", "tls_cert", "tls_key"])
+@pytest.mark.parametrize("damage", DAMAGE)
+def test_damaged_text_is_repaired_or_refused(tmp_path, name, damage):
+    """Which of the two depends on the version of cryptography."""
+    changes = {name: DAMAGE[damage](GOOD[name].decode())}
+    if said := problem(tmp_path, changes):
+        assert said.startswith(f"aether_{name} has no ")
+        return
+    texts = node_tls.tls_texts(inventory_with(tmp_path, changes).nodes[0])
+    context = from_files(*(private_file(tmp_path / n, text.encode()) for n, text in texts.items()))
+    assert A.der in context.get_ca_certs(binary_form=True)
+
+
+def test_the_proof_reads_the_bytes_that_are_written(tmp_path, monkeypatch):
+    monkeypatch.setattr(node_tls, "key_text", lambda *_: NODE.key_file().decode().replace("\n", ""))
+    assert "OpenSSL refuses" in problem(tmp_path, {})
+
+
+def test_a_binary_file_in_a_vault_needs_nothing_deprecated(tmp_path, monkeypatch):
+    secrets = [("default", VaultSecret(b"words"))]
+    loader = DataLoader()
+    monkeypatch.setattr(node_tls, "loader_of", lambda _hostvars: loader)
+    monkeypatch.setattr(Display, "deprecated", lambda *_, **given: pytest.fail(str(given)))
+    changes = one_file(VaultLib(secrets).encrypt(as_pkcs12()))
+    assert "Give the right password" in problem(tmp_path, changes)
+    loader.set_vault_secrets(secrets)
+    assert problem(tmp_path, changes) == ""
+
+
+def test_the_renewal_of_an_expired_certificate_still_needs_the_address(tmp_path):
+    expired = {**GOOD, **node(Issued("n1", A, ADDRESS, (-9, -1)))}
+    assert problem(tmp_path, {"validate_certs": False}, n1=expired, n2=expired) == ""
+    nameless = FORMS["names are not checked"]
+    assert "not valid for the node's address" in problem(tmp_path, nameless, n1=expired)
+    assert problem(tmp_path, nameless, n1=GOOD) == ""
+
+
+def test_an_expired_authority_is_replaced_in_one_step(tmp_path):
+    old = Issued("Old", days=(-9, -1))
+    running = {"tls_ca": old.pem, **node(Issued("n1", old, ADDRESS))}
+    assert problem(tmp_path, {}, n1=running, n2=running) == ""
+    inventory = inventory_with(tmp_path, {})
+    proof = proof_of(inventory, n1=running, n2={**running, "tls_ca": old.pem + A.pem})
+    first, second = map(proof.lockout, inventory.nodes)
+    assert "only the role aether_tls" in first and second == ""
 
 
 BOTH = {**GOOD, "tls_ca": A.pem + B.pem, "ca_path": A.pem + B.pem}
