@@ -23,7 +23,8 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         inventory = inventory_of(self._task, self._templar, task_vars)
         before_change = boolean(self._task.args.get("before_change", False))
-        options = refusing(keeper_service)(inventory, before_change)
+        peers = self._task.args.get("peers", ())
+        options = refusing(keeper_service)(inventory, before_change, peers)
         if options is None:
             return {"changed": False, "skipped": True, "msg": "The keeper needs no change."}
         use_pipelining(self)

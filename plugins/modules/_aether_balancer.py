@@ -26,9 +26,15 @@ options:
     type: dict
     required: true
   wait:
-    description: With V(in), wait until the balancers that checked the member use it again.
+    description:
+      - With V(in), wait until the balancers that checked the member use it again.
+      - With V(out), wait until they have taken it out. Otherwise the step's C(aether_node) does.
     type: bool
     default: true
+  new:
+    description: The member has just joined, so no balancer may know it yet.
+    type: bool
+    default: false
   notes:
     description: With V(out), what the same visit writes first, as C(_aether_notes) takes it.
     type: list

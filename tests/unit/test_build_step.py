@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import time
+from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
@@ -124,3 +125,30 @@ def test_the_next_run_makes_up_for_the_after_hook(steps, note, runs, action):
 def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
     run = run_with(note="restart after-hook balancer", change=change)
     assert build_rest_of_step(run, BOTH).waits_for_balancer is waits
+
+
+@pytest.mark.parametrize(
+    ("change", "is_new", "variables", "starts"),
+    [
+        ("add", True, GRACEFUL, True),
+        ("replace", False, GRACEFUL, True),
+        ("start", False, GRACEFUL, False),
+        ("add", True, {**GRACEFUL, "aether_keeper": False}, False),
+        ("add", True, {**GRACEFUL, "ansible_check_mode": True}, False),
+    ],
+)
+def test_a_new_member_gets_its_keeper_and_traffic_in_its_step(change, is_new, variables, starts):
+    join = replace(planned(action="join"), new=is_new)
+    step = build_step(run_with(change=change), join, variables)
+    assert (step.starts_keeper, step.waits_for_balancer) == (starts, starts)
+
+
+@pytest.mark.parametrize(
+    ("more", "overlaps"),
+    [({}, True), ({"aether_before_member": "a.yml"}, False), ({"aether_drain": "always"}, False)],
+)
+def test_only_a_member_that_is_out_runs_a_hook_or_a_drain(more, overlaps):
+    restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
+    step = build_step(run_with(restart, planned("n4", "join")), restart, {**GRACEFUL, **more})
+    assert step.prepares_while_leaving is overlaps
+    assert set(step.restores_counts_among) == set(THREE)

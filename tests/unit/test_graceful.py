@@ -294,3 +294,18 @@ def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
         host = Host(made, "n2", toml=with_application)
         change(made, on_host, step=step)
     assert happened == story
+
+
+def test_nothing_unloads_before_the_balancer_has_let_go(tmp_path, monkeypatch):
+    meanwhile = []
+    monkeypatch.setattr(
+        trial.PlaceInBalancer, "finish_leaving", lambda _place: meanwhile.append(counts(made))
+    )
+    step = {"action": "restart", "peers": THREE, "drain": True, "count": 3}
+    step.update(graceful={"mark": "/mark"}, prepares_while_leaving=True)
+    with shop(tmp_path) as made:
+        host = Host(made, "n2", toml=with_application)
+        run(node, made, name="n2", state="restarted", step=step, on_host=host)
+        assert meanwhile == [[(3, 3, 2)] * 3]
+        assert counts(made) == [(2, 2, 2)] * 3
+        assert settled(made) == [(3, 3, 2)] * 3

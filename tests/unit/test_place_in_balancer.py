@@ -4,6 +4,7 @@
 
 """A member leaves its load balancers and returns, by what the keepers tell."""
 
+import time
 from dataclasses import replace
 from types import SimpleNamespace
 
@@ -51,10 +52,10 @@ class Keepers:
             self.seen["n2"] = [replace(b, passed=False) if b.is_checking else b for b in own]
         return {"changed": True}
 
-    def outcome(self, state, **settings):
+    def outcome(self, state, wait=True, new=False, **settings):
         """The code of the error, or "ok"."""
         graceful = {"mark": "/mark", "keeper_port": "9186", **settings}
-        params = {"name": "n2", "state": state, "graceful": graceful, "wait": True}
+        params = {"name": "n2", "state": state, "graceful": graceful, "wait": wait, "new": new}
         try:
             balancer.run({"notes": [], **params}, self.session)
         except AetherError as error:
@@ -148,3 +149,33 @@ def test_a_member_that_left_long_ago_needs_no_second_delay(keepers, failed_check
     keepers.seen["n2"] = [replace(OUT, in_a_row=failed_checks)]
     assert keepers.outcome("out", delay=1) == "ok"
     assert bool(said) == waits
+
+
+@pytest.mark.parametrize(
+    ("own", "outcome", "line"),
+    [
+        ([USING], "ok", "n2 is in the load balancer."),
+        ([], "ok", "No load balancer checks n2"),
+        ([RISING], "not_in_balancer", "does not use n2 yet"),
+        ([OUT], "not_in_balancer", "got 503 from n2"),
+    ],
+)
+def test_a_new_member_is_awaited_only_by_balancers_that_check_it(keepers, own, outcome, line):
+    said = []
+    keepers.session.say = said.append
+    keepers.seen["n2"] = own
+    assert keepers.outcome("in", new=True) == outcome
+    assert line in " ".join(said)
+
+
+def test_a_later_task_waits_for_the_rest_of_the_delay(keepers):
+    began = time.monotonic()
+    assert keepers.outcome("out", wait=False, delay=10) == "ok"
+    assert time.monotonic() - began < 1
+    time.sleep(4)
+    settings = balancer.Graceful("/mark", keeper_port=9186, delay=10)
+    balancer.PlaceInBalancer(keepers.session, "n2", settings).finish_leaving()
+    assert time.monotonic() - began == pytest.approx(10, abs=1)
+    assert keepers.marks == ["touch"]
+    keepers.seen["n2"] = []
+    assert keepers.outcome("in") == "not_in_balancer"

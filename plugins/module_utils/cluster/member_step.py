@@ -64,13 +64,16 @@ class MemberStep(Step):
     tries_scratch_node: bool = False
     graceful: Graceful | None = None
     leaves_balancer: bool = False
+    prepares_while_leaving: bool = False  # aether_node waits for the balancer, before its drain
     before_hook: str = ""
     drains_first: bool = False  # in a task of its own; aether_node drains in a graceful step
     state: str = ""  # the option of aether_node
     reboot: bool = False  # one task stops the node, and another starts it after the maintenance
     counts_probes: bool = False
+    starts_keeper: bool = False  # of a new member, for its health check
     after_hook: str = ""
     hook_action: str = ""  # aether_action
+    restores_counts_among: tuple[str, ...] = ()  # the members to ask; empty if counts stay lowered
     returns_to_balancer: bool = False
     waits_for_balancer: bool = False
     quorum_after: tuple[str, ...] = ()
@@ -88,7 +91,7 @@ class MemberStep(Step):
         leaves_service = self.graceful or self.drains_first or self.reboot
         has_hooks = self.before_hook or self.after_hook
         keeps_records = self.counts_probes or self.ends_paused_restart
-        return not (prepares or leaves_service or has_hooks or keeps_records)
+        return not (prepares or leaves_service or has_hooks or keeps_records or self.starts_keeper)
 
     def as_data(self) -> Data:
         graceful = asdict(self.graceful) if self.graceful else {}

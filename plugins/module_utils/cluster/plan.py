@@ -73,6 +73,11 @@ class Step:
     successor: str = ""  # for a stop: the id to reserve first, which starts on another host
     seats: int = 0  # how many voters the cluster has, with dead ones
 
+    @property
+    def running_after(self) -> tuple[str, ...]:
+        others = tuple(node for node in self.running if node != self.node)
+        return others if self.action == "stop" else (*others, self.node)
+
     def as_data(self) -> Data:
         return {k: list(v) if isinstance(v, tuple) else v for k, v in vars(self).items()}
 

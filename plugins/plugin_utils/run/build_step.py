@@ -14,6 +14,7 @@ from ...module_utils.basics.standby import Standby
 from ...module_utils.basics.times import utc
 from ...module_utils.cluster.member_step import Graceful, MemberStep
 from ...module_utils.cluster.plan import Step
+from ...module_utils.cluster.serving_capacity import restores_counts
 from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.maintenance import MARK
@@ -50,6 +51,9 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     noted_parts = UnfinishedStep.from_line(run.own.state.unfinished_step).parts
     own_parts = _parts(after_hook, waits_for_balancer)
     checks_quorum = _checks_quorum(run, planned, variables)
+    starts_keeper = _starts_keeper(run, planned, variables)
+    keeps_capacity = graceful is not None and restores_counts(planned, plan.steps)
+    drains_next = planned.drain and not (before_hook or drains_first or reboot)
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
@@ -62,20 +66,23 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         has_jars=planned.drain and stops_soon and _has_just_found_jars(run),
         waits=waits,
         quorum_before=planned.running if checks_quorum else (),
-        quorum_after=_running_after(planned) if checks_quorum else (),
+        quorum_after=planned.running_after if checks_quorum else (),
         renews_lock=lock is not None and (waits or tries_scratch_node or _is_old(lock, variables)),
         tries_scratch_node=tries_scratch_node,
         graceful=graceful,
         leaves_balancer=leaves_balancer,
+        prepares_while_leaving=keeps_capacity and drains_next,
         before_hook=before_hook,
         drains_first=drains_first,
         state=STATES.get(planned.action, "restarted"),
         reboot=reboot,
         counts_probes=bool(variables.get("aether_check_path")),
+        starts_keeper=starts_keeper,
         after_hook=after_hook,
         hook_action=hook_action,
+        restores_counts_among=planned.running_after if keeps_capacity else (),
         returns_to_balancer=graceful is not None and not stays_out,
-        waits_for_balancer=waits_for_balancer,
+        waits_for_balancer=waits_for_balancer or (starts_keeper and graceful is not None),
         built_at=utc(),
         unfinished_at_start=UnfinishedStep(hook_action, noted_parts | own_parts).as_line(),
         unfinished_at_end=UnfinishedStep(hook_action, noted_parts - own_parts).as_line(),
@@ -174,9 +181,11 @@ def _checks_quorum(run: RunState, planned: Step, variables: Variables) -> bool:
     return run.plan.change != "start" and planned.action != "form"
 
 
-def _running_after(planned: Step) -> tuple[str, ...]:
-    others = tuple(node for node in planned.running if node != planned.node)
-    return others if planned.action == "stop" else (*others, planned.node)
+def _starts_keeper(run: RunState, planned: Step, variables: Variables) -> bool:
+    """Tell whether a host joins that has had no member. Load balancers ask its keeper."""
+    if variables.get("ansible_check_mode") or not value_of("aether_keeper", variables):
+        return False
+    return planned.action == "join" and (planned.new or run.plan.change == "replace")
 
 
 def _waits(variables: Variables) -> bool:

@@ -32,15 +32,20 @@ START_TIMEOUT = 20
 UPDATE_TIMEOUT = 10
 
 
-def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
+def keeper_service(
+    inventory: Inventory, before_change: bool, peers: Sequence[str] = ()
+) -> Data | None:
     """Return the module's options. None if the host needs no visit.
 
     ``before_change``: the keepers know those that are members now. A host without a keeper gets it
-    at the end.
+    at the end, unless it has joined in an interrupted run. ``peers``: those of a new member whose
+    keeper starts in its step.
     """
     variables = inventory.here
     run = RunState(inventory.hostvars, variables.host)
     members = _members(inventory, run, before_change)
+    if peers:
+        members = [member for member in members if member["id"] in peers]
     own = next((member for member in members if member["host"] == variables.host), None)
     apis = [variables.get("aether_api") or "auto", run.plan.api]
     service = value_of("aether_keeper_service_name", variables)
@@ -49,7 +54,8 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
         if before_change or not (purge or may_have_keeper(run)):
             return None
         return {"service": service, "state": "stopped", "enabled": False, "purge": purge}
-    if before_change and not may_have_keeper(run):
+    may_have_joined = run.own.state.active and run.plan.change in ("add", "replace")
+    if before_change and not (may_have_keeper(run) or may_have_joined):
         return None
     _check_downgrade(variables.host, run.own.inspection or HostResults(variables).keeper_inspection)
     files = keeper_files(_settings(inventory, run), members, own["id"])
@@ -63,7 +69,7 @@ def keeper_service(inventory: Inventory, before_change: bool) -> Data | None:
         "management_port": value_of("aether_keeper_port", variables),
         "settle": 0,
     }
-    if before_change:
+    if before_change and may_have_keeper(run):
         return {**started, "timeout": UPDATE_TIMEOUT}
     # Of a play that has died. A play with a plan has the lock, so no other one uses the mark now.
     stale_mark = f"{value_of('aether_install_dir', variables)}/{MARK}"

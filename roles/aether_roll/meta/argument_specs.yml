@@ -124,7 +124,7 @@ argument_specs:
         default: false
         description: >-
           Take each member out of the load balancer and drain it before it stops, and put it back when it serves. A slice that runs on every
-          member has one instance less until the playbook ends.
+          member has one instance less while the drains need that room.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int

@@ -12,12 +12,17 @@
     aether_hook: after
   when: aether__member_step.after_hook is truthy
 
+- name: Restore the instance counts, as the next drain has room
+  ansible.builtin.include_tasks: restore_counts.yml
+  when: aether__member_step.restores_counts_among is truthy
+
 - name: Put the member back into the load balancer
   pragmatica.aether._aether_balancer:
     name: "{{ aether__member_step.node }}"
     state: in
     graceful: "{{ aether__member_step.graceful }}"
     wait: "{{ aether__member_step.waits_for_balancer }}"
+    new: "{{ aether__member_step.starts_keeper }}"
   when: aether__member_step.returns_to_balancer
 
 - name: Remove the note of the unfinished step, except what this run cannot finish

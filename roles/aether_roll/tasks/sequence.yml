@@ -34,6 +34,7 @@
         state: out
         graceful: "{{ aether__member_step.graceful }}"
         notes: "{{ aether__first_notes }}"
+        wait: "{{ not aether__member_step.prepares_while_leaving }}"
       when: aether__member_step.leaves_balancer
 
     - name: Run the tasks of aether_before_member
@@ -76,6 +77,13 @@
     - name: Stop the member for patches and a reboot
       ansible.builtin.include_tasks: reboot.yml
       when: aether__member_step.reboot
+
+    - name: Start the keeper of a new member
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_keeper
+        tasks_from: new_member.yml
+        rolespec_validate: false
+      when: aether__member_step.starts_keeper
 
     - name: Run the after-hook, and return to the load balancer
       ansible.builtin.import_tasks: return.yml

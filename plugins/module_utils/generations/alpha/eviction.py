@@ -4,13 +4,14 @@
 
 """Moves the slices off a member before a graceful stop, in bounded time (docs/product.md 5).
 
-Unlike aether_drain it refuses nothing. Instance counts that it lowers stay so until the play
-settles its drains. So the restarted member is empty, and takes the slices of the next one.
+Unlike aether_drain it refuses nothing. Instance counts that it lowers stay so while the next drain
+needs that room (cluster/serving_capacity.py).
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
@@ -50,6 +51,7 @@ class Eviction:
         self.moves = Moves(session, node)
         leaving = set(session.members).difference(staying) if staying else ()
         self.guard = RouteGuard(session, self.moves, self.intents, spared=leaving)  # see leaving.py
+        self._on_hosts: Counts | None = None  # the counts in the note that this step has written
         self.lowered: Counts = {}
         for note in sorted(self.intents.all(), key=lambda intent: intent["since"]):
             if not note["hold"]:
@@ -65,6 +67,12 @@ class Eviction:
         with best_effort(self.session, LOWER_COUNT):
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
         return ""
+
+    def note_early(self) -> None:
+        """Write the drain's note to the hosts now, to keep that out of the time of low capacity."""
+        with suppress(AetherError, EndpointTrouble):  # the drain tries again, and reports it
+            self.session.observe()
+            self._note(without_room(self.moves.leaders_view(), self.node))
 
     def make_room_early(self) -> None:
         """While members leave, lower the counts that the last restart would have to lower.
@@ -174,6 +182,10 @@ class Eviction:
 
     def _allow(self, counts: Mapping[str, int]) -> None:
         """Note how to undo these counts, and lower the minimums that forbid them."""
+        self._note(counts)
+        self.moves.allow(counts)
+
+    def _note(self, counts: Mapping[str, int]) -> None:
         numbers = wanted_numbers(self.session.last)
         without_extras = wanted_counts(self.guard.extras())
         for artifact in counts.keys() & numbers.keys():
@@ -186,12 +198,13 @@ class Eviction:
         # Earlier steps have their own notes. One without counts needs a visit to one host only.
         noted = (self.intents.get(self.node) or {}).get("restore", {})
         own = {a: lowered for a, lowered in self.lowered.items() if a in counts or a in noted}
-        self.intents.store(self.intents.make(self.node, own, hold=False))
-        self.moves.allow(counts)
+        if own != self._on_hosts:
+            is_on_hosts = self.intents.store(self.intents.make(self.node, own, hold=False))
+            self._on_hosts = own if is_on_hosts else None
 
     def _announce(self, counts: Mapping[str, int]) -> None:
         names = some([f"{short(artifact)} to {count}" for artifact, count in counts.items()])
-        self.session.say(f"Scaling down where possible, until the playbook ends: {names}.")
+        self.session.say(f"Scaling down where possible, while drains need the room: {names}.")
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

@@ -46,6 +46,7 @@ from ...operations.members.arrival import (
     wait_for_sync,
     wait_until_gone,
 )
+from ...operations.members.balancer import PlaceInBalancer
 from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
 from ...operations.members.hanging_writes import writes_hang
 from ...operations.members.plan_checks import migrating
@@ -188,6 +189,10 @@ class NodeChange:
         # In check mode, a plan has checked the JARs.
         if step.action != "stop" and not (session.check_mode and step.count):
             self.prepare()
+        if step.graceful and step.prepares_while_leaving:
+            if self.eviction:
+                self.eviction.note_early()
+            PlaceInBalancer(session, self.name, step.graceful).finish_leaving()
         leads = self.check()
         if step.action in ("restart", "stop") and self.repairs_subscriptions():
             leads = self.check()

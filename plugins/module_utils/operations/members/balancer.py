@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, dataclass
 from pathlib import Path
 from urllib.parse import quote
 
@@ -23,7 +23,7 @@ from .health_checks import HealthChecks
 
 ARGUMENT_SPEC = {
     **required(name="str", graceful="dict"),
-    **options(state=("out", "in"), wait=True),
+    **options(state=("out", "in"), wait=True, new=False),
     **options("dict", notes=[]),
 }
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
@@ -36,12 +36,23 @@ def run(params: Options, session: Session) -> Data:
         return {"changed": False}
     if params["state"] == "out":
         place.wait_for_other_members()
-        place.leave(params["notes"])
+        place.leave(params["notes"], params["wait"])
         return {"changed": True}
     changed = place.remove_mark()
-    if params["wait"]:
+    if params["wait"] and params["new"]:
+        place.wait_for_first_traffic()
+    elif params["wait"]:
         place.wait_for_traffic()
     return {"changed": changed}
+
+
+@dataclass(frozen=True)
+class Departure:
+    """What was known when the member's health check began to fail."""
+
+    delay_ends: float  # by the controller's monotonic clock, which its processes share
+    has_keeper: bool
+    balancers: list[str]
 
 
 class PlaceInBalancer:
@@ -56,6 +67,7 @@ class PlaceInBalancer:
         # A later task of the run needs to know who has checked, also if the keeper is gone then.
         name = f"balancers-{quote(member, safe='')}.json"
         self._note = Path(session.folder, name) if session.folder else None
+        self._departure_note = Path(session.folder, f"leaving-{name}") if session.folder else None
 
     def wait_for_other_members(self) -> None:
         """Wait for members that a balancer is about to use again.
@@ -77,19 +89,39 @@ class PlaceInBalancer:
                 )
                 raise AetherError("last_in_balancer", message, node=self._member)
 
-    def leave(self, notes: Sequence[Data] = ()) -> None:
+    def leave(self, notes: Sequence[Data] = (), waits: bool = True) -> None:
         """Make the health check fail, and wait until the balancers have acted on that.
 
         ``notes``: those of _aether_notes that the same visit writes first.
+        ``waits``: if not, a later task must call ``finish_leaving``.
         """
         before = self._read_own()
         self._change_mark("", notes)
-        if self._settings.delay > 0 and not self._has_left(before):
+        delay = 0 if self._has_left(before) else self._settings.delay
+        if delay > 0:
             self._session.say(f"{self._member} leaves the load balancer.")
-            time.sleep(self._settings.delay)
-        if before:
+        balancers = list(expected_on(before, self._member))
+        departure = Departure(time.monotonic() + delay, bool(before), balancers)
+        if self._departure_note and not waits:
+            stored.write(self._departure_note, asdict(departure))
+        else:
+            self._wait_for(departure)
+
+    def finish_leaving(self) -> None:
+        """Do the wait that ``leave`` has left. Without its note, begin again."""
+        noted = read_json(str(self._departure_note)) if self._departure_note else {}
+        if noted:
+            self._wait_for(Departure(**noted))
+        else:
+            self.leave()
+
+    def _wait_for(self, departure: Departure) -> None:
+        remaining = departure.delay_ends - time.monotonic()
+        if remaining > 0:
+            time.sleep(remaining)
+        if departure.has_keeper:
             self._wait_until_out()
-        self._note_balancers(before, self._read_own())
+        self._note_balancers(departure.balancers, self._read_own())
 
     def _has_left(self, records: Records) -> bool:
         """Tell whether the delay is over already, as for a member that is being removed."""
@@ -115,6 +147,20 @@ class PlaceInBalancer:
             outcome = "No further member is changed."
             self._require_traffic({self._member: list(expected.values())}, outcome)
             self._session.say(f"{self._member} is back in the load balancer.")
+
+    def wait_for_first_traffic(self) -> None:
+        """The same for a new member, which people may also add to their balancer afterwards."""
+        if not self._health_checks.keeper_port:
+            return
+        balancers = self._health_checks.wait_for_first_checks(self._member)
+        if balancers:
+            self._require_traffic({self._member: balancers}, "No further member is changed.")
+            self._session.say(f"{self._member} is in the load balancer.")
+        else:
+            self._session.say(
+                f"No load balancer checks {self._member} on port {self._settings.keeper_port}."
+                " Its instances add capacity once it gets traffic."
+            )
 
     def _require_traffic(self, expected: Mapping[str, list[Balancer]], outcome: str) -> None:
         waited = self._health_checks.wait_until_admitted(expected)
@@ -145,9 +191,9 @@ class PlaceInBalancer:
     def _read_own(self) -> Records:
         return self._health_checks.read([self._member])
 
-    def _note_balancers(self, before: Records, after: Records) -> None:
+    def _note_balancers(self, before: Sequence[str], after: Records) -> None:
         """Note the balancers that the mark has turned away."""
-        recent = {*expected_on(before, self._member), *expected_on(after, self._member)}
+        recent = {*before, *expected_on(after, self._member)}
         balancers = self._noted()
         for name, balancer in after.get(self._member, {}).items():
             if name in recent and not balancer.passed:

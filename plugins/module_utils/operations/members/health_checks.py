@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
-from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_until
+from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_for, wait_until
 from ...cluster.balancers import CHECKS_TO_RISE, Balancer, Records, checking
 from ...saving.keepers import ask_for_balancers, ask_keepers
 from ..session import Session
@@ -34,6 +34,16 @@ class HealthChecks:
     def answering_keepers(self) -> set[str]:
         """The members whose keepers answer, whatever their version."""
         return set(ask_keepers(self.session.endpoints, self.keeper_port))
+
+    def wait_for_first_checks(self, member: str) -> list[Balancer]:
+        """Give the other members' balancers time to check a new one, and return those that do."""
+        known = [each for own in self.read().values() for each in own.values() if each.is_checking]
+        if not known:
+            return []
+        names = {balancer.name for balancer in known}
+        patience = max(balancer.longest_silence for balancer in known)
+        wait_for(lambda: names <= checking(self.read([member])), patience)
+        return [each for each in self.read([member]).get(member, {}).values() if each.is_checking]
 
     def wait_until_admitted(self, expected: Mapping[str, Collection[Balancer]]) -> Waited:
         """Wait until each member gets traffic from its balancers.

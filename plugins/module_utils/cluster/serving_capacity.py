@@ -1,0 +1,82 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""How many instances serve during each step of a plan.
+
+A member runs one instance of a slice at most, so a drain needs a member without one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from .load import is_overloaded
+from .plan import Step
+from .report import short, some
+
+USE_SWITCHOVER = "Requests may fail then. The playbook switchover keeps the full capacity."
+
+
+def restores_counts(step: Step, steps: Sequence[Step]) -> bool:
+    """Tell whether lowered counts come back at the end of this step, as a node joins.
+
+    Without one, the next drain would lower them again. After the last step, the playbook does it.
+    """
+    later = steps[step.number :]
+    if not (step.numbers and later and any(each.action == "join" for each in steps)):
+        return False
+    room = len(step.running_after)
+    next_drain = next((each for each in later if each.drain), None)
+    if next_drain:
+        room = min(room, len(next_drain.running) - 1)
+    return all(count <= room for count, _minimum in step.numbers.values())
+
+
+def worst_moment(
+    steps: Sequence[Step], counts: Mapping[str, int], is_graceful: bool, cpus: Sequence[float]
+) -> list[str]:
+    """Describe the lowest capacity of the slices with the most instances.
+
+    ``counts``: their wanted instances. ``cpus``: the usage of each member now, from 0 to 1.
+    """
+    if not (counts and any(step.drain and step.numbers for step in steps)):
+        return []
+    usual = min(max(counts.values()), max(len(step.running) for step in steps))
+    serving = list(_serving(steps, usual, is_graceful))
+    fewest = min(serving)
+    if fewest == usual:
+        return ["Every slice keeps its number of instances during all steps."]
+    names = some(sorted(short(artifact) for artifact in counts if counts[artifact] >= usual))
+    numbers = [step.number for step, count in zip(steps, serving) if count == fewest]
+    lines = [f"At worst, {fewest} of {usual} instances of {names} serve: {_during(numbers)}."]
+    if fewest and cpus:
+        cpu = sum(cpus) / fewest
+        lines.append(f"At the present load, their nodes would need up to {100 * cpu:.0f} % CPU.")
+        if is_overloaded(cpu):
+            lines.append(USE_SWITCHOVER)
+    return lines
+
+
+def _serving(steps: Sequence[Step], usual: int, is_graceful: bool) -> Iterator[int]:
+    """Yield the lowest number of instances in each step."""
+    count = usual
+    for step in steps:
+        if step.drain:
+            count = min(count, len(step.running) - 1)
+            if not is_graceful:  # its instance is replaced only after the stop
+                count = min(count, usual - 1)
+            elif step.action == "restart":  # a removal makes room for its last restart at once
+                count = min(count, len(step.peers) - 1)
+        yield count
+        if not is_graceful or restores_counts(step, steps):
+            count = usual
+
+
+def _during(numbers: Sequence[int]) -> str:
+    first, last = numbers[0], numbers[-1]
+    if first == last:
+        return f"during step {first}"
+    if len(numbers) == last - first + 1:
+        return f"during steps {first} to {last}"
+    return f"during steps {', '.join(map(str, numbers))}"

@@ -1,0 +1,79 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""When lowered counts come back, and what the plan says about the lowest capacity."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import serving_capacity
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+
+CART = "org.example:cart:1.0.0"
+ACTIONS = {"~": "restart", "+": "join", "-": "stop"}
+# The members before, the steps, and the members afterwards.
+TO_FIVE = ("123", "~1 +4 ~2 ~3 +5", "12345")
+TO_FOUR = ("123", "~1 ~2 ~3 +4", "1234")
+TO_THREE = ("12345", "~3 -5 ~2 -4 ~1", "123")
+RESTART = ("123", "~2 ~3 ~1", "123")
+REPLACE = ("12", "+3 ~2 ~1", "123")
+
+
+def steps_of(change, count):
+    running, order, peers = change
+    steps = []
+    for number, (sign, node) in enumerate(order.split(), start=1):
+        known = {"number": number, "running": tuple(running), "numbers": {CART: (count, 2)}}
+        steps.append(Step(node, ACTIONS[sign], tuple(peers), drain=sign != "+", **known))
+        running = steps[-1].running_after
+    return steps
+
+
+def plan_says(change, count, cpus=(), is_graceful=True):
+    lines = serving_capacity.worst_moment(steps_of(change, count), {CART: count}, is_graceful, cpus)
+    return " ".join(lines)
+
+
+@pytest.mark.parametrize(
+    ("change", "count", "numbers"),
+    [
+        (TO_FIVE, 3, [1, 2, 3, 4]),
+        (TO_FIVE, 5, []),  # an instance without room would spoil the next node's sync
+        (TO_FOUR, 3, [3]),
+        (TO_THREE, 3, []),
+        (RESTART, 3, []),
+        (REPLACE, 3, []),
+    ],
+)
+def test_counts_come_back_unless_the_next_drain_needs_the_room(change, count, numbers):
+    steps = steps_of(change, count)
+    assert [s.number for s in steps if serving_capacity.restores_counts(s, steps)] == numbers
+
+
+@pytest.mark.parametrize(
+    ("change", "count", "words"),
+    [
+        (TO_FIVE, 3, "2 of 3 instances of cart serve: during step 1."),
+        (TO_FIVE, 2, "keeps its number of instances"),
+        (TO_FOUR, 3, "2 of 3 instances of cart serve: during steps 1 to 3."),
+        (TO_THREE, 3, "2 of 3 instances of cart serve: during steps 1 to 5."),
+        (RESTART, 3, "2 of 3 instances of cart serve: during steps 1 to 3."),
+        (REPLACE, 3, "2 of 3 instances of cart serve: during steps 2 to 3."),
+    ],
+)
+def test_the_plan_names_the_worst_moment(change, count, words):
+    assert words in plan_says(change, count)
+
+
+def test_without_a_drain_each_stop_can_cost_an_instance():
+    assert "during steps 1, 3, 4." in plan_says(TO_FIVE, 3, is_graceful=False)
+
+
+@pytest.mark.parametrize(("cpu", "then", "advises"), [(0.6, "90 %", False), (0.8, "120 %", True)])
+def test_the_plan_names_switchover_above_90_percent(cpu, then, advises):
+    lines = plan_says(TO_FIVE, 3, [cpu] * 3)
+    assert then in lines
+    assert ("switchover" in lines) is advises
+
+
+def test_idle_members_do_not_hide_the_busy_ones():
+    assert "120 %" in plan_says(TO_THREE, 3, [0.8, 0.0, 0.8, 0.0, 0.8])
