@@ -71,6 +71,11 @@ QUESTIONS = (
         "fail for each member that stops, and at most 0.3 % of the messages may be lost.",
     ),
     Question(
+        "Does a restart handler keep the majority?",
+        "as a restart handler",
+        "One member at a time must restart. A handler drains nothing, so requests may fail.",
+    ),
+    Question(
         "Does a longer `forward_timeout` prevent repeated requests?",
         "^the database stalls",
         "Five members, of which two forward each slice's requests. The tables are locked for 7 s.",

@@ -21,6 +21,7 @@ import judge
 import large
 import orders
 import own_roles
+import restart_handler
 import self_healing
 import several_slices
 import subscriptions
@@ -351,6 +352,7 @@ SCENARIOS = {
         *orders.SCENARIOS,
         *under_load.SCENARIOS,
         *own_roles.SCENARIOS,
+        *restart_handler.SCENARIOS,
         *self_healing.SCENARIOS,
         random_plays,
         *switchover.SCENARIOS,

@@ -132,6 +132,7 @@ def test_every_change_but_site_waits_for_the_balancer_first(change, waits):
     [
         ("add", True, GRACEFUL, True),
         ("replace", False, GRACEFUL, True),
+        ("replace", False, {}, False),
         ("start", False, GRACEFUL, False),
         ("add", True, {**GRACEFUL, "aether_keeper": False}, False),
         ("add", True, {**GRACEFUL, "ansible_check_mode": True}, False),

@@ -185,7 +185,10 @@ def _starts_keeper(run: RunState, planned: Step, variables: Variables) -> bool:
     """Tell whether a host joins that has had no member. Load balancers ask its keeper."""
     if variables.get("ansible_check_mode") or not value_of("aether_keeper", variables):
         return False
-    return planned.action == "join" and (planned.new or run.plan.change == "replace")
+    # A successor with the old id is cut off until the others restart (docs/product.md 2). Only a
+    # graceful run, which moves instances there, delays that.
+    takes_instances = run.plan.change == "replace" and bool(value_of("aether_graceful", variables))
+    return planned.action == "join" and (planned.new or takes_instances)
 
 
 def _waits(variables: Variables) -> bool:
