@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Measure every member and its host for -e aether_window_seconds=30, and advise whether to add nodes, remove some, or use larger ones.
+# Measure every member and slice for -e aether_window_seconds=30, and advise whether to add instances or nodes, remove nodes, or use larger ones.
 # Changes nothing. For pipelines: -e aether_fail_on=warning or critical, and -e aether_capacity_file=PATH for the data.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -17,13 +17,13 @@
     - name: Measure the host
       pragmatica.aether.aether_host_info:
         java: ""  # not needed
-        cpu_seconds: "{{ aether_window_seconds | default(30) }}"
+        cpu_seconds: "{{ [aether_window_seconds | default(30) | float, 5.0] | min }}"
       ignore_unreachable: true  # the next task asks its node anyway
       register: aether__host
 
     - name: Measure the members
       pragmatica.aether.aether_capacity_info:
-        window: "{{ [aether_window_seconds | default(30) | float, 1.0] | min }}"
+        window: "{{ aether_window_seconds | default(30) }}"
         profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
         fail_on: "{{ lookup('pragmatica.aether._variable', 'aether_fail_on') }}"
       run_once: true
@@ -37,7 +37,9 @@
 
     - name: Write the data to aether_capacity_file
       ansible.builtin.copy:
-        content: "{{ {'advice': aether__capacity.advice, 'members': aether__capacity.members} | to_nice_json }}"
+        content: >-
+          {{ {'advice': aether__capacity.advice, 'members': aether__capacity.members,
+              'slices': aether__capacity.slices} | to_nice_json }}
         dest: "{{ aether_capacity_file | expanduser | realpath }}"
         mode: "0644"
       delegate_to: localhost

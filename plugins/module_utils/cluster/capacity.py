@@ -6,36 +6,33 @@
 
 The rules are from the runbook ("When to Scale"): scale out if processors are above 70 %, if latency
 rises, or if slices need more nodes. Scale in below 30 %, if the remaining nodes stay below 70 %.
-Add nodes first, then use larger ones. More nodes free no heap: each keeps the metrics of all.
+Use free members first, then add nodes, then use larger ones. The number of nodes frees no heap:
+each keeps the metrics of all.
 """
 
 from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
+from statistics import fmean
 from typing import Any
 
 from ..basics.findings import WARNING, Finding
 from .heap import HeapEstimate
-from .load import THRESHOLDS, Load, is_overloaded
+from .load import BUSY, IDLE, THRESHOLDS, Load, is_overloaded, overload
 from .refusals import MOST, SMALLEST
 from .sizing import DEVELOPMENT, HEAP_WARNING_SHARE, MEMORY_SHARE, PROFILES, usual_profile
+from .slice_load import SliceLoad, busy_slices
 
 OK, CRITICAL = "ok", "critical"
 LEVELS = (OK, WARNING, CRITICAL)
 OUT, IN, HOLD, UP = "scale_out", "scale_in", "hold", "size_up"
-SENTENCES = {
-    OUT: "Scale out, from %(now)d to %(nodes)d nodes.",
-    IN: "Scale in, from %(now)d to %(nodes)d nodes, one at a time.",
-    UP: "Size up: use larger hosts for the %(now)d nodes.",
-    HOLD: "Hold: %(now)d nodes.",
-}
-LARGER_HEAP = "Size up: give the %(now)d nodes a larger aether_heap."
+SCALE_SLICE = "scale_slices -e aether_artifact={} -e aether_instances={}"
+ADD_NODE = "add_node"
 REASONS = (
     Finding("cpu_high", "The nodes use more than 70 % of their processors on average."),
     Finding("heap_high", "The nodes use more than 80 % of their heaps on average."),
-    Finding("latency", "Latency rises by more than 20 % of its mean while it is measured."),
     Finding("slices", "A slice wants more instances than there are nodes. Each node runs one."),
     Finding("few", "Production needs at least 3 nodes."),
     Finding("even", "An even number of members can lose no more of them than one less can."),
@@ -46,6 +43,15 @@ REASONS = (
 )
 
 
+@dataclass(frozen=True)
+class Decision:
+    action: str
+    nodes: int
+    sentence: str
+    instances: Mapping[str, int] = field(default_factory=dict)  # by artifact
+    plays: Sequence[str] = ()  # with their arguments, in the order to run them
+
+
 def advise(
     loads: Sequence[Load],
     profile: str,
@@ -53,6 +59,7 @@ def advise(
     degraded: str,
     sizes: tuple[int, int] = (1, MOST),
     history: HeapEstimate | None = None,
+    slices: Sequence[SliceLoad] = (),
 ) -> dict[str, Any]:
     """The result ``advice`` of aether_capacity_info. ``loads``: one for every member.
 
@@ -69,50 +76,58 @@ def advise(
 
     measured = [load for load in loads if not load.trouble]
     count, total = len(measured), round(sum(load.cpu or 0.0 for load in measured), 9)
-    heap, needed = sum(load.heap or 0.0 for load in measured), math.ceil(round(total / 0.7, 9))
+    needed = math.ceil(round(total / BUSY, 9))
+    heaps = [load.heap for load in measured if load.heap is not None]
     carried = {k: total / k for k in (count - 1, count, count + 2) if k > 0 and count}
-    rise = sum((load.latency_rise or 0) - 0.2 * (load.latency or 0) for load in measured)
+    busy = busy_slices(slices, loads)
+    on_free_members = _more_instances(busy)
+    slow = list(_of_latency(busy, measured))
     # The number of nodes that each reason asks for.
     wants = {
         "cpu_high": needed,
         "few": least,
-        "latency": now + (rise > 0),
+        "latency": now + 1 if slow and not on_free_members else now,
     }
     # Larger hosts do not help slices that want more instances than there are nodes.
     is_largest = max(wants.values()) > max(now, most)
     wants["slices"] = max(wanted.values(), default=0)
     holds = {code: nodes > now for code, nodes in wants.items()}
-    holds["heap_high"] = round(heap - 0.8 * count, 9) > 0
+    holds["heap_high"] = bool(heaps) and round(fmean(heaps), 9) > THRESHOLDS["heap.usage"][0]
     more, fewer = fitting(max(wants.values())), min(now - 1 - now % 2, most)
     can_shrink = (
         not any(holds.values())
         and count == now
         and fewer >= max(least, needed, wants["slices"])
-        and (now > most or carried[now] < 0.3)
-        and heap / fewer < 0.8
+        and (now > most or carried[now] < IDLE)
+        and not any(load.is_busy for load in loads)
+        and not overload(loads, [load.node for load in loads[fewer:]], restarting=True)
     )
     findings = [finding for load in loads for finding in _of_member(load, profile, now)]
     findings += history.findings() if history else []
-    # A full heap also keeps the processors busy, so it comes before more nodes.
-    lacks_heap = bool(history and not history.fits) or (holds["heap_high"] and more <= now)
-    action = HOLD
-    nodes = fitting(now)
-    sentence = ""
+    findings += slow
+    has_small_hosts = ("small_host", WARNING) in {(f.code, f.level) for f in findings}
+    is_uneven = any(load.is_busy for load in loads) and any(load.is_idle for load in loads)
+    same = fitting(now)
+    larger_heap = Decision(UP, same, f"Size up: give the {now} nodes a larger aether_heap.")
+    decision = Decision(HOLD, same, f"Hold: {now} nodes.")
     if degraded:
         text = "The cluster is not healthy. Fix this first: %s" % degraded
         findings.insert(0, Finding("degraded", text, level=CRITICAL))
-    elif lacks_heap:
-        action = UP
-        sentence = LARGER_HEAP
+    elif history and not history.fits:  # a full heap also keeps the processors busy
+        decision = larger_heap
+    elif on_free_members:
+        decision = _use_free_members(on_free_members, same)
+    elif holds["heap_high"] and more <= now:
+        decision = larger_heap
     elif can_shrink:
-        action, nodes = IN, fewer
+        decision = Decision(IN, fewer, f"Scale in, from {now} to {fewer} nodes, one at a time.")
     elif measured and more > now:
-        action, nodes = OUT, more
-    elif measured and (
-        is_largest or ("small_host", WARNING) in {(f.code, f.level) for f in findings}
-    ):
-        action = UP
-    holds["even"] = action == OUT and not any(holds.values())
+        decision = _add_nodes(busy, now, more)
+    elif measured and (is_largest or has_small_hosts):
+        decision = Decision(UP, same, f"Size up: use larger hosts for the {now} nodes.")
+    elif is_uneven:
+        decision = _spread_load(loads, same)
+    holds["even"] = ADD_NODE in decision.plays and not any(holds.values())
     holds["largest"] = is_largest
     holds["without_one"] = is_overloaded(carried.get(count - 1, 0))
     findings += [replace(reason, level=WARNING) for reason in REASONS if holds[reason.code]]
@@ -121,16 +136,65 @@ def advise(
         " at most %d: %d"
     )
     return {
-        "action": action,
+        "action": decision.action,
         "level": max((f.level for f in findings), key=LEVELS.index, default=OK),
         "now": now,
-        "nodes": nodes,
+        "nodes": decision.nodes,
+        "instances": dict(decision.instances),
+        "plays": list(decision.plays),
         "cpu": round(carried[count], 4) if measured else None,
         "carried": [{"nodes": k, "cpu": round(cpu, 4)} for k, cpu in carried.items()],
         "formula": formula % (total, needed, least, most, fitting(needed)) if measured else "",
         "findings": [f.as_data("code", "level", "node", "sentence") for f in findings],
-        "sentence": (sentence or SENTENCES[action]) % {"now": now, "nodes": nodes},
+        "sentence": decision.sentence,
     }
+
+
+def _more_instances(busy: Sequence[SliceLoad], new_nodes: int = 0) -> dict[str, int]:
+    """Count the instances for each busy slice that has room for more."""
+    counts = {}
+    for one in busy:
+        count = one.instances_within(len(one.hosts) + len(one.free) + new_nodes)
+        if count > one.instances:
+            counts[one.artifact] = count
+    return counts
+
+
+def _use_free_members(counts: Mapping[str, int], nodes: int) -> Decision:
+    raised = ", ".join(f"{artifact} to {count} instances" for artifact, count in counts.items())
+    plays = [SCALE_SLICE.format(*entry) for entry in counts.items()]
+    return Decision(OUT, nodes, f"Scale out on the free members: raise {raised}.", counts, plays)
+
+
+def _add_nodes(busy: Sequence[SliceLoad], now: int, nodes: int) -> Decision:
+    counts = _more_instances(busy, nodes - now)
+    plays = [ADD_NODE, *(SCALE_SLICE.format(*entry) for entry in counts.items())]
+    return Decision(OUT, nodes, f"Scale out, from {now} to {nodes} nodes.", counts, plays)
+
+
+def _spread_load(loads: Sequence[Load], nodes: int) -> Decision:
+    busy = ", ".join(load.node for load in loads if load.is_busy)
+    idle = ", ".join(load.node for load in loads if load.is_idle)
+    sentence = (
+        f"Spread the load from {busy} to {idle}: check that these run the same slices, and that the"
+        " load balancer uses them. If the work cannot be shared, use larger hosts."
+    )
+    return Decision(UP, nodes, sentence)
+
+
+def _of_latency(slices: Sequence[SliceLoad], loads: Sequence[Load]) -> Iterator[Finding]:
+    """Report slow slices, and what else than processors they may wait for."""
+    busy_members = {load.node for load in loads if load.is_busy}
+    for one in slices:
+        finding = one.latency_finding()
+        if finding and busy_members.isdisjoint(one.hosts):
+            sentence = (
+                f"{finding.sentence} Its nodes do not exhaust their processors, so also check the"
+                " database and other services that it calls. More instances do not speed those up."
+            )
+            yield replace(finding, sentence=sentence)
+        elif finding:
+            yield finding
 
 
 def _of_member(load: Load, profile: str, count: int) -> Iterator[Finding]:
@@ -163,6 +227,14 @@ def _of_member(load: Load, profile: str, count: int) -> Iterator[Finding]:
         )
         level = CRITICAL if heap >= machine.memory_mb else WARNING
         yield Finding("heap_memory", text, node=node, level=level)
-    if machine.load > machine.cores and not load.trouble:
+    if load.trouble:
+        return
+    if (load.host_cpu or 0.0) > BUSY and load.other_cpu > IDLE:
+        sentence = (
+            f"{node} shares busy processors with other processes. Find them with top, and move"
+            " them or the node. More nodes on such hosts do not help."
+        )
+        yield Finding("host_busy", sentence, node=node, level=WARNING)
+    elif machine.load > machine.cores and not machine.cpu_limit:
         text = "The load average of the host of %s is higher than its number of cores." % node
         yield Finding("load", text, node=node, level=OK)

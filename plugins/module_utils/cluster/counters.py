@@ -9,8 +9,11 @@ Aether's own rates and means cover the whole life of a process (docs/product.md 
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from statistics import median
+
+FEWEST_CALLS = 5  # for a latency that is compared with another
 
 
 @dataclass(frozen=True)
@@ -91,3 +94,36 @@ def usage_between(before: Counters, after: Counters) -> Usage | None:
         if any(new.count < 0 for new in calls.values()):
             return None
     return Usage(after.at - before.at, calls, cpu_seconds, after.cores)
+
+
+def combined(periods: Sequence[Usage | None], cpu_limit: float | None = None) -> Usage:
+    """Add up a member's known periods. A JVM rounds the ``cpu_limit`` of its cgroup up."""
+    known = [period for period in periods if period]
+    if not known:
+        return Usage(0.0)
+    calls: dict[str, Calls] = {}
+    for period in known:
+        for artifact, new in (period.calls or {}).items():
+            calls[artifact] = calls.get(artifact, Calls()) + new
+    cpu_times = [period.cpu_seconds for period in known if period.cpu_seconds is not None]
+    return Usage(
+        seconds=sum(period.seconds for period in known),
+        calls=None if known[-1].calls is None else calls,
+        cpu_seconds=sum(cpu_times) if len(cpu_times) == len(known) else None,
+        cores=min(filter(None, (known[-1].cores, cpu_limit)), default=None),
+    )
+
+
+def typical_latency(periods: Sequence[Calls]) -> float | None:
+    """Take the median of the periods' means, which a single pause does not move."""
+    if sum(calls.count for calls in periods) < FEWEST_CALLS:
+        return None
+    return median(calls.latency for calls in periods if calls.latency is not None)
+
+
+def latency_rise(periods: Sequence[Calls]) -> float | None:
+    """Compute the seconds by which calls are slower in the last half than in the first."""
+    half = len(periods) // 2
+    first = typical_latency(periods[:half])
+    last = typical_latency(periods[-half:])
+    return None if first is None or last is None else last - first

@@ -6,23 +6,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import asdict, dataclass, replace
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
 from statistics import fmean
 
 from ..basics.errors import Data
 from ..basics.findings import Finding
+from .counters import Calls, Counters, Usage, combined, latency_rise, usage_between
 
 # (warning, critical) of the runbook. Only the critical one for heap is from the product
 # (docs/product.md 6).
 THRESHOLDS = {"cpu.usage": (0.7, 0.9), "heap.usage": (0.8, 0.85)}
+BUSY = THRESHOLDS["cpu.usage"][0]
+IDLE = 0.3
 
 
 @dataclass(frozen=True)
 class Machine:
     """A member's host. ``load``: load average of the last minute.
 
-    ``cpu``: used part of its processors, None if not measured.
+    ``cpu``: used part of its processors, None if not measured. ``cpu_limit``: the cores that a
+    cgroup allows the node. The cores and the memory respect such limits.
     """
 
     cores: int
@@ -31,52 +35,124 @@ class Machine:
     load: float = 0.0
     disk_mb: int = 0
     cpu: float | None = None
+    cpu_limit: float | None = None
+
+
+@dataclass(frozen=True)
+class Reading:
+    """A member's answers at one moment, or the ``trouble`` why there are none."""
+
+    counters: Counters | None = None
+    cpu: float | None = None  # only from an API without counters
+    heap: float | None = None  # with garbage
+    heap_max: float | None = None
+    trouble: str = ""
+    down: bool = False
 
 
 @dataclass(frozen=True)
 class Load:
-    """What a member says of itself. None: it does not say it.
-
-    ``cpu``, ``heap``: from 0 to 1. ``heap_max``: bytes. ``requests``: per second. ``latency``: the
-    median in milliseconds, which rises by ``latency_rise`` within the window. ``trouble``: why it
-    says nothing. ``down``: it does not answer. ``samples``, ``missed``: how often it said something
-    and nothing.
-    """
+    """What was measured of a member within a window. None is unknown."""
 
     node: str
-    cpu: float | None = None
-    heap: float | None = None
-    heap_max: float | None = None
-    requests: float | None = None
-    latency: float | None = None
-    latency_rise: float | None = None
-    trouble: str = ""
+    cpu: float | None = None  # the node's own share of its cores, from 0 to 1
+    heap: float | None = None  # without garbage, from 0 to 1
+    heap_max: float | None = None  # bytes
+    requests: float | None = None  # calls a second
+    latency: float | None = None  # mean milliseconds
+    latency_rise: float | None = None  # milliseconds
+    trouble: str = ""  # why it was not measured
     down: bool = False
     samples: int = 1
     missed: int = 0
     machine: Machine | None = None
+    cores: float | None = None
+    periods: Sequence[Usage | None] = ()  # from each reading to the next
+    earlier_calls: Mapping[str, Calls] = field(default_factory=dict)  # before the window
+
+    @property
+    def host_cpu(self) -> float | None:
+        return self.machine.cpu if self.machine else None
+
+    @property
+    def other_cpu(self) -> float:
+        """The share of other processes on its host, as far as it is known."""
+        return max((self.host_cpu or 0.0) - (self.cpu or 0.0), 0.0)
+
+    @property
+    def is_busy(self) -> bool:
+        return (self.cpu or 0.0) > BUSY
+
+    @property
+    def is_idle(self) -> bool:
+        return self.cpu is not None and self.cpu < IDLE
 
     def as_data(self) -> Data:
-        heap_max = int(self.heap_max or 0) or None
-        data = {**asdict(self), "measured": not self.trouble, "heap_max": heap_max}
-        return {k: round(v, 4) if isinstance(v, float) else v for k, v in data.items()}
+        data = asdict(self)
+        del data["periods"], data["earlier_calls"]
+        data["measured"] = not self.trouble
+        data["heap_max"] = int(self.heap_max or 0) or None
+        data["host_cpu"] = self.host_cpu
+        return rounded(data)
 
 
-def in_window(looks: Sequence[Load]) -> Load:
-    """The mean of what a member said. If it was silent half of the time, it was not measured."""
-    told, silent = [m for m in looks if not m.trouble], [m for m in looks if m.trouble]
-    means: Data = {"samples": len(told), "missed": len(silent)}
-    if len(silent) >= len(told):
-        return replace(silent[-1], **means)
-    half = len(told) // 2
-    for what in ("cpu", "heap", "requests", "latency"):
-        said = [getattr(look, what) for look in told]
-        if None not in said:
-            means[what] = round(fmean(said), 9)
-            if half and what == "latency":
-                # The window is twice as long as the time between the middles of its halves.
-                means["latency_rise"] = 2 * (fmean(said[-half:]) - fmean(said[:half]))
-    return replace(told[-1], **means)
+def rounded(data: Data) -> Data:
+    return {k: round(v, 4) if isinstance(v, float) else v for k, v in data.items()}
+
+
+def milliseconds(seconds: float | None) -> float | None:
+    return None if seconds is None else 1000 * seconds
+
+
+def in_window(node: str, readings: Sequence[Reading], machine: Machine | None = None) -> Load:
+    """Compute a member's load. If it was silent half of the time, it was not measured."""
+    answered = [reading for reading in readings if not reading.trouble]
+    silent = [reading for reading in readings if reading.trouble]
+    common: Data = {"samples": len(answered), "missed": len(silent), "machine": machine}
+    if len(silent) >= len(answered):
+        return Load(node, trouble=silent[-1].trouble, down=silent[-1].down, **common)
+    periods = [_period(before, after) for before, after in zip(readings, readings[1:])]
+    usage = combined(periods, machine.cpu_limit if machine else None)
+    cpu = _cpu_without_counters(answered, machine) if usage.cpu is None else usage.cpu
+    if cpu is None:
+        return Load(node, trouble="it does not show its processor time.", **common)
+    first = answered[0].counters
+    rise = latency_rise([period.total if period else Calls() for period in periods])
+    return Load(
+        node,
+        cpu=round(cpu, 3),
+        heap=_heap_without_garbage(answered),
+        heap_max=answered[-1].heap_max,
+        requests=usage.requests,
+        latency=milliseconds(usage.latency),
+        latency_rise=milliseconds(rise),
+        cores=usage.cores,
+        periods=periods,
+        earlier_calls=first.calls if first and first.calls else {},
+        **common,
+    )
+
+
+def _period(before: Reading, after: Reading) -> Usage | None:
+    if before.counters and after.counters:
+        return usage_between(before.counters, after.counters)
+    return None
+
+
+def _cpu_without_counters(readings: Sequence[Reading], machine: Machine | None) -> float | None:
+    if machine and machine.cpu is not None:
+        return machine.cpu
+    reported = [reading.cpu for reading in readings if reading.cpu is not None]
+    return fmean(reported) if reported else None
+
+
+def _heap_without_garbage(readings: Sequence[Reading]) -> float | None:
+    """Take the live size, or the window's minimum if that is smaller or there is no other."""
+    shares = [reading.heap for reading in readings if reading.heap is not None]
+    last = readings[-1]
+    if last.counters and last.counters.live_heap and last.heap_max:
+        shares.append(last.counters.live_heap / last.heap_max)
+    return round(min(shares), 9) if shares else None
 
 
 def left_with(
@@ -86,7 +162,8 @@ def left_with(
 
     The usage is None if unknown. ``leaving``: ids that leave for good. ``restarting``: whether the
     others restart, too, one at a time. A member that is down has no load to take over. One that
-    runs without telling its load counts as busy as the busiest one if it leaves.
+    runs without telling its load counts as busy as the busiest one if it leaves. The load of other
+    processes stays on their hosts.
     """
     known = {load.node: load.cpu or 0.0 for load in loads if not load.trouble}
     count = len(set(known) - set(leaving))
@@ -94,7 +171,12 @@ def left_with(
     if count < 1:
         return 0, None
     unknown = [m for m in loads if m.trouble and not m.down and m.node in leaving]
-    return count, (sum(known.values()) + len(unknown) * max(known.values())) / count
+    of_nodes = sum(known.values()) + len(unknown) * max(known.values())
+    return count, of_nodes / count + _of_other_processes(loads, leaving)
+
+
+def _of_other_processes(loads: Sequence[Load], leaving: Sequence[str]) -> float:
+    return fmean(load.other_cpu for load in loads if not load.trouble and load.node not in leaving)
 
 
 def overload(
@@ -104,11 +186,15 @@ def overload(
     count, cpu = left_with(loads, leaving, restarting)
     if cpu is None or not is_overloaded(cpu):
         return None
-    text = (
-        "During this change, the remaining %d would use %.0f %% of their processors. Add nodes,"
-        " wait for less load, or set aether_allow_overload=true."
+    others = _of_other_processes(loads, leaving)
+    remedy = "Add nodes"
+    if others > cpu / 2:
+        remedy = f"Other processes than the nodes use {100 * others:.0f} %. Move those"
+    sentence = (
+        f"During this change, the remaining {count} would use {100 * cpu:.0f} % of their"
+        f" processors. {remedy}, wait for less load, or set aether_allow_overload=true."
     )
-    return Finding("overload", text % (count, 100 * cpu), "aether_allow_overload")
+    return Finding("overload", sentence, "aether_allow_overload")
 
 
 def is_overloaded(cpu: float) -> bool:

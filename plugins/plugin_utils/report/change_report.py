@@ -130,7 +130,9 @@ class Report:
         data, now, plan = self.data, self._now(), result.get("plan")
         at = self._begun.pop(host, now)
         seconds = round(now - at, 2)
-        history = result.get("history", {"cluster": [], "waits": []})
+        history: Data = {"cluster": [], "waits": []}
+        if module == CHANGES_A_MEMBER:  # other modules mean something else by this name
+            history = result.get("history", history)
         self._has_changed |= module in CHANGING
         if module == BUILDS_A_STEP:
             self._current_step[host] = self._step(host, "left")

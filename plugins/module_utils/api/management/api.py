@@ -119,15 +119,10 @@ class Api(Applications, Blueprints, CounterReads, Repository, Settings, ABC):
         return json.dumps(seen, sort_keys=True)
 
     def read_load(self, client: Client, endpoint: Endpoint) -> Data:
-        """The load of the member from its own answer, with requests per second and milliseconds."""
-        status = self._status(client, endpoint, retries=0)
-        node, requests = status.node("nodeId"), status.inner("metrics")
-        return {
-            **_load(
-                node, read(client, endpoint, self.METRICS, retries=0).inner("load").inner(node)
-            ),
-            **requests.pick(NUMBER, requests="requestsPerSecond", latency="avgLatencyMs"),
-        }
+        """Read the member's own gauges: its host's load average, and its heap with garbage."""
+        node = self._status(client, endpoint, retries=0).node("nodeId")
+        loads = read(client, endpoint, self.METRICS, retries=0).inner("load")
+        return _load(node, loads.inner(node))
 
     def metrics(self, client: Client, endpoint: Endpoint) -> Entries:
         """Of all nodes."""

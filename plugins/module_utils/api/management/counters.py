@@ -23,6 +23,7 @@ LONGEST_TEXT = 4 * MAX_ANSWER
 
 
 class CounterReads:
+    HAS_COUNTERS = True
     INVOCATIONS: str
     PROMETHEUS: str
 

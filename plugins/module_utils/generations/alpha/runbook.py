@@ -31,6 +31,7 @@ from ...cluster.model import Instance, View
 class Runbook(Api):
     NAME = "runbook"
     HAS_IDS = HAS_LEADER = HAS_LIFECYCLE = HAS_LISTS = SHOWS_STATE = False
+    HAS_COUNTERS = False
     CAN_ACTIVATE = CAN_APPLY = CAN_STORE = False
     HEALTH = "/health"
 
@@ -92,10 +93,10 @@ class Runbook(Api):
         return {**load, "heap_used": None, "heap_max": None}
 
     def read_load(self, client: Client, endpoint: Endpoint) -> Data:
-        """The load of the member, without requests and latency (docs/product.md 10)."""
+        """Read the member's own gauges (docs/product.md 10)."""
         load = self.own_metrics(client, endpoint)
         del load["heap_used"]
-        return {"node": endpoint.name, **load, "requests": None, "latency": None}
+        return {"node": endpoint.name, **load}
 
     def read_counters(self, client: Client, endpoint: Endpoint) -> Counters:
         """This API shows no counters."""

@@ -26,8 +26,7 @@ from ...cluster.member_step import MemberStep
 from ...cluster.model import ACTIVE
 from ..applications.new_events import NewEvents
 from ..session import Session
-from ..status.capacity_info import measure
-from ..via_leader import able
+from ..via_leader import able, ask_members
 from .balancer import PlaceInBalancer
 
 WINDOW = 8.0  # seconds of answers that are compared; more than one request may take
@@ -96,7 +95,7 @@ def try_out(
         if look.reliable and look.members[node].in_sync:
             failed = [event for event in lasting_failures(events.read()) if event.node == node]
             found += ["%s does not start on %s (%s)" % (e.artifact, node, e.reason) for e in failed]
-            found.append(fuller(node, measure(session, look, able(session), {})))
+            found.append(fuller(node, _heaps(session)))
         else:
             found.append("%s is not in sync" % node)
         found += [unproven(told, [node], where) for where, told in answers.items()]
@@ -159,6 +158,12 @@ def slower(node: str, answers: Collection[Answered]) -> str:
     others = counted(a for a in answers if a.member != node)
     found = worse(others, own, "others") if own.requests and others.requests else ""
     return "%s answers worse than the others: %s" % (node, found) if found else ""
+
+
+def _heaps(session: Session) -> list[Load]:
+    """Read the heaps with their garbage: a member that has just started has no live size yet."""
+    gauges, _unread = ask_members(session, able(session), session.dialect.read_load)
+    return [Load(node, heap=own["heap"]) for node, own in gauges.items() if (own["heap"] or 0) > 0]
 
 
 def fuller(node: str, loads: Collection[Load]) -> str:

@@ -6,34 +6,39 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from typing import Any
 
-from ...api.client import EndpointTrouble
 from ...basics.causes import by_cause, explain, once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import WARNING, Finding
 from ...basics.options import options
-from ...cluster.capacity import CRITICAL, LEVELS, OUT, advise
+from ...cluster.capacity import ADD_NODE, CRITICAL, LEVELS, OK, advise
 from ...cluster.heap import HeapEstimate
 from ...cluster.host import Host, read_hosts
-from ...cluster.load import Load, Machine, in_window
+from ...cluster.load import Load, Machine, milliseconds
 from ...cluster.look import Look
 from ...cluster.refusals import MOST
 from ...cluster.report import columns
 from ...cluster.sizing import PROFILES
+from ...cluster.slice_load import SliceLoad, slice_loads
 from ..heap import estimate_heap
+from ..measuring import measure
 from ..session import Session, common_result
 
+COMMAND = "ansible-playbook"
+PERIODS = 7
 PROFILE_SPEC = {"choices": list(PROFILES)}
 ARGUMENT_SPEC = {
     "profile": PROFILE_SPEC,
     **options("dict", hosts=[]),
     **options(window=30.0, fail_on=("none", WARNING, CRITICAL)),
+    **options(command=COMMAND),
 }
-HEAD = ("MEMBER", "CPU", "HEAP", "REQUESTS", "LATENCY", "CORES", "MEMORY", "LOAD", "DISK")
+OF_NODE = ("MEMBER", "CPU", "HEAP", "REQUESTS", "LATENCY")
+OF_HOST = ("HOST CPU", "CORES", "MEMORY", "LOAD", "DISK")
+OF_SLICE = ("SLICE", "INSTANCES", "REQUESTS", "LATENCY")
+KEEP_COUNTS = "Then measure again. To keep a count in the next deploy, set aether_slice_instances."
 LIMITS_OF_MORE = (
     "More nodes help slices that then get more instances (scale_slices): each node runs one. They"
     " do not help writes to the cluster, which pass all members."
@@ -48,10 +53,13 @@ def run(params: Options, session: Session) -> Data:
     if not 0.1 <= window <= 3600:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
     look = session.look()
-    loads = measure(session, look, look.ids, machines_of(read_hosts(params["hosts"])), window)
+    machines = machines_of(read_hosts(params["hosts"]))
+    loads = measure(session, look, look.ids, machines, window, PERIODS)
     history = estimate_heap(session)
-    advice = advice_for(look, loads, params["profile"], session.generation.advice.SIZES, history)
-    result = common_result(session, look, **told(advice, loads, history))
+    sizes = session.generation.advice.SIZES
+    report = capacity_report(look, loads, params["profile"], sizes, history, params["command"])
+    advice = report["advice"]
+    result = common_result(session, look, **report)
     result["history"] = history.as_data() if history else None
     if advice["cpu"] is None:
         troubles = ["%s: %s" % (load.node, load.trouble) for load in loads]
@@ -69,92 +77,78 @@ def run(params: Options, session: Session) -> Data:
     return result
 
 
-def advice_for(
+def capacity_report(
     look: Look,
     loads: Sequence[Load],
     profile: str | None,
     sizes: tuple[int, int] = (1, MOST),
     history: HeapEstimate | None = None,
+    command: str = COMMAND,
 ) -> Data:
+    """Build the part of the result that aether_capacity_info and aether_plan_info share."""
+    slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
-    return advise(loads, profile or "", look.layout.targets, degraded, sizes, history)
-
-
-def told(
-    advice: Mapping[str, Any], loads: Sequence[Load], history: HeapEstimate | None = None
-) -> Data:
-    """The part of the result that aether_capacity_info and aether_plan_info share."""
-    table = [*columns([HEAD, *map(_row, loads)]), "", advice["sentence"], advice["formula"]]
-    table += [LIMITS_OF_MORE] if advice["action"] == OUT else []
+    advice = advise(loads, profile or "", look.layout.targets, degraded, sizes, history, slices)
+    table = columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
+    if slices:
+        table += ["", *columns([OF_SLICE, *map(_slice_row, slices)])]
+    table += ["", advice["sentence"], *_what_to_type(advice, slices, command), advice["formula"]]
     table += [history.sentence()] if history and history.fits else []  # else it is a finding
-    causes = by_cause(Finding(**finding) for finding in advice["findings"])
-    table += ["- %s: %s" % (cause.level, cause.sentence) for cause in causes]
+    for cause in by_cause(Finding(**finding) for finding in advice["findings"]):
+        label = "note" if cause.level == OK else cause.level
+        table.append(f"- {label}: {cause.sentence}")
     return {
         "msg": ("%(sentence)s %(formula)s" % advice).strip(),
         "advice": advice,
         "members": [load.as_data() for load in loads],
+        "slices": [one.as_data() for one in slices],
         "table": table,
     }
 
 
-def _row(load: Load) -> list[str]:
+def _what_to_type(
+    advice: Mapping[str, Any], slices: Sequence[SliceLoad], command: str
+) -> list[str]:
+    lines = [
+        f"{one.artifact} has one instance. Raise it only if it is no singleton."
+        for one in slices
+        if one.instances == 1 and one.artifact in advice["instances"]
+    ]
+    if ADD_NODE in advice["plays"]:
+        lines += [LIMITS_OF_MORE, "Add the new hosts to the inventory, and run:"]
+    lines += [f"    {command} pragmatica.aether.{play}" for play in advice["plays"]]
+    return [*lines, KEEP_COUNTS] if advice["instances"] else lines
+
+
+def _member_row(load: Load) -> list[str]:
     """A line of the table. What is unknown is a dash."""
-    said = (
-        ("%.0f %%", load.cpu, 100),
-        ("%.0f %%", load.heap, 100),
-        ("%.1f/s", load.requests, 1),
-        ("%.1f ms", load.latency, 1),
-    )
-    row = ["-" if value is None else form % (value * unit) for form, value, unit in said]
-    if load.trouble:
-        row[0] = "not measured"
+    cpu = "not measured" if load.trouble else _percent(load.cpu)
+    row = [load.node, cpu, _percent(load.heap), *_call_cells(load.requests, load.latency)]
     host = load.machine
     if not host:
-        return [load.node, *row, *["-"] * 4]
-    memory = "%.1f of %.1f GB free" % (host.available_mb / 1024, host.memory_mb / 1024)
-    disk = "%.1f GB free" % (host.disk_mb / 1024)
-    return [load.node, *row, str(host.cores), memory, "%.2f" % host.load, disk]
+        return row + ["-"] * len(OF_HOST)
+    cores = f"{host.cpu_limit or host.cores:g}"
+    memory = f"{host.available_mb / 1024:.1f} of {host.memory_mb / 1024:.1f} GB free"
+    disk = f"{host.disk_mb / 1024:.1f} GB free"
+    return [*row, _percent(host.cpu), cores, memory, f"{host.load:.2f}", disk]
+
+
+def _slice_row(load: SliceLoad) -> list[str]:
+    calls = _call_cells(load.requests, milliseconds(load.latency))
+    return [load.artifact, str(len(load.hosts)), *calls]
+
+
+def _call_cells(requests: float | None, latency: float | None) -> list[str]:
+    return [
+        "-" if requests is None else f"{requests:.1f}/s",
+        "-" if latency is None else f"{latency:.1f} ms",
+    ]
+
+
+def _percent(share: float | None) -> str:
+    return "-" if share is None else f"{100 * share:.0f} %"
 
 
 def machines_of(hosts: Sequence[Host]) -> dict[str, Machine]:
     """What aether_host_info measured on the hosts, by node id."""
     return {host.id: Machine(**host.state.machine) for host in hosts if host.state.machine}
-
-
-def measure(
-    session: Session,
-    look: Look,
-    ids: Sequence[str],
-    machines: Mapping[str, Machine],
-    window: float = 0.0,
-) -> list[Load]:
-    """What each member says of its load within ``window`` seconds."""
-    asked = [node for node in ids if look.view(node)]
-    said: dict[str, list[Load]] = {node: [] for node in ids}
-
-    def ask(node: str) -> None:
-        try:
-            answer = session.ask(node, session.dialect.read_load)
-            # A JVM answers -1 for unknown values.
-            known = {k: v for k, v in answer.items() if k != "node" and v is not None and v >= 0}
-            if answer["node"] != node or "cpu" not in known:
-                text = "it answers as %s, or has no cpu.usage." % answer["node"]
-                raise EndpointTrouble("not_aether", text)
-            said[node].append(Load(node, **known))
-        except EndpointTrouble as error:
-            trouble = error.trouble
-            if trouble.kind == "hanging":  # it is asked once
-                asked.remove(node)
-            said[node].append(Load(node, trouble=trouble.text, down=trouble.kind == "down"))
-
-    for number in range(8 if window else 1):
-        time.sleep(window / 7 if number else 0)
-        session.client.ask_all(ask, list(asked))
-    loads = []
-    for node in ids:
-        load = in_window(said[node] or [Load(node, trouble="no endpoint answers.", down=True)])
-        machine = machines.get(node)
-        # The product's cpu.usage is a load average (docs/product.md 4), so the host's own counts.
-        cpu = load.cpu if machine is None or machine.cpu is None else machine.cpu
-        loads.append(replace(load, cpu=cpu, machine=machine))
-    return loads

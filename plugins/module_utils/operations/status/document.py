@@ -6,14 +6,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from ...api.minting import by_hand, times_of
 from ...basics.errors import Data
+from ...cluster.load import Load, rounded
 from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ..legacy_results import of_cluster
+from ..measuring import measure
 from ..session import Session, cluster_data
 from ..via_leader import ask_each, ask_members
 
@@ -65,10 +67,23 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
             told, failed = ask_members(session, answering, tells[subset][1])
             document[subset] = [{"node": node, **entry} for node, entry in told.items()]
             troubles += ["%s could not be read: %s" % (subset, why) for why in failed.values()]
+    if document.get("metrics") and session.dialect.HAS_COUNTERS:
+        loads = {load.node: load for load in measure(session, look, answering, {})}
+        document["metrics"] = [_measured(gauges, loads) for gauges in document["metrics"]]
+        troubles += [f"{n} was not measured: {m.trouble}" for n, m in loads.items() if m.trouble]
     if "certificate" in wanted:
         files = session.client.own_files
         document["own_certificates"] = [{"file": f, **by_hand(times_of(f))} for f in files]
     return document, troubles
+
+
+def _measured(gauges: Data, loads: Mapping[str, Load]) -> Data:
+    """Replace what Aether says of a node with what was measured."""
+    load = loads.get(gauges["node"], Load(gauges["node"]))
+    entry = {**gauges, "cpu": load.cpu, "requests": load.requests, "latency": load.latency}
+    if load.heap is not None and load.heap_max:
+        entry.update(heap=load.heap, heap_used=load.heap * load.heap_max)
+    return rounded(entry)
 
 
 def _slices(look: Look) -> list[Data]:

@@ -1,0 +1,78 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Measures the load of members: reads their counters several times within a window."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from ..api.client import EndpointTrouble
+from ..cluster.counters import Counters
+from ..cluster.load import Load, Machine, Reading, in_window
+from ..cluster.look import Look
+from .session import Session
+
+SHORT_WINDOW = 1.0  # seconds, for operations whose job is not to measure
+
+
+def measure(
+    session: Session,
+    look: Look,
+    ids: Sequence[str],
+    machines: Mapping[str, Machine],
+    window: float = SHORT_WINDOW,
+    periods: int = 1,
+) -> list[Load]:
+    """Read each member at the start, and after each of the equal periods of ``window`` seconds."""
+    asked = [node for node in ids if look.view(node)]
+    watch = partial(_readings, session, window / periods, periods)
+    readings = dict(zip(asked, session.client.ask_all(watch, asked)))
+    absent = [Reading(trouble="no endpoint answers.", down=True)]
+    return [in_window(node, readings.get(node, absent), machines.get(node)) for node in ids]
+
+
+def _readings(session: Session, pause: float, periods: int, node: str) -> list[Reading]:
+    readings: list[Reading] = []
+    while len(readings) <= periods:
+        if readings:
+            time.sleep(pause)
+        try:
+            readings.append(_reading(session, node))
+        except EndpointTrouble as error:
+            readings.append(Reading(trouble=error.trouble.text, down=error.trouble.kind == "down"))
+            if error.trouble.kind == "hanging":  # each further try would take as long
+                break
+    return readings
+
+
+def _reading(session: Session, node: str) -> Reading:
+    gauges = session.ask(node, session.dialect.read_load)
+    if gauges["node"] != node:
+        raise EndpointTrouble("not_aether", f"it answers as {gauges['node']}.")
+    return Reading(
+        counters=_counters(session, node),
+        # Beside counters, cpu.usage is the host's load average (docs/product.md 4).
+        cpu=None if session.dialect.HAS_COUNTERS else _known(gauges["cpu"]),
+        heap=_known(gauges["heap"]),
+        heap_max=_known(gauges["heap_max"]),
+    )
+
+
+def _counters(session: Session, node: str) -> Counters | None:
+    """None if they are unreadable. The host's measurement can still prevent an overload."""
+    try:
+        counters: Counters = session.ask(node, session.dialect.read_counters)
+    except EndpointTrouble as error:
+        if error.trouble.kind in ("hanging", "down"):
+            raise
+        return None
+    return counters
+
+
+def _known(value: float | None) -> float | None:
+    """A JVM answers -1 for an unknown value."""
+    return None if value is None or value < 0 else value
