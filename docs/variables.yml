@@ -69,7 +69,7 @@ capacity:
   aether_window_seconds:
     type: float
     default: 30
-    description: Seconds over which the processors of the members' hosts are measured, at least 0.1.
+    description: Seconds over which the members and slices are measured, from 0.1 to 3600.
   aether_fail_on:
     type: str
     default: none

@@ -69,7 +69,8 @@ options:
     description:
       - Seconds for which the processors are measured. V(0) does not measure them.
       - If more than 90 % of them are in use, the measurement continues until that ends, for 15
-        seconds at most. So a short peak does not count.
+        seconds at most. A sample of less than 2 seconds above 45 % is repeated, too. So a short
+        peak does not count.
     type: float
     default: 0.0
   lock_path:

@@ -10,16 +10,19 @@ module: aether_capacity_info
 short_description: Measure the load of the members, and advise whether to scale
 version_added: 0.2.0
 description:
-  - Asks every member for its load several times within O(window). Changes nothing.
+  - Reads every member's counters of calls and processor time several times within O(window). Changes nothing.
   - The needed number of nodes is n = ceil(sum of cpu / 0.7), rounded up to odd, at least 3 (with O(profile=development) 1), at most 15.
-  - The advice is to scale out if n is higher than the number of nodes, if latency rises by more than 20 % within the
-    window, or if a slice wants more instances than there are nodes.
+  - A slice is slow if its latency rises by more than 20 % within the window, or to more than twice its mean before it, each by more than 20 ms.
+    It is also slow if a call takes more than 500 ms while each instance has more than two at a time.
+  - A slice that is slow, or that takes the most time on a member above 70 %, gets more instances if members are free, at most twice as many.
+  - Otherwise the advice is to add nodes if n is higher than their number, if a slice is slow, or if one wants more instances than there are nodes.
   - It is to size up if there are 15 nodes already, if hosts are smaller than O(profile), or if heaps are above 80 % on average.
+    The same action stands for busy members beside idle ones where no slice is known to need instances.
   - A heap that is too small for the history of metrics comes before all of that, because more nodes need more of it.
-  - It is to scale in if processors are below 30 % on average, every member was measured, and the next smaller odd number of nodes stays below 70 %, and
-    at or below 90 % if it loses one.
+  - It is to scale in if processors are below 30 % on average, every member was measured and none is above 70 %, and the next smaller odd number
+    of nodes stays below 70 %, and at or below 90 % if it loses one.
   - A member without a result in half of the samples or more counts as not measured, and never as idle.
-  - With O(api=runbook) the members do not show requests, latency, and the wanted number of instances.
+  - With O(api=runbook) the members do not show counters and the wanted number of instances. Their CPU is then that of their hosts.
 options:
   window:
     description: Seconds to measure, from 0.1 to 3600. There are eight samples.
@@ -34,6 +37,11 @@ options:
     type: str
     choices: [none, warning, critical]
     default: none
+  command:
+    description: The beginning of the commands in RV(table), before the name of the playbook. By default it has the inventory of the run.
+    type: str
+    default: ansible-playbook
+    version_added: 0.10.0
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts
@@ -130,6 +138,8 @@ advice:
     - C(level), which is C(ok), C(warning) or C(critical), the worst of C(findings). Each finding has C(code), C(level), C(node) and C(sentence).
     - C(cpu), the mean; C(formula) with its numbers; C(carried), the processor usage of each node with one node less, with those measured, and with two more.
     - C(sentence), the advice in words.
+    - C(instances), the advised count of each slice that needs more. If free members can take them, C(scale_out) adds no nodes.
+    - C(plays), the playbooks that scale out, with their arguments and in their order.
   returned: when a member was measured
   type: dict
   sample:
@@ -137,6 +147,8 @@ advice:
     level: warning
     nodes: 5
     now: 3
+    instances: {"org.example:cart:1.0.0": 5}
+    plays: [add_node, "scale_slices -e aether_artifact=org.example:cart:1.0.0 -e aether_instances=5"]
     cpu: 0.78
     formula: "n = ceil(sum of cpu / 0.7) = ceil(2.34 / 0.7) = 4, rounded up to odd, at least 3, at most 15: 5"
     carried: [{nodes: 2, cpu: 1.17}, {nodes: 3, cpu: 0.78}, {nodes: 5, cpu: 0.468}]
@@ -154,14 +166,25 @@ history:
 members:
   description:
     - For each C(node) whether it was C(measured), the number of C(samples), and the number of C(missed) ones with the reason (C(trouble)).
-    - The means of C(cpu) and C(heap) from 0 to 1, C(requests) per second and C(latency), the median response time in milliseconds; C(heap_max) in
-      bytes; C(latency_rise) within the window. Null means unknown.
+    - C(cpu), the node's own share of its C(cores), and C(host_cpu), that of all processes; C(heap), the lowest share in use, without new objects.
+      All are from 0 to 1. C(heap_max) is in bytes.
+    - C(requests), the calls per second that it has served; C(latency), their mean in milliseconds; C(latency_rise) from the first half of the window
+      to the second. Null means unknown, or no calls.
     - C(machine), what M(pragmatica.aether.aether_host_info) measured on its host.
   returned: when a member was measured
   type: list
   elements: dict
   sample: [{node: n1, measured: true, samples: 8, missed: 0, trouble: "", cpu: 0.78, heap: 0.4, heap_max: 536870912, requests: 120.0, latency: 4.2,
-      latency_rise: 0.1, machine: null}]
+      latency_rise: 0.1, cores: 4.0, host_cpu: null, machine: null}]
+slices:
+  description:
+    - For each C(artifact) its active C(instances), and C(requests), C(latency) and C(latency_rise) of all members together. The busiest is first.
+    - Aether counts HTTP requests, also failed ones, and calls from other members. It does not count calls within a member.
+  returned: when a member was measured
+  type: list
+  elements: dict
+  version_added: 0.10.0
+  sample: [{artifact: "org.example:cart:1.0.0", instances: 3, requests: 360.0, latency: 4.2, latency_rise: 0.1}]
 table:
   description: The result as a table, line by line.
   returned: when a member was measured

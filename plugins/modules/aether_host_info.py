@@ -349,6 +349,8 @@ machine:
   description: C(cores); C(memory_mb) and C(available_mb); C(load), the load average of the last
     minute; C(disk_mb), the free space at O(data_dir);
     C(cpu), the used part of the processors, null if O(cpu_seconds) is 0.
+    Cores, memory and C(cpu) respect the limits of the node's cgroups. C(cpu_limit) is such a
+    limit in cores, or null.
   returned: always
   type: dict
   sample: {cores: 4, memory_mb: 7964, available_mb: 5120, load: 1.25, disk_mb: 20480, cpu: 0.12}

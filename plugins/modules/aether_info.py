@@ -262,8 +262,9 @@ document:
       and C(instances) with C(node), C(state), C(reason).
     - C(blueprints), each C(id) with C(slices) of C(artifact), C(instances), C(dependency). C(deployments), each with C(id), C(blueprint), C(strategy),
       C(state), C(in_progress).
-    - C(metrics), each C(node) with C(cpu) and C(heap) from 0 to 1, C(heap_used) and C(heap_max) in bytes. C(thresholds), each C(metric) with C(warning) and
-      C(critical).
+    - C(metrics), each C(node) with C(heap_used) and C(heap_max) in bytes, and with C(cpu), C(heap), C(requests) and C(latency) as
+      M(pragmatica.aether.aether_capacity_info) measures them, but within one second. With O(api=runbook), C(cpu) and C(heap) as the node tells them.
+    - C(thresholds), each C(metric) with C(warning) and C(critical).
     - C(alerts) with the lists C(active) and C(history). C(events), each with C(timestamp), C(type), C(severity), C(summary), C(details).
     - C(certificate), each C(node) with C(renewal), C(expires_at), C(seconds_left) and C(last_renewal), null without a certificate. C(renewal) comes from the
       node. For a certificate in a file it is C(BY_HAND), or C(DUE) near its end.

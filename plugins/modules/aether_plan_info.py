@@ -252,7 +252,7 @@ slices:
   type: dict
   sample: {n1: ["org.example:cart:1.0.0"], n2: []}
 capacity:
-  description: C(advice), C(members) and C(table), as M(pragmatica.aether.aether_capacity_info) returns them.
+  description: C(advice), C(members), C(slices) and C(table), as M(pragmatica.aether.aether_capacity_info) returns them, from a short window.
   returned: when the plan has steps
   type: dict
 """

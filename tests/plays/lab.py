@@ -126,6 +126,11 @@ class Result:
         return [line for line in self.output.splitlines() if line.startswith("[DEPRECATION WARNING]")]
 
     @property
+    def callback_failures(self) -> List[str]:
+        """Ansible only warns when a callback raises an exception."""
+        return re.findall(r".*(?:Callback dispatch|Failure using method).*", self.output)
+
+    @property
     def text(self) -> str:
         """The output without line breaks that only wrap it."""
         return " ".join(self.output.split())
@@ -270,6 +275,7 @@ class Lab:
         self.results.append(result)
         print("    %s %s ended with %d after %.0f s" % (name, " ".join(arguments), result.code, result.seconds), flush=True)
         assert not result.deprecations, result.deprecations
+        assert not result.callback_failures, result.callback_failures
         if ok is not None:
             assert (result.code == 0) is ok, result.tail()
         return result
@@ -293,6 +299,7 @@ class Lab:
         self.results.append(result)
         print("    %s, met at '%s', ended with %d after %.0f s" % (name, line, result.code, result.seconds), flush=True)
         assert not result.deprecations, result.deprecations
+        assert not result.callback_failures, result.callback_failures
         return result
 
     @staticmethod

@@ -9,7 +9,6 @@ from __future__ import annotations
 import json
 import math
 import re
-from dataclasses import replace
 from pathlib import Path
 from types import MappingProxyType, SimpleNamespace
 
@@ -26,7 +25,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.capacity
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import (
     Load,
     Machine,
-    in_window,
     left_with,
     overload,
 )
@@ -121,7 +119,7 @@ def test_fewer_nodes_only_where_all_are_idle_and_the_rest_carries_it_and_could_l
             same(
                 advice.nodes,
                 cpu=total / advice.nodes,
-                heap=sum(m.heap for m in members) / advice.nodes,
+                heap=sum(m.heap for m in members) / len(members),
             ),
             profile,
             slices,
@@ -164,7 +162,7 @@ def test_the_formula_is_the_runbooks(count, cpu):
         (same(3, cpu=0.4, heap=0.82), {}, UP, 3, {"heap_high"}),
         (same(3, cpu=0.8, heap=0.82), {}, OUT, 5, {"heap_high", "cpu_high"}),
         (same(MOST, cpu=0.4, heap=0.82), {}, UP, MOST, {"heap_high"}),
-        (same(5, cpu=0.1, heap=0.6), {}, HOLD, 5, set()),
+        (same(5, cpu=0.1, heap=0.6), {}, IN, 3, set()),
         (same(3, cpu=0.4), dict(wanted={"a:b:1": 5}), OUT, 5, {"slices"}),
         (same(5, cpu=0.1), dict(wanted={"a:b:1": 4}), HOLD, 5, set()),
         (same(MOST, cpu=0.4), dict(wanted={"a:b:1": MOST + 2}), HOLD, MOST, {"slices"}),
@@ -341,10 +339,8 @@ def busy(three):
     """Sets switches of members, and takes them back."""
     plain = dict(
         cpu=0.4,
+        other_cpu=0.0,
         heap=0.3,
-        requests=0.0,
-        request_latency=0.0,
-        request_latency_rise=0.0,
         no_metrics=False,
         hang=False,
     )
@@ -361,12 +357,12 @@ def quick(monkeypatch):
 
 
 def measured(cluster, **options):
-    return run(capacity_info, cluster, **dict({"window": 0.2, "api": cluster.api}, **options))
+    return run(capacity_info, cluster, **dict({"window": 2.0, "api": cluster.api}, **options))
 
 
 def test_members_are_measured_each_by_its_own_word(three, busy):
     for number, node in enumerate(three.ids, 1):
-        busy(node, cpu=number / 10, heap=0.5, requests=20.0, request_latency=4.0)
+        busy(node, cpu=number / 10, heap=0.5)
     machine = {"cores": 4, "memory_mb": 8000, "available_mb": 4096, "load": 0.5, "disk_mb": 10240}
     result = measured(
         three,
@@ -385,13 +381,14 @@ def test_members_are_measured_each_by_its_own_word(three, busy):
         and [c["nodes"] for c in result["advice"]["carried"]] == [2, 3, 5]
     )
     told = [(m["requests"], m["latency"]) for m in result["members"]]
-    assert told == [(20.0, 4.0) if three.api == "v1" else (None, None)] * 3
+    assert told == [(0.0, None) if three.api == "v1" else (None, None)] * 3
     first, second = (re.split(r"  +", line) for line in result["table"][1:3])
     assert first == [
         "n1",
         "10 %",
         "50 %",
-        *(["20.0/s", "4.0 ms"] if three.api == "v1" else ["-", "-"]),
+        *(["0.0/s", "-"] if three.api == "v1" else ["-", "-"]),
+        "-",
         "4",
         "4.0 of 7.8 GB free",
         "0.50",
@@ -447,7 +444,7 @@ def test_busy_processors_want_more_nodes_and_a_pipeline_can_stop_at_that(three, 
     [
         (dict(no_metrics=True), "Metrics are not available"),
         (dict(hang=True), "does not answer"),
-        (dict(cpu=-1.0), "has no cpu.usage"),
+        (dict(cpu=-1.0), "does not show its processor time"),
     ],
 )
 def test_a_member_that_tells_nothing_is_named_and_no_idle_one(three, busy, how, why):
@@ -477,36 +474,6 @@ def test_when_nobody_tells_anything_nothing_is_advised(three, busy):
 def test_a_window_that_is_none_is_refused_before_anybody_is_asked(window):
     with pytest.raises(AetherError, match="must be from 0.1 to 3600 seconds"):
         capacity_info.run(parameters(capacity_info, window=window), None)
-
-
-def test_what_a_member_said_within_the_window_is_one_load():
-    looks = [
-        replace(load("n1", cpu=c), latency=ms)
-        for c, ms in ((0.2, 4.0), (0.4, 4.0), (0.6, 5.0), (0.8, 5.0))
-    ]
-    whole = in_window([*looks, silent("n1")])
-    assert (whole.cpu, whole.latency, whole.latency_rise, whole.samples, whole.missed) == (
-        0.5,
-        4.5,
-        2.0,
-        4,
-        1,
-    )
-    advice = advise([whole, *same(3)[1:]])
-    assert advice.action == OUT and codes(advice) == {"latency"}
-    assert in_window(looks[:1]).latency_rise is None
-    assert in_window([looks[0], silent("n1")]).trouble == "no connection."
-
-
-def test_latency_that_rises_is_noticed():
-    with SimCluster(3, cpu=0.4) as cluster:
-        cluster.start_all()
-        for node in cluster.ids:
-            cluster.set(node, request_latency_rise=100.0)
-        result = measured(cluster, window=0.5)
-        assert [f["code"] for f in result["advice"]["findings"]] == ["latency"] and result[
-            "members"
-        ][0]["latency_rise"] > 20
 
 
 def test_slices_without_a_node():
@@ -547,11 +514,11 @@ def test_a_dead_member_and_a_lost_majority():
         ]
 
 
-def test_the_hosts_own_measurement_counts_and_not_the_load_average(three, busy):
-    busy("n1", cpu=1.0)
+def test_the_hosts_measurement_counts_only_without_counters(three, busy):
+    busy("n1", cpu=0.1, other_cpu=0.9)
     machine = {"cores": 4, "memory_mb": 8000, "cpu": 0.25}
     first, second, _third = measured(three, hosts=[host(three, "n1", machine=machine)])["members"]
-    assert (first["cpu"], second["cpu"]) == (0.25, 0.4)
+    assert (first["cpu"], second["cpu"]) == (0.1 if three.api == "v1" else 0.25, 0.4)
 
 
 # --- in the plans ---------------------------------------------------------------------------------

@@ -158,6 +158,13 @@ def test_nothing_to_do():
     assert Run(hosts=()).end()["outcome"] == "nothing"
 
 
+@pytest.mark.parametrize("history", [None, {"history_mb": 27}])
+def test_the_history_of_capacity_is_not_that_of_a_step(history):
+    run = Run()
+    run.report.end("n1", "Measure", "aether_capacity_info", {"history": history, **seen(1, FIVE)})
+    assert run.end()["moments"][-1]["can_lose"] == 1
+
+
 def test_skipped_task_is_no_step():
     run = Run()
     run.report.begin("n2", NODE)

@@ -19,6 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
 from simnode.testing import SimCluster
 from simrc4.testing import Cluster
+from test_node import Host, change
 
 
 def answers(member, seconds, problem="", count=10):
@@ -66,6 +67,17 @@ def on_trial(monkeypatch):
 
 def test_a_member_as_good_as_the_others_passes(on_trial):
     on_trial()
+
+
+def test_the_result_says_that_a_canary_ran_no_slice():
+    blueprint = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\n'
+    with SimCluster(3) as cluster:
+        cluster.start_all()
+        cluster.post("n1", "/api/blueprint", f"{blueprint}instances = 1\n")
+        cluster.wait(lambda: "ACTIVE" in str(cluster.get("n1", "/api/slices")), "the slice")
+        step = {"action": "restart", "peers": cluster.ids, "drain": True, "trial": 1}
+        (warning,) = change(cluster, Host(cluster, "n2"), step=step)["warnings"]
+    assert warning.startswith("The canary n2 ran no slice.")
 
 
 def passes(cluster, **options):

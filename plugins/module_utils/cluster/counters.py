@@ -43,7 +43,7 @@ class Counters:
     calls: Mapping[str, Calls] | None = None  # by artifact
     cpu_seconds: float | None = None
     cores: float | None = None  # that its JVM may use
-    live_heap: float | None = None  # bytes that survived the last collection
+    live_heap: float | None = None  # bytes that have survived a collection
 
 
 @dataclass(frozen=True)

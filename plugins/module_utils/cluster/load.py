@@ -147,11 +147,11 @@ def _cpu_without_counters(readings: Sequence[Reading], machine: Machine | None) 
 
 
 def _heap_without_garbage(readings: Sequence[Reading]) -> float | None:
-    """Take the live size, or the window's minimum if that is smaller or there is no other."""
+    """Take the window's minimum, of the live size where a member shows it."""
     shares = [reading.heap for reading in readings if reading.heap is not None]
-    last = readings[-1]
-    if last.counters and last.counters.live_heap and last.heap_max:
-        shares.append(last.counters.live_heap / last.heap_max)
+    for reading in readings:
+        if reading.counters and reading.counters.live_heap and reading.heap_max:
+            shares.append(reading.counters.live_heap / reading.heap_max)
     return round(min(shares), 9) if shares else None
 
 

@@ -82,6 +82,7 @@ class Session(ABC):
     history: History | None = None
     hanging: list[str] = field(default_factory=list)
     actions: list[Data] = field(default_factory=list)
+    warnings: list[str] = field(default_factory=list)  # for the result of aether_node
     entries: Entries = field(default_factory=Entries)
     places: dict[str, str] = field(default_factory=dict)
 

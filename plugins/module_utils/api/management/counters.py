@@ -20,6 +20,8 @@ LARGEST_LONG = 2**63
 COUNTER = Form("a counter", (int, float), lambda value: 0 <= value <= LARGEST_LONG)
 # The text grows with each management path that was ever requested.
 LONGEST_TEXT = 4 * MAX_ANSWER
+POOL = re.compile(rb"^jvm_memory_used_bytes\{([^}\n]*)\} (\S{1,40})", re.MULTILINE)
+FOR_NEW_OBJECTS = re.compile(rb"Eden|Young")
 
 
 class CounterReads:
@@ -38,7 +40,7 @@ class CounterReads:
             calls=_calls_by_slice(invocations),
             cpu_seconds=None if cpu_time is None else cpu_time / NANOSECONDS,
             cores=_sample(text, b"system_cpu_count") or None,
-            live_heap=_sample(text, b"jvm_gc_live_data_size_bytes") or None,
+            live_heap=_live_heap(text),
         )
 
 
@@ -52,13 +54,29 @@ def _calls_by_slice(invocations: Fields) -> dict[str, Calls]:
     return calls
 
 
+def _live_heap(text: bytes) -> float | None:
+    """Add up the heap's pools for objects that have survived a collection.
+
+    The JVM's own live size is renewed only when the old generation shrinks, so it misses a leak.
+    """
+    sizes = [
+        _number(size) or 0.0
+        for labels, size in POOL.findall(text)
+        if b'area="heap"' in labels and not FOR_NEW_OBJECTS.search(labels)
+    ]
+    return sum(sizes) or _sample(text, b"jvm_gc_live_data_size_bytes") or None
+
+
 def _sample(text: bytes, name: bytes) -> float | None:
-    """Find a metric in Prometheus's text format. A JVM shows -1 or NaN for an unknown value."""
+    """Find a metric in Prometheus's text format."""
     line = re.search(rb"^" + name + rb"(?:\{[^}\n]*\})? (\S{1,40})", text, re.MULTILINE)
-    if not line:
-        return None
+    return _number(line[1]) if line else None
+
+
+def _number(word: bytes) -> float | None:
+    """A JVM shows -1 or NaN for an unknown value."""
     try:
-        value = float(line[1])
+        value = float(word)
     except ValueError:
         return None
     return value if COUNTER.fits(value) else None

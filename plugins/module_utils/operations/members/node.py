@@ -51,7 +51,10 @@ def run(params: Options, session: Session) -> Data:
     if state not in TIMEOUTS:
 
         def change() -> Data:
-            return session.generation.members.change(after_trial(params, session), session)
+            changed = session.generation.members.change(after_trial(params, session), session)
+            if session.warnings:
+                changed["warnings"] = [*changed.get("warnings", ()), *session.warnings]
+            return changed
 
         return with_history(session, lambda: with_traffic(params, session, change))
     timeout = TIMEOUTS[state] if params["timeout"] is None else params["timeout"]

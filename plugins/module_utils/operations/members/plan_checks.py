@@ -175,10 +175,18 @@ def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[F
 
 def too_busy(look: Look, plan: Plan, want: Want, loads: Sequence[Load]) -> list[Finding]:
     """The members that are left would have too much to do, or too few places for slices."""
-    stops = [s.node for s in plan.steps if s.action == "stop" and s.node in want.remove]
+    busy = overloaded_by(plan, want, loads)
+    return without_place(look, _leaving(plan, want)) + ([busy] if busy else [])
+
+
+def overloaded_by(plan: Plan, want: Want, loads: Sequence[Load]) -> Finding | None:
+    stops = _leaving(plan, want)
     restarts = any(s.action == "restart" for s in plan.steps)
-    busy = overload(loads, stops, restarts) if stops or restarts else None
-    return without_place(look, stops) + ([busy] if busy else [])
+    return overload(loads, stops, restarts) if stops or restarts else None
+
+
+def _leaving(plan: Plan, want: Want) -> list[str]:
+    return [s.node for s in plan.steps if s.action == "stop" and s.node in want.remove]
 
 
 def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:

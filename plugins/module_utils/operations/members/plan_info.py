@@ -26,8 +26,9 @@ from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config_rules import KEY_ROLES
 from ..generation import Generation
 from ..legacy_results import of_plan
+from ..measuring import measure
 from ..session import Session, common_result
-from ..status.capacity_info import PROFILE_SPEC, advice_for, machines_of, measure, told
+from ..status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
 from ..via_leader import key_refusals, refused
 from .adopting import adoption_notes, as_it_runs, lost_jars
 from .applying import in_order
@@ -42,6 +43,7 @@ from .plan_checks import (
     interrupted,
     migrating,
     obstacles,
+    overloaded_by,
     running_twice,
     silent,
     too_busy,
@@ -69,6 +71,7 @@ ARGUMENT_SPEC: Data = {
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
 PASSING |= {"in_between", "replacing", "hung"}
 PATIENCE = 30.0
+BEFORE_A_REFUSAL = 10.0  # seconds of a second measurement, so that a short peak does not count
 
 
 class Ordered(NamedTuple):
@@ -120,9 +123,13 @@ def run(params: Options, session: Session) -> Data:
         if not (order.anew and want.phase):  # else this plan finishes it
             refusals += interrupted(session, look, hosts, params["state_dir"])
         if steps and look.answering:
-            loads = measure(session, look, [v.id for v in look.answering], machines_of(hosts))
-            more["capacity"] = told(advice_for(look, loads, params["profile"]), loads)
-            if want.change != "add" and not params["allow_overload"]:
+            may_refuse = want.change != "add" and not params["allow_overload"]
+            answering = [view.id for view in look.answering]
+            loads = measure(session, look, answering, machines_of(hosts))
+            if may_refuse and overloaded_by(order, want, loads):
+                loads = measure(session, look, answering, machines_of(hosts), BEFORE_A_REFUSAL)
+            more["capacity"] = capacity_report(look, loads, params["profile"])
+            if may_refuse:
                 refusals += too_busy(look, order, want, loads)
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]

@@ -15,7 +15,7 @@ from typing import Any
 from ...api.application import Requests, checked_headers
 from ...api.client import Endpoint
 from ...api.endpoints import at_port
-from ...basics.errors import AetherError, Options
+from ...basics.errors import AetherError, Options, with_code
 from ...basics.waiting import Lasting, Polled
 from ...cluster.answers import Answered, unproven, worse
 from ...cluster.answers import measure as counted
@@ -24,6 +24,7 @@ from ...cluster.load import Load
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
 from ...cluster.model import ACTIVE
+from ...cluster.report import some
 from ..applications.new_events import NewEvents
 from ..session import Session
 from ..via_leader import able, ask_members
@@ -118,6 +119,23 @@ def try_out(
         waited = session.wait(poll, seconds + SLICES_START_WITHIN)
     if not waited.met:
         raise _worse(node, waited.last)
+    untried = untried_slices(session.last, node)
+    if untried and seconds:  # without seconds, the real trial follows
+        session.warnings.append(with_code(untried, "untried_slices"))
+
+
+def untried_slices(look: Look, node: str) -> str:
+    """Say which slices other members ran for the canary. Empty if it runs them all."""
+    layout = look.layout
+    running = [artifact for artifact in sorted(layout.hosts) if layout.active(artifact)]
+    elsewhere = [artifact for artifact in running if node not in layout.active(artifact)]
+    if not elsewhere:
+        return ""
+    what = "no slice" if elsewhere == running else f"no instance of {some(elsewhere)}"
+    return (
+        f"The canary {node} ran {what}. Other members answered for it, so its trial does not show"
+        " that the whole application works there."
+    )
 
 
 def after_trial(params: Options, session: Session) -> Options:
@@ -161,7 +179,7 @@ def slower(node: str, answers: Collection[Answered]) -> str:
 
 
 def _heaps(session: Session) -> list[Load]:
-    """Read the heaps with their garbage: a member that has just started has no live size yet."""
+    """Read the heaps with their garbage, which PATIENCE outlasts."""
     gauges, _unread = ask_members(session, able(session), session.dialect.read_load)
     return [Load(node, heap=own["heap"]) for node, own in gauges.items() if (own["heap"] or 0) > 0]
 

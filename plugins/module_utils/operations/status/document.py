@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from ...api.deadlines import leave
 from ...api.minting import by_hand, times_of
 from ...basics.errors import Data
 from ...cluster.load import Load, rounded
@@ -15,7 +16,7 @@ from ...cluster.look import Look
 from ...cluster.placement import unsettled
 from ...cluster.report import short
 from ..legacy_results import of_cluster
-from ..measuring import measure
+from ..measuring import SHORT_WINDOW, measure
 from ..session import Session, cluster_data
 from ..via_leader import ask_each, ask_members
 
@@ -68,6 +69,7 @@ def gather(session: Session, look: Look, wanted: Sequence[str]) -> tuple[Data, l
             document[subset] = [{"node": node, **entry} for node, entry in told.items()]
             troubles += ["%s could not be read: %s" % (subset, why) for why in failed.values()]
     if document.get("metrics") and session.dialect.HAS_COUNTERS:
+        leave(3 * SHORT_WINDOW)  # the last poll of a wait has less time than the window
         loads = {load.node: load for load in measure(session, look, answering, {})}
         document["metrics"] = [_measured(gauges, loads) for gauges in document["metrics"]]
         troubles += [f"{n} was not measured: {m.trouble}" for n, m in loads.items() if m.trouble]

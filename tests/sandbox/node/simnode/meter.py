@@ -100,15 +100,16 @@ class Meter:
         switches = self._switches
         cpu_seconds = time.process_time() if switches.cpu is None else self._cpu_seconds
         is_unknown = (switches.cpu or 0.0) < 0
-        samples = (
-            ("jvm_gc_live_data_size_bytes", "gauge", switches.heap * heap_max),
-            ("process_cpu_time_ns_total", "counter", -1 if is_unknown else cpu_seconds * 1e9),
-            ("system_cpu_count", "gauge", switches.cores),
-        )
-        lines = [
-            f"# HELP {name}\n# TYPE {name} {kind}\n{name} {value:.12E}\n"
-            for name, kind, value in samples
-        ]
+        pool = 'jvm_memory_used_bytes{area="heap",id="G1 %s"}'
+        samples = {
+            "jvm_gc_live_data_size_bytes": 0,  # until the old generation shrinks
+            pool % "Eden Space": switches.garbage * heap_max,
+            pool % "Old Gen": switches.heap * heap_max,
+            "process_cpu_time_ns_total": -1 if is_unknown else cpu_seconds * 1e9,
+            "system_cpu_count": switches.cores,
+        }
+        lines = ["# HELP jvm_info  \n# TYPE jvm_info gauge\njvm_info 1\n"]
+        lines += [f"{name} {float(value)}\n" for name, value in samples.items()]
         return Response(200, "".join(lines), "text/plain; charset=UTF-8")
 
     def _add(self, artifact: str, method: str, calls: int, milliseconds: float) -> None:
