@@ -357,7 +357,7 @@ def quick(monkeypatch):
 
 
 def measured(cluster, **options):
-    return run(capacity_info, cluster, **dict({"window": 2.0, "api": cluster.api}, **options))
+    return run(capacity_info, cluster, **dict({"window": 0.7, "api": cluster.api}, **options))
 
 
 def test_members_are_measured_each_by_its_own_word(three, busy):

@@ -115,6 +115,7 @@ def in_window(node: str, readings: Sequence[Reading], machine: Machine | None = 
     usage = combined(periods, machine.cpu_limit if machine else None)
     cpu = _cpu_without_counters(answered, machine) if usage.cpu is None else usage.cpu
     if cpu is None:
+        common.update(samples=0, missed=len(readings))
         return Load(node, trouble="it does not show its processor time.", **common)
     first = answered[0].counters
     rise = latency_rise([period.total if period else Calls() for period in periods])

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from functools import partial
 
 from ..api.client import EndpointTrouble
@@ -17,6 +18,7 @@ from ..cluster.look import Look
 from .session import Session
 
 SHORT_WINDOW = 1.0  # seconds, for operations whose job is not to measure
+SECOND_WINDOW = 8.0  # seconds
 
 
 def measure(
@@ -33,6 +35,22 @@ def measure(
     readings = dict(zip(asked, session.client.ask_all(watch, asked)))
     absent = [Reading(trouble="no endpoint answers.", down=True)]
     return [in_window(node, readings.get(node, absent), machines.get(node)) for node in ids]
+
+
+def measure_again(session: Session, look: Look, first: Sequence[Load]) -> list[Load]:
+    """Measure for longer, so that a short peak does not count."""
+    machines = {load.node: load.machine for load in first if load.machine}
+    second = measure(session, look, [load.node for load in first], machines, SECOND_WINDOW)
+    return [_without_peak(before, after) for before, after in zip(first, second)]
+
+
+def _without_peak(first: Load, second: Load) -> Load:
+    """The host was measured during the node's peak, which must not pass for other processes."""
+    if second.cpu is None:
+        return first
+    if second.machine is None or second.other_cpu <= first.other_cpu:
+        return second
+    return replace(second, machine=replace(second.machine, cpu=second.cpu + first.other_cpu))
 
 
 def _readings(session: Session, pause: float, periods: int, node: str) -> list[Reading]:

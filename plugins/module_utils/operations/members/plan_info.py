@@ -26,7 +26,7 @@ from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config_rules import KEY_ROLES
 from ..generation import Generation
 from ..legacy_results import of_plan
-from ..measuring import measure
+from ..measuring import measure, measure_again
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
 from ..via_leader import key_refusals, refused
@@ -71,7 +71,6 @@ ARGUMENT_SPEC: Data = {
 PASSING = {"still_alive", "connected_stranger", "no_majority", "silent", "migrating"}
 PASSING |= {"in_between", "replacing", "hung"}
 PATIENCE = 30.0
-BEFORE_A_REFUSAL = 10.0  # seconds of a second measurement, so that a short peak does not count
 
 
 class Ordered(NamedTuple):
@@ -127,7 +126,7 @@ def run(params: Options, session: Session) -> Data:
             answering = [view.id for view in look.answering]
             loads = measure(session, look, answering, machines_of(hosts))
             if may_refuse and overloaded_by(order, want, loads):
-                loads = measure(session, look, answering, machines_of(hosts), BEFORE_A_REFUSAL)
+                loads = measure_again(session, look, loads)
             more["capacity"] = capacity_report(look, loads, params["profile"])
             if may_refuse:
                 refusals += too_busy(look, order, want, loads)

@@ -65,13 +65,13 @@ class Shop:
 
 @pytest.fixture
 def three():
-    with SimCluster(3, cpu=0.03) as cluster:
+    with SimCluster(3, time_factor=0.1, cpu=0.03) as cluster:
         yield Shop(cluster, 3)
 
 
 @pytest.fixture
 def five():
-    with SimCluster(5, cpu=0.03, routed="work") as cluster:
+    with SimCluster(5, time_factor=0.1, cpu=0.03, routed="work") as cluster:
         yield Shop(cluster, 3)
 
 
