@@ -179,6 +179,7 @@ deploy:
     description: >-
       A path of the application, such as C(/notes/count), that is asked on every member before and after the change. Without it, a new version that answers
       with errors is not noticed. Playbooks that change members probe it, too, and end with the number of failures.
+      C(status) and the exporter ask it on every member, so it should change nothing.
   aether_check_headers:
     type: dict
     description: Headers for these requests, such as C(Authorization), from a vault.

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Show the members, and what needs attention, with the command that fixes it. Changes nothing, and does not fail if the cluster is unhealthy.
-# With ssh and root it also compares what runs on the hosts with the inventory.
+# With ssh and root it also compares what runs on the hosts with the inventory. With aether_check_path it asks the application.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -30,6 +30,8 @@
         compare: true
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
+        check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
+        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') if aether_check_path | default('') else omit }}"
       run_once: true
       register: aether__status
 

@@ -46,6 +46,16 @@ options:
     elements: str
     default: []
     version_added: 0.5.0
+  check_path:
+    description:
+      - A path of the application, such as V(/notes/count), that the task asks once with GET on every member in sync.
+      - An HTTP status from 400 on, or a request without an answer, is added to RV(attention). It does not fail the task.
+    type: str
+    version_added: 0.10.0
+  check_headers:
+    description: Headers for these requests, such as C(Authorization). The API key is always sent.
+    type: dict
+    version_added: 0.10.0
   gather:
     description:
       - The parts of RV(document). Parts that O(query) or O(wait_for) names are gathered, too.
@@ -189,6 +199,14 @@ attention:
   type: list
   elements: dict
   sample: [{sentence: n3 answers but is not ready., play: site}]
+application:
+  description:
+    - C(working), the members that answer O(check_path) without an error.
+    - C(failing) and C(not_checked), the others, each with its reason. A member whose port cannot be reached is not checked.
+  returned: always, with empty values without O(check_path)
+  type: dict
+  version_added: 0.10.0
+  sample: {working: [n1], failing: {n2: 500 Internal Server Error}, not_checked: {n3: not in sync}}
 keepers:
   description: For each member whose host has a saved state C(number), date (C(at)), and whether the cluster still shows this state (C(current)).
   returned: always, empty without O(keeper_port)

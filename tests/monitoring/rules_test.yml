@@ -215,6 +215,35 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherBlueprintRemoved",alertstate="firing"})', eval_time: 0s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherBlueprintRemoved",alertstate="firing"})', eval_time: 15s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: The application fails from the second minute on, despite a good answer, until it is repaired
+    interval: 15s
+    input_series:
+      - {series: 'aether_application_up{cluster="shop",node="n1"}', values: '1+0x3 0+0x4 1 0+0x5 1+0x8'}
+      - {series: 'aether_member_has_state{cluster="shop",node="n1"}', values: '1+0x24'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 2m45s, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 3m45s, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 5m, exp_samples: []}
+
+  - name: A member that restarts, one that is drained, one that is out of sync and one that is not checked
+    interval: 15s
+    input_series:
+      - {series: 'aether_application_up{cluster="shop",node="n1"}', values: '1+0x3 0 stale _ 0 0 1+0x8'}
+      - {series: 'aether_member_has_state{cluster="shop",node="n1"}', values: '1+0x4 0 0 0 1+0x9'}
+      - {series: 'aether_application_up{cluster="shop",node="n2"}', values: '0+0x17'}
+      - {series: 'aether_member_has_state{cluster="shop",node="n2"}', values: '1+0x17'}
+      - {series: 'aether_member_lifecycle{cluster="shop",node="n2",state="DECOMMISSIONED"}', values: '1+0x17'}
+      - {series: 'aether_application_up{cluster="shop",node="n3"}', values: '0+0x17'}
+      - {series: 'aether_member_has_state{cluster="shop",node="n3"}', values: '0+0x17'}
+      - {series: 'aether_application_checked{cluster="shop",node="n4"}', values: '0+0x17'}
+      - {series: 'aether_member_has_state{cluster="shop",node="n4"}', values: '1+0x17'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 2m30s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherApplicationFailing",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+
   - name: Routes that stay lost, but not those that a keeper repairs
     interval: 15s
     input_series:

@@ -448,6 +448,14 @@ def heap_too_small(april):
     april.cluster.defaults["heap_mb"] = 256  # for the nodes that start from now on
 
 
+@case("application_fails")
+def every_request_gets_an_error(april):
+    april.given["check_path"] = "/cart"
+    april.cluster.set("n2", app_errors="cart")
+    yield
+    april.cluster.set("n2", app_errors="")
+
+
 @case("moving")
 def slow_start(april):
     for name in april.names:

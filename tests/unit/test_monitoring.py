@@ -173,6 +173,8 @@ def test_a_cluster_that_is_well(exporter, three):
         *exporter.metrics.FORMER,
     }
     assert {n for n in exporter.metrics.METRICS if n not in numbers.names()} == {
+        "aether_application_checked",
+        "aether_application_up",
         "aether_keeper_up",
         "aether_state_saved_timestamp_seconds",
         "aether_state_confirmed_timestamp_seconds",

@@ -18,10 +18,12 @@ from typing import Any, TypeVar
 
 from ..basics.errors import AetherError
 from ..cluster.answers import Answered
-from .client import Answer, Client, Endpoint, EndpointTrouble
+from .client import Answer, Client, Endpoint, EndpointTrouble, NoConnection
+from .untrusted import Cleaner
 
 Self = TypeVar("Self", bound="Requests")
 PAUSE = 0.25  # seconds between two requests to one member
+UNANSWERED = ("hanging", "down")  # kinds of trouble that clients have, too
 PATH = re.compile(r"/[!-~]*")
 HEADER_NAME, HEADER_VALUE = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII), re.compile(r"[\t -~]*")
 
@@ -79,17 +81,44 @@ class Requests:
 
     def _ask(self, endpoint: Endpoint) -> None:
         while not self._end.is_set():
-            at = time.monotonic()
-            try:
-                answer = self._client.probe(endpoint, "GET", self._path, headers=self._headers)
-                problem = "" if answer.status < 400 else _problem(answer)
-            except EndpointTrouble as error:
-                problem = error.trouble.text
-            except Exception as error:  # else the thread ends unseen; the text may have a header
-                problem = "nothing, as the request ends with %s" % type(error).__name__
-            seconds = time.monotonic() - at
-            self._answers.append(Answered(at, endpoint.name or endpoint.url, seconds, problem))
+            self._answers.append(ask_once(self._client, endpoint, self._path, self._headers))
             self._end.wait(PAUSE)
+
+
+def ask_once(client: Client, endpoint: Endpoint, path: str, headers: Mapping[str, str]) -> Answered:
+    """Send one request to the application's port of a member."""
+    at = time.monotonic()
+    try:
+        answer = client.probe(endpoint, "GET", path, headers=headers)
+        problem = "" if answer.status < 400 else _problem(answer)
+        is_conclusive = True
+    except EndpointTrouble as error:
+        problem = error.trouble.text
+        is_conclusive = error.trouble.kind in UNANSWERED and not isinstance(error, NoConnection)
+    except Exception as error:  # else the thread ends unseen; the text may have a header
+        problem = f"nothing, as the request ends with {type(error).__name__}"
+        is_conclusive = False
+    seconds = time.monotonic() - at
+    problem = _without_secrets(problem, path, headers)
+    return Answered(at, endpoint.name or endpoint.url, seconds, problem, is_conclusive)
+
+
+def ask_each_once(
+    client: Client, endpoints: Sequence[Endpoint], path: str, headers: Mapping[str, str]
+) -> list[Answered]:
+    """Send one request to each member, all at the same time."""
+    return client.ask_all(lambda endpoint: ask_once(client, endpoint, path, headers), endpoints)
+
+
+def without_query(path: str) -> str:
+    """Return the part of a path that may be shown. The query may have a token."""
+    return path.partition("?")[0]
+
+
+def _without_secrets(problem: str, path: str, headers: Mapping[str, str]) -> str:
+    """An application may quote the token that it refuses, without the word Bearer."""
+    words = [word for value in headers.values() for word in value.split()]
+    return Cleaner(words).text(problem.replace(path, without_query(path)))
 
 
 def _problem(answer: Answer) -> str:

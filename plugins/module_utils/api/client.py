@@ -123,6 +123,10 @@ class Answer:
         return said[:LONGEST_SENTENCE] if self.status >= 400 else ""
 
 
+class NoConnection(EndpointTrouble):
+    """The request was not sent: nothing listens there, or a firewall is between."""
+
+
 class ReceiverVanished(EndpointTrouble):
     """A member has stopped answering during an upload, which could end the next one, too."""
 
@@ -392,7 +396,7 @@ class Client:
         self._down.add(url)
         text = "no connection to %s (%s); is the node running?" % (url, said)
         # Where the port is closed, another try does not help.
-        return EndpointTrouble("down", text, may_pass="refused" not in said.lower())
+        return NoConnection("down", text, may_pass="refused" not in said.lower())
 
 
 @dataclass(frozen=True)

@@ -23,6 +23,7 @@ class Answered(NamedTuple):
     member: str
     seconds: float
     problem: str
+    is_conclusive: bool = True  # False if the problem may lie between here and the application
 
 
 class Measured(NamedTuple):

@@ -89,6 +89,7 @@ REMEDIES = {
     "given_up": SITE_ON_APRIL,
     "stale_entry": SITE_ON_APRIL,
     "no_room": Remedy("scale_slices -e aether_artifact={artifact} -e aether_instances={count}"),
+    "application_fails": BY_HAND,
     "moving": BY_HAND,
     "downgraded": DEPLOY,
     "lowered": Remedy(SITE),

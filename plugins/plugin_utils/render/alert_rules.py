@@ -151,6 +151,17 @@ GROUPS = {
             "Instances fail to start, or no node on duty is free for them.",
         ),
         (
+            "AetherApplicationFailing",
+            "critical",
+            "1m",
+            "count by (cluster) (avg_over_time(aether_application_up[${four_polls}s]) < 0.5"
+            " and on (cluster, node) aether_member_has_state == 1"
+            ' unless on (cluster, node) aether_member_lifecycle{state!="ON_DUTY"})',
+            "The application fails on {{ $value }} members of {{ $labels.cluster }}",
+            "Most requests of the exporter get an error, or no answer in time. The playbook status"
+            " shows the error. Check the database and other services of the application.",
+        ),
+        (
             "AetherRoutesLost",
             "critical",
             "1m",
@@ -304,7 +315,7 @@ def alert_rules(variables: Variables) -> Data:
 
     names = (name for name in options() if name.startswith("aether_monitoring_"))
     config = {name: value_of(name, variables) for name in names}
-    words = {**config, "third": config["aether_monitoring_window"] // 3}
+    words = {**config, **_periods(config)}
     waits = {name: str(wait) for name, wait in config["aether_monitoring_for"].items()}
     interval, url = config["aether_monitoring_interval"], config["aether_monitoring_runbook_url"]
     groups = [
@@ -330,6 +341,16 @@ def alert_rules(variables: Variables) -> Data:
     ]
     text = _yaml({"groups": groups})
     return {"text": text, "wrong": list(_wrong(config, waits)), "files": _files(config, text)}
+
+
+def _periods(config: Variables) -> dict[str, int]:
+    """Return the seconds over which conditions take means. A rate needs several polls."""
+    interval = config["aether_monitoring_interval"]
+    window = config["aether_monitoring_window"]
+    return {
+        "four_polls": 4 * interval,
+        "third": max(window // 3, 3 * interval),
+    }
 
 
 def _yaml(data: Any) -> str:

@@ -14,7 +14,8 @@ from typing import Any
 
 from ansible.plugins.loader import lookup_loader
 
-from ...module_utils.basics.errors import Data
+from ...module_utils.api.application import checked_headers
+from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.host.systemd import environment_lines
 from ...module_utils.host.written_files import pack
 from ..ansible_compat.variables import loader_of
@@ -65,7 +66,8 @@ def exporter_files(
     overrides = _overrides({name: of(name) for name in ACCESS}, inventories[0])
     folder = of("config_dir")
     sides = [
-        _side(inventory, overrides, folder, is_alone=not other_sides) for inventory in inventories
+        _side(inventory, overrides, folder, host, is_alone=not other_sides)
+        for inventory in inventories
     ]
     config = {name: of(name) for name in ("cluster", "listen", "port", "timeout")}
     config.update(sides[0].config, other_sides=[side.config for side in sides[1:]])
@@ -111,7 +113,23 @@ def _overrides(given: Data, first: Inventory) -> Data:
     return {name: value for name, value in given.items() if value not in (*EMPTY, inherited[name])}
 
 
-def _side(inventory: Inventory, overrides: Data, folder: str, is_alone: bool) -> Side:
+def _probe_of(inventory: Inventory, host: str) -> Data:
+    """Return the request to a cluster's application. Empty without aether_check_path.
+
+    The members' variables come before those of the monitoring ``host``.
+    """
+    sources = [*inventory.nodes, inventory.variables_of(host)] if host else inventory.nodes
+    path = inventory.options_of(["check_path"], *sources).get("check_path")
+    if not path:
+        return {}
+    headers = inventory.options_of(["check_headers"], *sources).get("check_headers", {})
+    try:
+        return {"path": path, "headers": checked_headers(path, headers)}
+    except AetherError as error:
+        raise ValueError(error.message.replace("check_", "aether_check_", 1)) from None
+
+
+def _side(inventory: Inventory, overrides: Data, folder: str, host: str, is_alone: bool) -> Side:
     access = {**_access_of(inventory), **overrides}
     suffix = "" if is_alone else secret_suffix(inventory.group)
     prefix = "" if is_alone else f"side{suffix.lower()}-"
@@ -130,6 +148,13 @@ def _side(inventory: Inventory, overrides: Data, folder: str, is_alone: bool) ->
         "AETHER_API_KEY" + suffix: access["api_key"],
         "AETHER_CLUSTER_SECRET" + suffix: access["cluster_secret"],
     }
+    if probe := _probe_of(inventory, host):
+        # The path is a secret, too: its query may have a token.
+        values["AETHER_PROBE" + suffix] = json.dumps(probe, sort_keys=True)
+        config["application_ports"] = {
+            member["id"]: value_of("aether_app_http_port", node)
+            for member, node in zip(cluster, inventory.nodes)
+        }
     # In a pair, an empty line tells the check of new keys that the side is watched without one.
     lines = secrets(**values) if is_alone else environment_lines(values)
     return Side(config, lines, {path: access[option] for option, path in paths.items() if path})

@@ -13,6 +13,7 @@ exporter and the plays use the same rules.
 from __future__ import annotations
 
 import json
+import os
 import re
 import signal
 import sys
@@ -44,7 +45,9 @@ def serve(config: dict[str, Any]) -> str:
     listen, port = config["listen"], config["port"]
     endpoints = []
     for side in (config, *config.get("other_sides", ())):
-        side["options"].update(secrets_from_environment(side.get("secret_suffix", "")))
+        suffix = side.get("secret_suffix", "")
+        side["options"].update(secrets_from_environment(suffix))
+        side["probe"] = json.loads(os.environ.get(f"AETHER_PROBE{suffix}") or "{}")
         endpoints += side["options"]["endpoints"]
     lacking = missing(any("https:" in endpoint for endpoint in endpoints))
     if lacking:

@@ -15,6 +15,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from ...api.application import checked_headers
 from ...api.node_release import OF_APRIL, of_node
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
@@ -39,6 +40,7 @@ from ..members.quorum_check import holds
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
+from .application_check import ApplicationCheck, check_application
 from .attention import (
     ToFix,
     attention_lines,
@@ -69,6 +71,8 @@ ARGUMENT_SPEC = {
         "default": DEFAULT,
     },
     "query": {},
+    "check_path": {},
+    "check_headers": {"type": "dict", "no_log": True},
 }
 
 
@@ -76,6 +80,8 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input`` for a wrong expression, ``not_met`` at the deadline."""
     conditions = [Query(condition, "wait_for") for condition in params["wait_for"]]
     query = None if params["query"] is None else Query(params["query"], "query")
+    path = params["check_path"] or ""
+    headers = checked_headers(path, params["check_headers"] or {}) if path else {}
     # Also the parts that the expressions name.
     named = " ".join([*params["gather"], params["query"] or "", *params["wait_for"]])
     subsets = [subset for subset in SUBSETS if subset in named or "all" in params["gather"]]
@@ -108,7 +114,8 @@ def run(params: Options, session: Session) -> Data:
         session.wait(settled, params["settle_timeout"], stable_for=0.4)
     waited = session.wait(poll, params["timeout"] if conditions else 0.0)
     look, compared, document, troubles, untrue = looks[-1]
-    result = _result(params, session, look, hosts, compared, document, waited)
+    application = check_application(session, path, headers)
+    result = _result(params, session, look, hosts, compared, application, document, waited)
     result["troubles"] = troubles
     with failing_with(lambda: result):
         if untrue:
@@ -181,6 +188,7 @@ def _result(
     look: Look,
     hosts: Sequence[Host],
     compared: Comparison,
+    application: ApplicationCheck,
     document: Data,
     waited: Waited,
 ) -> Data:
@@ -224,6 +232,7 @@ def _result(
     to_fix += _lowered(session, hosts)
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
+    to_fix += application.findings()  # last, because each other finding may be its cause
     to_fix = with_identities(to_fix, look, hosts)
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
@@ -243,11 +252,13 @@ def _result(
             *filter(None, [standby.sentence()]),
             *([VERSION_LINE % release] if release else []),
             *filter(None, [sentence(keepers or {}), certificate_line(certificates)]),
+            *([] if is_stopped else application.lines()),
             *route_lines(routing, extras),
             *left_out,
             *attention_lines(advised, params["command"], look.ids),
         ],
         attention=[{"sentence": entry.sentence, "play": entry.play} for entry in advised],
+        application=application.as_data(),
         release=release,
         node_ids={view.id: node_id(view) for view in look.answering},
         keepers=saved,

@@ -24,6 +24,8 @@ BY_LABELS = {
         "aether_heap_used_bytes": "Used heap",
         "aether_heap_max_bytes": "Maximum heap",
         "aether_request_latency_seconds": "Median response time of its slices, as the member says",
+        "aether_application_checked": "1: the exporter reaches the port of its application",
+        "aether_application_up": "1: the application answers aether_check_path without an error",
         "aether_keeper_up": "1: the keeper on its host answers",
         "aether_state_saved_timestamp_seconds": "Date of the newest saved state on its host",
         "aether_state_confirmed_timestamp_seconds": "When the cluster last showed it",

@@ -14,11 +14,14 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from typing import Any
 
+from aether.api.application import ask_each_once
 from aether.api.client import Endpoint, EndpointTrouble
 from aether.api.deadlines import within
+from aether.api.endpoints import at_port
 from aether.api.minting import by_hand, times_of
 from aether.basics.errors import AetherError
 from aether.basics.standby import Standby
+from aether.cluster.answers import Answered
 from aether.cluster.failures import Event
 from aether.cluster.model import View
 from aether.cluster.routes import MemberRoutes, routing_of
@@ -27,7 +30,7 @@ from aether.generations.session import Session
 from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers
 
-from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_routing
+from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_probe, of_routing
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
@@ -51,13 +54,18 @@ class Side:
     """One cluster.
 
     ``config``: ``options``, connection options as for the modules; ``keeper_port``, that of the
-    keepers on the members' hosts, 0 without keepers. A poll takes ``timeout`` seconds at most: a
-    member that has not answered all requests by then counts as hanging, and delays no other.
+    keepers on the members' hosts, 0 without keepers; ``probe``, the ``path`` and ``headers`` of a
+    request to the application, with ``application_ports`` by member.
+
+    A poll takes ``timeout`` seconds at most: a member that has not answered all requests by then
+    counts as hanging, and delays no other.
     """
 
     def __init__(self, config: Mapping[str, Any], timeout: float):
         self._timeout = timeout
         self._keeper_port = config["keeper_port"]
+        self._probe = config.get("probe")
+        self._application_ports = config.get("application_ports", {})
         times = {"connect_timeout": timeout / 4, "read_timeout": timeout / 2}
         self._options = {**config["options"], **times}
         self._leaderless_since: float | None = None
@@ -110,10 +118,14 @@ class Side:
             return view
 
         port = self._keeper_port if dialect.SHOWS_STATE else 0
-        with ThreadPoolExecutor(max_workers=1) as pool:
+        with ThreadPoolExecutor(max_workers=2) as pool:
             in_time = contextvars.copy_context().run  # with the deadline of this thread
             keepers = pool.submit(in_time, ask_keepers, session.endpoints, port) if port else None
+            probes = pool.submit(contextvars.copy_context().run, self._ask_application)
             look = session.gathered(client.ask_all(ask))
+        for answer in probes.result():
+            samples.extend(of_probe(answer))
+            troubles[f"The application on {answer.member}"] = answer.problem
         self._report(troubles)
         members, leader = look.members, look.leader
         samples = [sample for sample in samples if sample[2] in members]
@@ -140,6 +152,15 @@ class Side:
         samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
         samples.append(("aether_cluster_halted", advice.is_halted(look)))
         return Observation(samples, note, look.have)
+
+    def _ask_application(self) -> list[Answered]:
+        if not self._probe:
+            return []
+        endpoints = [
+            at_port(endpoint, self._application_ports[endpoint.name])
+            for endpoint in self.session.endpoints
+        ]
+        return ask_each_once(self.session.client, endpoints, **self._probe)
 
     def _report(self, troubles: Mapping[str, str]) -> None:
         """Log new errors, and members that answer again."""

@@ -12,6 +12,7 @@ from contextlib import suppress
 from typing import Any
 
 from aether.basics.times import seconds_of
+from aether.cluster.answers import Answered
 from aether.cluster.failures import Event, removed_by_product
 from aether.cluster.look import Look
 from aether.cluster.model import View
@@ -45,6 +46,13 @@ def of_answer(
     if load.get("heap") and load["heap_max"]:
         yield "aether_heap_used_bytes", load["heap"] * load["heap_max"], view.id
     yield from of_certificate(certificate, view.id)
+
+
+def of_probe(answer: Answered) -> Iterator[Sample]:
+    """A port that cannot be reached from here says nothing about the application."""
+    yield "aether_application_checked", answer.is_conclusive, answer.member
+    if answer.is_conclusive:
+        yield "aether_application_up", not answer.problem, answer.member
 
 
 def of_certificate(found: Mapping[str, Any], node: str = "", file: str = "") -> Iterator[Sample]:

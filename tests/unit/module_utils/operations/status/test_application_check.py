@@ -1,0 +1,156 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""``status`` and the exporter ask the application."""
+
+from __future__ import annotations
+
+import json
+import threading
+import time
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import at_port
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    application_check,
+    info,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
+    exporter_files,
+)
+from fakes import run
+from routed import routed_cluster
+from simnode.testing import SimCluster, free_ports
+from test_monitoring import TIMEOUT, configuration, scrape
+from test_monitoring_role import written
+from watching import load
+
+TOKEN = "token-of-the-probe"
+HEADERS = {"Authorization": f"Bearer {TOKEN}"}
+
+
+@pytest.fixture(scope="module")
+def exporter(tmp_path_factory):
+    return load(tmp_path_factory.mktemp("exporter"))
+
+
+@pytest.fixture
+def cluster():
+    with routed_cluster(3, {"cart": 3}) as started:
+        started.wait(lambda: not started.unreachable("cart"), "the routes")
+        yield started
+
+
+class BrokenApplication(BaseHTTPRequestHandler):
+    def do_GET(self):
+        if self.path.startswith("/hangs"):
+            time.sleep(2 * TIMEOUT)
+        elif self.path.startswith("/quotes"):
+            self.send_response(401)
+            self.end_headers()
+            self.wfile.write(f"{self.headers['Authorization'].split()[1]} has expired".encode())
+
+    def log_message(self, *_unused):
+        pass
+
+
+@contextmanager
+def broken_application():
+    with ThreadingHTTPServer(("127.0.0.1", 0), BrokenApplication) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server.server_port
+        server.shutdown()
+
+
+def probed(exporter, cluster, path="/cart", **other_ports):
+    ports = {name: node.settings.app_port for name, node in cluster.nodes.items()}
+    config = configuration(
+        options={"endpoints": cluster.endpoint_list()},
+        probe={"path": path, "headers": HEADERS},
+        application_ports={**ports, **other_ports},
+    )
+    return scrape(exporter, exporter.watcher.Watcher(config))
+
+
+def test_status_names_the_members_and_their_error_once(cluster):
+    for member in ("n2", "n3"):
+        cluster.set(member, app_errors="cart")
+    status = run(info, cluster, check_path=f"/cart?token={TOKEN}")
+    assert "The application answers /cart on n1." in status["table"]
+    (finding,) = status["attention"]
+    assert finding["sentence"].startswith("The application fails GET /cart. n2, n3: 500 it broke")
+    assert TOKEN not in str(status)
+
+
+def test_status_sends_nothing_without_a_path(cluster, monkeypatch):
+    monkeypatch.delattr(application_check, "_application_ports")
+    assert not any(run(info, cluster)["application"].values())
+
+
+def test_status_takes_a_closed_port_for_no_outage(cluster, monkeypatch):
+    closed = free_ports()[1]
+    monkeypatch.setattr(application_check, "at_port", lambda place, _port: at_port(place, closed))
+    status = run(info, cluster, check_path="/cart")
+    assert sorted(status["application"]["not_checked"]) == cluster.ids
+    assert "The application was not checked on:" in status["table"]
+    assert status["attention"] == []
+
+
+@pytest.mark.parametrize("is_running", [True, False])
+def test_status_says_that_it_knows_no_port(is_running):
+    with SimCluster(3, api="runbook") as cluster:
+        if is_running:
+            cluster.start_all()
+        status = run(info, cluster, check_path="/cart")
+    assert sorted(status["application"]["not_checked"]) == cluster.ids
+
+
+def test_status_refuses_a_url():
+    with SimCluster(1) as cluster, pytest.raises(AetherError, match="Give only the path"):
+        run(info, cluster, check_path="http://n1/cart")
+
+
+def test_the_exporter_tells_a_failure_from_a_closed_port(exporter, cluster):
+    cluster.set("n2", app_errors="cart")
+    numbers = probed(exporter, cluster, n3=free_ports()[1])
+    assert numbers.of_nodes("aether_application_up") == {"n1": 1, "n2": 0}
+    assert numbers.of_nodes("aether_application_checked") == {"n1": 1, "n2": 1, "n3": 0}
+
+
+@pytest.mark.parametrize("path", ["/hangs", "/closes", "/quotes"])
+def test_a_broken_application_costs_no_other_metric_and_no_secret(exporter, cluster, capsys, path):
+    with broken_application() as port:
+        numbers = probed(exporter, cluster, f"{path}?token={TOKEN}", n2=port)
+    assert numbers("aether_application_up", node="n2") == 0
+    assert numbers("aether_cluster_complete") == 1
+    assert numbers("aether_exporter_observation_seconds") < TIMEOUT
+    journal = capsys.readouterr().err
+    assert "The application on n2" in journal
+    assert TOKEN not in journal + numbers.text
+
+
+def files_of_pair(**of_green):
+    hostvars = {"b1": {}, "g1": {"aether_instance": "green", **of_green}}
+    groups = {"blue": ["b1"], "green": ["g1"]}
+    return written(exporter_files({}, hostvars, groups, "blue", [], ["green"]))
+
+
+def test_each_side_has_its_probe_among_the_secrets():
+    config, secrets = files_of_pair(aether_check_path="/cart", aether_check_headers=HEADERS)
+    environment = read_environment("\n".join(secrets))
+    assert json.loads(environment["AETHER_PROBE_GREEN"]) == {"path": "/cart", "headers": HEADERS}
+    assert "AETHER_PROBE_BLUE" not in environment
+    assert config["other_sides"][0]["application_ports"] == {"g1": 8270}
+    assert TOKEN not in str(config)
+
+
+def test_the_role_refuses_what_cannot_be_sent():
+    with pytest.raises(ValueError, match=r"^aether_check_path is 'cart'"):
+        files_of_pair(aether_check_path="cart")
+    with pytest.raises(ValueError, match="'A' of aether_check_headers cannot be sent"):
+        files_of_pair(aether_check_path="/cart", aether_check_headers={"A": "two\nlines"})
