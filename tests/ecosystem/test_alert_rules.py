@@ -115,7 +115,7 @@ def _seconds(text):
 def watched(programs, tmp_path_factory):
     with SimCluster(3, time_factor=1.0, secret=SECRET) as cluster:
         for position, node in enumerate(cluster.ids):
-            cluster.start(node, certificate_days=0.5 if node == "n2" else 7.0, request_latency=100.0)
+            cluster.start(node, certificate_days=0.5 if node == "n2" else 7.0, requests=20.0, request_latency=100.0)
             cluster.wait(lambda: cluster.connected(node) >= position, "%s to see %d" % (node, position), seconds=60)
             if position:  # a node that starts during a write stays out of sync
                 started = cluster.ids[: position + 1]
@@ -134,14 +134,17 @@ def watched(programs, tmp_path_factory):
 def test_a_certificate_near_its_end(watched):
     watched.fires(("AetherCertificateEnding", "n2"), ("AetherCertificateEndsSoon", "n2"))
     watched.cluster.stop("n2")
-    watched.cluster.start("n2", request_latency=100.0)
+    watched.cluster.start("n2", requests=20.0, request_latency=100.0)
     watched.clears(("AetherCertificateEnding", "n2"), ("AetherCertificateEndsSoon", "n2"), ("AetherMemberDown", "n2"), ("AetherMemberUnsound", "n2"))
 
 
 def test_load_heap_and_latency(watched):
+    time.sleep(CHANGED["aether_monitoring_window"])  # for the usual latency
+    (cart,) = watched.cluster.get("n1", "/api/slices")["slices"]
     for node in watched.cluster.ids:
         watched.cluster.set(node, cpu=0.95, heap=0.85 if node == "n1" else 0.25, request_latency=400.0)
-    busy = [(alert, node) for alert in ("AetherCpuHigh", "AetherCpuCritical", "AetherLatencyRising") for node in watched.cluster.ids]
+    busy = [(alert, node) for alert in ("AetherCpuHigh", "AetherCpuCritical") for node in watched.cluster.ids]
+    busy += [("AetherLatencyRising", instance["nodeId"]) for instance in cart["instances"]]
     watched.fires(*busy, ("AetherHeapHigh", "n1"), ("AetherScaleOut", ""))
     for node in watched.cluster.ids:
         watched.cluster.set(node, cpu=0.12, heap=0.25)

@@ -121,7 +121,7 @@ def test_it_needs_no_ansible(tmp_path):
 
 
 def test_a_cluster_that_is_well(exporter, three):
-    three.set("n2", cpu=0.75, heap=0.85, request_latency=250.0)
+    three.set("n2", cpu=0.75, heap=0.85)
     numbers = scrape(exporter, watch(exporter, three))
     for what in ("up", "ready", "has_quorum", "has_state", "led", "healthy"):
         assert numbers.of_nodes("aether_member_" + what) == {"n1": 1, "n2": 1, "n3": 1}, what
@@ -150,11 +150,10 @@ def test_a_cluster_that_is_well(exporter, three):
         abs(numbers("aether_member_lifecycle_since_timestamp_seconds", node="n3") - time.time())
         < 120
     )
-    assert numbers.of_nodes("aether_cpu_usage_ratio") == {"n1": 0.12, "n2": 0.75, "n3": 0.12}
+    assert numbers.of_nodes("aether_host_load_ratio") == {"n1": 0.12, "n2": 0.75, "n3": 0.12}
     assert numbers("aether_heap_usage_ratio", node="n2") == 0.85 and numbers(
         "aether_heap_used_bytes", node="n2"
     ) == 0.85 * numbers("aether_heap_max_bytes", node="n2")
-    assert numbers.of_nodes("aether_request_latency_seconds") == {"n1": 0, "n2": 0.25, "n3": 0}
     assert (
         0
         < numbers("aether_member_answer_seconds", node="n1")
@@ -173,6 +172,8 @@ def test_a_cluster_that_is_well(exporter, three):
         *exporter.metrics.FORMER,
     }
     assert {n for n in exporter.metrics.METRICS if n not in numbers.names()} == {
+        "aether_cpu_usage_ratio",
+        "aether_request_latency_seconds",
         "aether_application_checked",
         "aether_application_up",
         "aether_keeper_up",
@@ -283,7 +284,7 @@ def test_a_frozen_member_is_seen_at_the_next_scrape_and_keeps_nobody_elses_numbe
             numbers.of_nodes("aether_member_up") == {"n1": 1, "n2": 1, "n3": 0}
             and numbers("aether_member_trouble", node="n3", kind="hanging") == 1
         )
-        assert numbers.of_nodes("aether_cpu_usage_ratio") == {"n1": 0.12, "n2": 0.12}, (
+        assert numbers.of_nodes("aether_host_load_ratio") == {"n1": 0.12, "n2": 0.12}, (
             "what others say of it is old"
         )
         assert (
@@ -463,7 +464,7 @@ def test_a_key_that_may_only_read_is_enough_and_none_is_told(exporter):
         numbers = scrape(exporter, watch(exporter, cluster, api_key="key-that-may-read-47x2"))
         assert (
             numbers("aether_cluster_quorum") == 1
-            and numbers("aether_cpu_usage_ratio", node="n2") == 0.12
+            and numbers("aether_cpu_cores", node="n2") == 2
             and "47x2" not in numbers.text
         )
         numbers = scrape(exporter, watch(exporter, cluster))

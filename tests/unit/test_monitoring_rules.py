@@ -28,7 +28,7 @@ RUNBOOK = [
         "Response latency increasing",
         "AetherLatencyRising",
         "warning",
-        "aether_request_latency_seconds",
+        "aether_slice_call_seconds_total",
     ),
     (
         "Need to increase slice capacity",
@@ -77,7 +77,8 @@ def test_each_links_to_its_heading_on_the_page_of_the_user():
 
 
 def test_whatever_they_ask_for_is_what_the_exporter_tells(made, exporter):
-    told = set(exporter.metrics.METRICS) | set(exporter.metrics.COUNTERS) | THEIRS
+    exported = exporter.metrics.METRICS | exporter.metrics.COUNTERS
+    told = set(exported) | THEIRS
     for name, rule in made.items():
         asked = set(
             re.findall(r"\b(?:aether_[a-z_]+|up)\b", rule["expr"] + rule["annotations"]["summary"])
@@ -88,8 +89,8 @@ def test_whatever_they_ask_for_is_what_the_exporter_tells(made, exporter):
             "cluster",
             *(
                 label
-                for metric in asked & set(exporter.metrics.METRICS)
-                for label in exporter.metrics.METRICS[metric][1]
+                for metric in asked & set(exported)
+                for label in exported[metric][1]
             ),
         }
         assert labels <= known, (name, labels - known)
@@ -102,12 +103,10 @@ def test_each_number_is_on_the_page_with_its_labels(exporter):
             r"(?m)^\| `(aether_[a-z_]+)` \|([^|]*)\|", PAGE.read_text(encoding="utf-8")
         )
     }
+    exported = exporter.metrics.METRICS | exporter.metrics.COUNTERS
     assert rows == {
-        **{
-            name: ", ".join("`%s`" % label for label in labels)
-            for name, (_text, labels) in exporter.metrics.METRICS.items()
-        },
-        **dict.fromkeys(exporter.metrics.COUNTERS, ""),
+        name: ", ".join(f"`{label}`" for label in labels)
+        for name, (_text, labels) in exported.items()
     }
 
 

@@ -97,8 +97,7 @@ class View:
     ``evidence``: sorted pairs (what, value) of state that a member out of sync lacks:
     blueprints, thresholds that differ from the product's defaults, wanted instances. Empty in an
     empty cluster.
-    ``uptime``: seconds since its start, ``latency``: median seconds of a request to its slices;
-    None if its dialect does not show it.
+    ``uptime``: seconds since its start; None if its dialect does not show it.
     ``has_lifecycle``, ``has_leader``, ``has_lists``: what its dialect shows.
     Without lists, ``cluster_size`` is 0 and ``core_nodes`` empty, unless the peer list on the disk
     of its host is known.
@@ -125,7 +124,6 @@ class View:
     minimums: Mapping[str, int] = field(default_factory=dict)
     blueprints: tuple[str, ...] = ()
     uptime: int | None = None
-    latency: float | None = None
     has_lifecycle: bool = True
     has_leader: bool = True
     has_lists: bool = True

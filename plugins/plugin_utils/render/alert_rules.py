@@ -19,13 +19,42 @@ from ..inventory.variables import Variables, options, value_of
 
 TIME = re.compile(r"0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?")
 HAS_QUORUM = " and on (cluster) aether_cluster_quorum == 1"
-LATENCY = "avg_over_time(aether_request_latency_seconds[${third}s])"
-FORMER_LATENCY = (
-    "avg_over_time(aether_request_latency_seconds[${aether_monitoring_window}s] offset ${third}s)"
+
+# By slice, so that more calls of a slow one are no slowdown, and a slower version is one.
+CALLS = "sum by (cluster, node, slice) (increase(aether_slice_calls_total{period}))"
+SECONDS = "sum by (cluster, node, slice) (increase(aether_slice_call_seconds_total{period}))"
+RECENTLY = "[${third}s]"
+BEFORE = "[${aether_monitoring_window}s] offset ${third}s"
+LATENCY = f"{SECONDS} / {CALLS}".format(period=RECENTLY)
+PREVIOUS_LATENCY = f"{SECONDS} / {CALLS}".format(period=BEFORE)
+HAS_TRAFFIC = f"{CALLS} >= 20".format(period=RECENTLY)  # one slow call of a few proves nothing
+LATENCY_RISES = (
+    f"{LATENCY} > (1 + $aether_monitoring_latency_rise) * {PREVIOUS_LATENCY}"
+    f" > $aether_monitoring_latency_floor and {HAS_TRAFFIC}"
 )
-CPU_OF_ALL = (
-    "avg by (cluster) (avg_over_time(aether_cpu_usage_ratio[${aether_monitoring_window}s]))"
+
+CPU = "avg_over_time(aether_cpu_usage_ratio[${sixth}s])"
+MEAN_CPU = f"avg by (cluster) ({CPU})"
+MEMBERS = "max by (cluster) (aether_cluster_members)"
+FEWER_MEMBERS = f"({MEMBERS} - 1 - {MEMBERS} % 2)"  # the next lower odd number
+# The rules of the playbook capacity (cluster/capacity.py).
+FOR_SCALING_IN = (
+    f"{MEAN_CPU} < $aether_monitoring_cpu_low",
+    "aether_cluster_members > 3",
+    "aether_cluster_complete == 1",
+    f"count by (cluster) ({CPU} <= $aether_monitoring_cpu_warning) == {MEMBERS}",
+    f"sum by (cluster) ({CPU}) / {FEWER_MEMBERS} <= $aether_monitoring_cpu_warning",
 )
+AGAINST_SCALING_IN = (
+    f"max by (cluster) (aether_slice_wanted_instances) > {FEWER_MEMBERS}",
+    "min_over_time(aether_heap_usage_ratio[${sixth}s]) > $aether_monitoring_heap_warning",
+    f"({LATENCY} > 0.5 and {HAS_TRAFFIC})",
+    f"({LATENCY_RISES})",
+)
+CAN_SCALE_IN = " unless on (cluster) ".join(
+    [" and on (cluster) ".join(FOR_SCALING_IN), *AGAINST_SCALING_IN]
+)
+
 CERTIFICATE = (
     "A certificate of {{ $labels.cluster }} expires in {{ $value | humanizeDuration }}:"
     " {{ $labels.node }}{{ $labels.file }}"
@@ -33,7 +62,7 @@ CERTIFICATE = (
 
 # Group -> alerts: name, severity, wait, condition, summary, description. The wait is how long the
 # condition must last, if aether_monitoring_for does not say it. Restarts of a member or the leader
-# take less time. In a condition, a word with $ is an option of aether_monitoring.
+# take less time. A word with $ is an option of aether_monitoring, or one of _periods.
 GROUPS = {
     "aether-cluster": (
         (
@@ -233,33 +262,31 @@ GROUPS = {
             "AetherLatencyRising",
             "warning",
             "5m",
-            "%s > (1 + $aether_monitoring_latency_rise) * %s"
-            " and %s > $aether_monitoring_latency_floor" % (LATENCY, FORMER_LATENCY, LATENCY),
-            "The median response time of {{ $labels.node }} of {{ $labels.cluster }} rises. It is"
-            " {{ $value | humanizeDuration }} now",
-            "The response time of the last third of the window is much higher than before. Consider"
-            " adding nodes.",
+            LATENCY_RISES,
+            "The mean response time of {{ $labels.slice }} on {{ $labels.node }} of"
+            " {{ $labels.cluster }} has risen to {{ $value | humanizeDuration }}",
+            "The playbook capacity says whether more instances or nodes help. If the nodes are"
+            " idle, also check the database, other services, and other processes on the host.",
         ),
         (
             "AetherScaleOut",
             "warning",
-            "15m",
-            CPU_OF_ALL + " > $aether_monitoring_cpu_warning",
+            "${aether_monitoring_window}s",
+            f"{MEAN_CPU} > $aether_monitoring_cpu_warning",
             "The nodes of {{ $labels.cluster }} use {{ $value | humanizePercentage }} of their"
             " processors: add nodes",
-            "This is the mean of all nodes over the window. Add nodes first. If the cluster can"
-            " have no more, use larger hosts.",
+            "The mean of all nodes has been high for the whole window. The playbook capacity says"
+            " how many instances and nodes the load needs.",
         ),
         (
             "AetherScaleIn",
             "info",
             "1h",
-            CPU_OF_ALL
-            + " < $aether_monitoring_cpu_low and on (cluster) aether_cluster_members > 3",
+            CAN_SCALE_IN,
             "The nodes of {{ $labels.cluster }} use only {{ $value | humanizePercentage }} of"
             " their processors: fewer nodes are enough",
-            "This is the mean of all nodes over the window. Keep at least 3 nodes, and enough to"
-            " carry the load if one is lost.",
+            "The next lower odd number of members has room for the load and for every slice."
+            " Confirm that with the playbook capacity at the busiest hour.",
         ),
         (
             "AetherMoreSlicesThanNodes",
@@ -326,7 +353,7 @@ def alert_rules(variables: Variables) -> Data:
                 {
                     "alert": name,
                     "expr": Template(condition).substitute(words),
-                    "for": waits.get(name, wait),
+                    "for": waits.get(name, Template(wait).substitute(words)),
                     "labels": {"severity": severity},
                     "annotations": {
                         "summary": summary,
@@ -349,6 +376,7 @@ def _periods(config: Variables) -> dict[str, int]:
     window = config["aether_monitoring_window"]
     return {
         "four_polls": 4 * interval,
+        "sixth": max(window // 6, 3 * interval),
         "third": max(window // 3, 3 * interval),
     }
 

@@ -161,7 +161,7 @@ argument_specs:
       aether_monitoring_window:
         type: int
         default: 1800
-        description: Seconds over which load and response times are compared.
+        description: Seconds over which response times are compared, and for which the load must be high for AetherScaleOut.
       aether_monitoring_leaderless:
         type: int
         default: 30

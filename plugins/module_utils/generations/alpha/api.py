@@ -84,7 +84,6 @@ class V1(Api):
         ready = client.read(endpoint, "/health/ready", accept=(200, 503))
         status = self._status(client, endpoint)
         node, leader = status.node("nodeId"), status.text("leader", "none")
-        latency = status.inner("metrics").number("avgLatencyMs")
         lifecycle = read_list(client, endpoint, "/api/nodes/lifecycle", MOST_NODES)
         topology = read(client, endpoint, "/api/cluster/topology")
         state, loaded = self._state(client, endpoint), None
@@ -107,7 +106,6 @@ class V1(Api):
             },
             loaded=loaded,
             uptime=status.whole("uptimeSeconds"),
-            latency=None if latency is None else latency / 1000,
             **state,
         )
 

@@ -98,7 +98,6 @@ class Rc4(Applications, Handlers):
         known = self._processes(client, endpoint, status)
         seated = set(known.voters).intersection(known.live)
         runtime = status.text("runtimeState")
-        latency = status.inner("metrics").number("avgLatencyMs")
         states = {
             node.node("id"): node.text("derivedStatus")
             for node in status.inner("cluster").objects("nodes", MOST_NODES)
@@ -115,7 +114,6 @@ class Rc4(Applications, Handlers):
                 _name(client, i): DRAINING if states.get(i) == DRAINING else ON_DUTY for i in seated
             },
             uptime=status.whole("uptimeSeconds"),
-            latency=None if latency is None else latency / 1000,
             processes=known,
         )
 

@@ -19,11 +19,13 @@ BY_LABELS = {
         "aether_member_ended": "1: its process has ended, and only a play starts another one",
         "aether_member_lifecycle_since_timestamp_seconds": "When that state began",
         "aether_member_answer_seconds": "Time that the member took to answer",
-        "aether_cpu_usage_ratio": "Used part of its processors",
-        "aether_heap_usage_ratio": "Used part of its heap",
+        "aether_cpu_usage_ratio": "The node's own share of its cores, since the previous poll",
+        "aether_cpu_cores": "Number of cores that its JVM may use",
+        "aether_host_load_ratio": "Load average of its host for each core, at most 1",
+        "aether_heap_usage_ratio": "Used part of its heap, with garbage",
         "aether_heap_used_bytes": "Used heap",
         "aether_heap_max_bytes": "Maximum heap",
-        "aether_request_latency_seconds": "Median response time of its slices, as the member says",
+        "aether_request_latency_seconds": "Mean duration of its calls since the previous poll",
         "aether_application_checked": "1: the exporter reaches the port of its application",
         "aether_application_up": "1: the application answers aether_check_path without an error",
         "aether_keeper_up": "1: the keeper on its host answers",
@@ -88,7 +90,11 @@ FORMER = {
     "aether_cluster_voters": "aether_cluster_members",
     "aether_cluster_sound_members": "aether_cluster_healthy_members",
 }
+OF_CALLS = ("node", "artifact", "slice")
 COUNTERS = {
+    "aether_slice_calls_total": ("Calls that a slice has served on the member", OF_CALLS),
+    "aether_slice_call_seconds_total": ("Time that these calls took together", OF_CALLS),
+    "aether_cpu_seconds_total": ("Processor time of the node", ("node",)),
     "aether_exporter_observations_total": ("Looks at the cluster since the exporter started", ()),
     "aether_exporter_failures_total": ("Looks at which no member answered", ()),
 }

@@ -9,6 +9,7 @@ from __future__ import annotations
 import contextvars
 import sys
 import time
+from collections import defaultdict
 from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
@@ -23,14 +24,15 @@ from aether.basics.errors import AetherError
 from aether.basics.standby import Standby
 from aether.cluster.answers import Answered
 from aether.cluster.failures import Event
-from aether.cluster.model import View
+from aether.cluster.model import Trouble, View
 from aether.cluster.routes import MemberRoutes, routing_of
 from aether.cluster.standby import prevailing
 from aether.generations.session import Session
 from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers
 
-from .values import Samples, of_answer, of_certificate, of_keepers, of_look, of_probe, of_routing
+from .load import Meter, of_counters, of_gauges
+from .values import Samples, of_certificate, of_keepers, of_look, of_probe, of_routing
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
@@ -70,6 +72,7 @@ class Side:
         self._options = {**config["options"], **times}
         self._leaderless_since: float | None = None
         self._generation = ""  # of the members that answered last
+        self._meters: dict[Endpoint, Meter] = defaultdict(Meter)
         self._logged: dict[str, str] = {}
         self._connect()
 
@@ -100,20 +103,22 @@ class Side:
 
         def ask(endpoint: Endpoint) -> View:
             """Ask one member for everything."""
-            start, load, certificate = time.monotonic(), {}, {}
+            start = time.monotonic()
             view: View = dialect.read_view(client, endpoint)
             trouble = view.trouble
             if view.answers:
                 try:
-                    load = dialect.read_load(client, endpoint)
-                    certificate = dialect.certificate(client, endpoint)
+                    samples.extend(of_certificate(dialect.certificate(client, endpoint), view.id))
                     if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
                         events.extend(dialect.slice_events(client, endpoint))
                     if dialect.TOPOLOGY and view.targets:
                         routes[view.id] = dialect.member_routes(client, endpoint)
                 except EndpointTrouble as error:
                     trouble = error.trouble
-                samples.extend(of_answer(view, time.monotonic() - start, load, certificate))
+                of_load, trouble_with_load = self._ask_load(endpoint, view)
+                trouble = trouble or trouble_with_load
+                samples.extend(of_load)
+                samples.append(("aether_member_answer_seconds", time.monotonic() - start, view.id))
             troubles[view.name or view.endpoint] = trouble.text if trouble else ""
             return view
 
@@ -152,6 +157,24 @@ class Side:
         samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
         samples.append(("aether_cluster_halted", advice.is_halted(look)))
         return Observation(samples, note, look.have)
+
+    def _ask_load(self, endpoint: Endpoint, view: View) -> tuple[Samples, Trouble | None]:
+        """Read the counters and the gauges of a member. One may fail without the other."""
+        client = self.session.client
+        dialect = self.session.dialect
+        samples = Samples()
+        counters = None
+        trouble = None
+        try:
+            counters = dialect.read_counters(client, endpoint)
+            samples += of_counters(view, counters, self._meters[endpoint].usage_until(counters))
+        except EndpointTrouble as error:
+            trouble = error.trouble
+        try:
+            samples += of_gauges(view.id, dialect.read_load(client, endpoint), counters)
+        except EndpointTrouble as error:
+            trouble = error.trouble
+        return samples, trouble
 
     def _ask_application(self) -> list[Answered]:
         if not self._probe:

@@ -29,23 +29,6 @@ OF_MEMBER = {
     "led": "aether_member_led",
     "healthy": "aether_member_healthy",
 }
-OF_LOAD = {
-    "cpu": "aether_cpu_usage_ratio",
-    "heap": "aether_heap_usage_ratio",
-    "heap_max": "aether_heap_max_bytes",
-}
-
-
-def of_answer(
-    view: View, seconds: float, load: Mapping[str, Any], certificate: Mapping[str, Any]
-) -> Iterator[Sample]:
-    """What a member says of itself."""
-    yield "aether_member_answer_seconds", seconds, view.id
-    yield "aether_request_latency_seconds", view.latency, view.id
-    yield from ((metric, load.get(name), view.id) for name, metric in OF_LOAD.items())
-    if load.get("heap") and load["heap_max"]:
-        yield "aether_heap_used_bytes", load["heap"] * load["heap_max"], view.id
-    yield from of_certificate(certificate, view.id)
 
 
 def of_probe(answer: Answered) -> Iterator[Sample]:
