@@ -12,6 +12,7 @@ version_added: 0.2.0
 description:
   - Sends nothing if the cluster has the threshold already. Waits until every member in sync shows the new one.
   - Refuses a warning level above the critical level, which the product accepts.
+  - The April builds evaluate thresholds only while a dashboard is open. The playbook C(monitoring) gives alerts at any time.
   - Does not work with O(api=runbook), which has no thresholds.
 options:
   metric:
