@@ -54,6 +54,8 @@ class SliceRules:
 
     def member_settings(self) -> tuple[list[MemberSettings], dict[str, str]]:
         session = self.session
+        if not session.dialect.SHOWS_STATE:
+            return [], dict.fromkeys(able(session), "this API does not show the application's port")
         settings, troubles = ask_members(session, able(session), session.dialect.member_settings)
         return list(settings.values()), troubles
 
