@@ -203,6 +203,12 @@ def other_cluster(april):
     yield from answering(april, node_id="x1")
 
 
+@case("bad_peer_list")
+def peers_without_ids(april):
+    invented = [f"node-10.0.0.{number}-8090" for number in (1, 2)]
+    yield from answering(april, core_nodes=frozenset(["n3", *invented]))
+
+
 @case("id_changed")
 def copy_of_a_member(april):
     members = april.hosts()

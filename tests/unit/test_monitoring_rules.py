@@ -87,11 +87,7 @@ def test_whatever_they_ask_for_is_what_the_exporter_tells(made, exporter):
         labels = set(re.findall(r"\$labels\.(\w+)", "".join(rule["annotations"].values())))
         known = {
             "cluster",
-            *(
-                label
-                for metric in asked & set(exported)
-                for label in exported[metric][1]
-            ),
+            *(label for metric in asked & set(exported) for label in exported[metric][1]),
         }
         assert labels <= known, (name, labels - known)
 

@@ -67,6 +67,7 @@ REMEDIES = {
     "worker": Remedy(SITE),
     # Who the members are
     "lists_differ": Remedy(RESTART),
+    "bad_peer_list": BY_HAND,
     "not_added": ADD,
     "not_removed": Remedy("remove_node -e aether_remove={nodes}"),
     "no_majority": Remedy(SITE),

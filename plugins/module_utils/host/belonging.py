@@ -15,6 +15,12 @@ from collections.abc import Sequence
 NODE_ID = re.compile(r"^.*\s[\"']?--node-id=([^\s\"']*)", re.M)
 PEERS = re.compile(r"^.*\s--peers=(\S*)", re.M)
 ADVERTISED = re.compile(r"\s--port=(\d+) .*--advertise-host=(\S+)")
+# For a node whose peer list lacks its id.
+LIST_ALL_IDS = (
+    "So the members count nodes that do not exist, and none can restart safely. Give each node"
+    " --node-id, and the same --peers=ID:HOST:PORT,... with all members, restart them, and apply"
+    " the blueprints again."
+)
 
 
 def node_id_of(command: str) -> str:

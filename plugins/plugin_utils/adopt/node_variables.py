@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.host.belonging import LIST_ALL_IDS
 from ...module_utils.host.configuration import OWN, broken_rule, values
 from ...module_utils.host.foreign_node import option_value, problem
 
@@ -175,12 +176,10 @@ class RunningNode:
         """What no variable can describe."""
         file = self.facts["config"]
         if self.id not in self.peers:
+            own = f"the id {self.id}" if self.id else "a random id"
+            listed = ", ".join(self.peers) or "-"
             yield problem(
-                "The node runs with %s, and its peer list has the ids %s. So the members count"
-                " nodes that do not exist, and none can restart safely. Give each node --node-id,"
-                " and the same --peers=ID:HOST:PORT,... with all members, restart them, and"
-                " apply the blueprints again."
-                % ("the id " + self.id if self.id else "a random id", ", ".join(self.peers) or "-")
+                f"The node runs with {own}, and its peer list has the ids {listed}. {LIST_ALL_IDS}"
             )
         if self.unreadable:
             text = "%s is no TOML%s. Correct it, and restart the node."

@@ -54,6 +54,7 @@ from .attention import (
 from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
 from .host_history import of_saved_states, of_strangers, with_identities
+from .peer_lists import with_peer_lists
 
 NOT_STOPPED = (
     "%s runs, although a switchover has stopped this cluster. Stop and disable its service."
@@ -233,7 +234,7 @@ def _result(
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
     to_fix += application.findings()  # last, because each other finding may be its cause
-    to_fix = with_identities(to_fix, look, hosts)
+    to_fix = with_peer_lists(with_identities(to_fix, look, hosts), look, hosts)
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so
