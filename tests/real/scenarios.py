@@ -24,6 +24,7 @@ import own_roles
 import restart_handler
 import self_healing
 import several_slices
+import signals
 import subscriptions
 import switchover
 import under_load
@@ -351,6 +352,7 @@ SCENARIOS = {
         *subscriptions.SCENARIOS,
         *orders.SCENARIOS,
         *under_load.SCENARIOS,
+        *signals.SCENARIOS,
         *own_roles.SCENARIOS,
         *restart_handler.SCENARIOS,
         *self_healing.SCENARIOS,
