@@ -20,6 +20,7 @@ for folder in (".dev/collections", "tests/real", "tests/unit", "tests/plays", "t
 import blueprint  # noqa: E402
 import change  # noqa: E402
 import cluster_switchover  # noqa: E402
+import exporter_poll  # noqa: E402
 import form_anew  # noqa: E402
 import full_restart  # noqa: E402
 import gate  # noqa: E402
@@ -33,7 +34,7 @@ import upgrade  # noqa: E402
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
     "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
-    "graceful-restart": graceful_restart, "switchover": cluster_switchover,
+    "graceful-restart": graceful_restart, "switchover": cluster_switchover, "exporter": exporter_poll,
 }
 PROFILED = ("change", "graceful-restart", "switchover")
 
