@@ -66,8 +66,8 @@ QUESTIONS = (
     Question(
         "Are the numbers and the alerts true?",
         "^signals: ",
-        "With a real Prometheus, and a fifth of the usual window for latency. After ten minutes of\n"
-        "traffic, rates must be within 10 % of the client's, latencies within 20 %, and CPU within\n"
+        "With a real Prometheus, and a fifth of the usual window. After ten minutes of\n"
+        "traffic, rates must be within 10 % of the client's, latency within 20 %, and CPU within\n"
         "5 points of the cgroup's count. An overload and a failing application must raise their\n"
         "alerts within 3 minutes, and a graceful restart none. `capacity` must end the overload.",
     ),

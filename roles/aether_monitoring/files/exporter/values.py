@@ -15,7 +15,6 @@ from aether.basics.times import seconds_of
 from aether.cluster.answers import Answered
 from aether.cluster.failures import Event, removed_by_product
 from aether.cluster.look import Look
-from aether.cluster.model import View
 from aether.cluster.routes import Routing
 from aether.saving.keepers import Report
 

@@ -39,7 +39,7 @@ def test_peers_without_ids_are_the_only_finding(monkeypatch, own_id, has_ssh):
 
 @pytest.mark.parametrize(("listed", "is_named"), [("web1", True), ("n1", False)])
 def test_an_id_that_the_command_line_does_not_list(listed, is_named):
-    with SimCluster(1) as cluster:
+    with SimCluster(3) as cluster:
         cluster.start_all()
         command = ["java", f"--peers={listed}:127.0.0.1:8090"]
         status = run(info, cluster, hosts=[host(cluster, "n1", foreign=BY_HAND, command=command)])
