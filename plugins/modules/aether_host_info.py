@@ -226,6 +226,12 @@ unit_digests:
   returned: always
   type: dict
   version_added: 0.9.0
+setting_digests:
+  description: By path and name, a short checksum of each setting of the node's files. Any version
+    may change their form.
+  returned: always
+  type: dict
+  version_added: 0.10.0
 permissions:
   description: By path, the owner, group and mode of the node's files. Empty for a missing file.
   returned: always
@@ -233,8 +239,8 @@ permissions:
   version_added: 0.9.0
   sample: {/etc/aether/aether.toml: "root:aether 0640"}
 changed_since_start:
-  description: Paths of the node's unit and configuration that were written after its process
-    started.
+  description: Paths of the node's unit, drop-ins and configuration that have changed since its
+    process started.
   returned: always
   type: list
   elements: str

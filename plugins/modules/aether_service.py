@@ -71,6 +71,7 @@ options:
       archive:
         description:
           - Many files at once, as a ZIP archive in Base64. O(files[].path) is their folder.
+          - A diff only counts them.
         type: str
       owner:
         description: Its owner.
@@ -319,6 +320,7 @@ from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.generations.rc4.ids import name_in
 from ..module_utils.host.belonging import has_fresh_ids, node_id_of, with_identity
+from ..module_utils.host.drop_in_changes import note_start
 from ..module_utils.host.liveness import keeper_hangs
 from ..module_utils.host.locking import change_lock
 from ..module_utils.host.machine import read_text
@@ -381,6 +383,8 @@ def change_service(module: Any, state: str | None, unit_changed: bool) -> bool:
         systemctl(module, "daemon-reload")
     if state and acts:
         systemctl(module, COMMANDS[state], service)
+        if module.params["node_id"]:
+            note_start(service)
     return acts or switches
 
 

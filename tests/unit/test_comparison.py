@@ -119,7 +119,8 @@ def as_written(name, peers, variables):
         **{name: [] for name in ("foreign", "drop_ins", "changed_since_start")},
     }
     written = wanted_node(variables, name, seen)
-    return {**seen, **{part: written[part] for part in ("digests", "unit_digests", "permissions")}}
+    parts = ("digests", "unit_digests", "setting_digests", "permissions")
+    return {**seen, **{part: written[part] for part in parts}}
 
 
 def drop_in(*sets, **more):
@@ -236,14 +237,31 @@ def test_other_drop_ins_count_only_if_they_add_to_the_environment(shop):
     ("changed", "text"),
     [
         ({"aether_heap": "160m"}, "runs with -Xmx128m, where the inventory has -Xmx160m."),
-        ({"aether_config": {"app": {"greet": {"text": "Hi"}}}}, "is not as the inventory says."),
-        ({"aether_extra_env": {"SHOP_MODE": "test"}}, "aether.env is not as the inventory says."),
+        ({"aether_config": {"app": {"greet": {"text": "Hi"}}}}, "A restart adds app.greet.text."),
+        ({"aether_extra_env": {"SHOP_MODE": "test"}}, "says. A restart changes SHOP_MODE."),
     ],
 )
 def test_the_inventory_has_changed_since_the_start(shop, changed, text):
     shop.hosts["n2"]["wanted"] = wanted_node({**VARIABLES, **changed}, "n2", shop.seen("n2"))
     sentence, play = shop.attention()[0]
     assert (sentence[:4], play) == ("n2: ", "rolling_restart") and sentence.endswith(text)
+
+
+@pytest.mark.parametrize("change", ["restart", "full_restart"])
+@pytest.mark.parametrize(
+    ("lacking", "named"),
+    [("aether_extra_env", "removes SHOP_MODE"), ("aether_java_options", "removes -Dshop.password")],
+)
+def test_a_plan_names_the_settings_that_it_removes(shop, change, lacking, named):
+    variables = {name: value for name, value in VARIABLES.items() if name != lacking}
+    for name, entry in shop.hosts.items():
+        entry["wanted"] = wanted_node(variables, name, entry["seen"])
+    plan = shop.plan(change)
+    summary = "\n".join(plan["summary"])
+    assert not plan["refusals"]
+    assert summary.count(named) == 1
+    assert "n1, n2, n3: variables of another play" in summary
+    assert "4711" not in summary
 
 
 def start_as_version_0_7_did(shop, *options):
@@ -268,7 +286,7 @@ def test_a_unit_of_0_7_is_named_and_site_restarts_nobody_for_it(shop):
     assert play == "rolling_restart"
     site, restart = shop.plan("start"), shop.plan("restart")
     assert not site["steps"] and not site["refusals"] and "out of heap" in site["notes"][0]
-    assert len(restart["steps"]) == 3 and "out of heap" not in str(restart["summary"])
+    assert len(restart["steps"]) == 3 and not restart["remaining"]
 
 
 @pytest.mark.parametrize("option", ["-XX:+ExitOnOutOfMemoryError", "-XX:-ExitOnOutOfMemoryError"])

@@ -52,6 +52,7 @@ class HostState:
     drop_ins: Sequence[Data] = ()
     digests: Mapping[str, str] = field(default_factory=dict)
     unit_digests: Mapping[str, str] = field(default_factory=dict)
+    setting_digests: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     permissions: Mapping[str, str] = field(default_factory=dict)
     # The process
     hangs: bool = False

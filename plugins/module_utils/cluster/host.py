@@ -21,6 +21,7 @@ class WantedNode:
     arguments: Sequence[str] = ()
     digests: Mapping[str, str] = field(default_factory=dict)
     unit_digests: Mapping[str, str] = field(default_factory=dict)
+    setting_digests: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     permissions: Mapping[str, str] = field(default_factory=dict)
     secret_digest: str = ""
     unread_certificates: str = ""  # why ``digests`` lacks them

@@ -17,13 +17,22 @@ import pwd
 import re
 import stat
 from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 
-from .unit import VARIABLE, lines_of
+from .sections import settings_in
+from .systemd import read_environment, read_options
+from .unit import VARIABLE, WORD, UnitFiles, lines_of
 
 # A plan chooses these, and not the inventory.
 PEER_LIST = re.compile(r" --peers=\S*")
 SEATS = "Environment=CORE_MAX"
+OF_PROCESS = re.compile(
+    r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
+)
+OPTION_NAME = re.compile(r"-X(?:m[nsx]|ss)|[^=]*")
+NAMED_AFTER_A_KEY = re.compile(r"(?<=api[-_]keys).*", re.I)
+SHORT = 6  # digits of a digest that identifies no secret
 
 
 def digest(text: str) -> str:
@@ -39,6 +48,38 @@ def unit_digests(text: str) -> dict[str, str]:
         if name and name != SEATS:
             values[name].append(PEER_LIST.sub("", line.value))
     return {name: digest("\n".join(lines)) for name, lines in values.items()}
+
+
+def setting_digests(path: str, text: str) -> dict[str, str]:
+    """Return a short digest for each setting of a file. Those of a unit are its arguments."""
+    values = defaultdict(list)
+    for name, value in _settings(path, text):
+        values[name].append(value)
+    return {name: digest("\n".join(parts))[:SHORT] for name, parts in values.items()}
+
+
+def _settings(path: str, text: str) -> Iterator[tuple[str, str]]:
+    if path.endswith(".env"):
+        yield from read_environment(text).items()
+    elif path.endswith(".options"):
+        yield from _options(read_options(text))
+    elif path.endswith(".toml"):
+        for name, value in settings_in(text).items():
+            yield NAMED_AFTER_A_KEY.sub("", name), f"{name}={value!r}"
+    elif path.endswith(".service"):
+        for command in filter(None, UnitFiles({path: text}).values("ExecStart")):
+            java, *words = (word.strip('"') for word in WORD.findall(command))
+            yield "aether_java", java
+            yield from _options(word for word in words if not OF_PROCESS.fullmatch(word))
+
+
+def _options(words: Iterable[str]) -> Iterator[tuple[str, str]]:
+    return ((option_name(word), word) for word in words)
+
+
+def option_name(word: str) -> str:
+    """Return an argument of Java without its value."""
+    return str(OPTION_NAME.findall(word)[0])
 
 
 def permissions(owner: str, group: str, mode: int) -> str:

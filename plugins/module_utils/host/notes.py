@@ -29,8 +29,9 @@ OF_JOBS = "of-jobs"
 # By the name of a service.
 FORMER = "/run/%s.former.json"  # the files last replaced; in memory, as they may have secrets
 PENDING = "/run/%s.pending.json"  # those that the running node has read, and that were replaced
+DROP_INS = "/run/%s.drop-ins.json"  # those that the running node has started with
 SOON = "/run/%s.soon"  # for booting.py
-IN_MEMORY = (FORMER, PENDING, "/run/%s.former", SOON)
+IN_MEMORY = (FORMER, PENDING, DROP_INS, "/run/%s.former", SOON)
 COPIES = "/var/backups/%s-before-adopt"
 RECORD = COPIES + "/node.json"  # what adopt has read, for a run that finds the node stopped
 OLDER = "older.json"  # among the copies: what adopt found under names that the collection uses

@@ -18,9 +18,11 @@ from typing import Any
 
 from ..api.redaction import is_secret_option
 from ..basics.errors import Data, with_code
-from .description import digest, permissions_of, unit_digests
+from .description import digest, permissions_of, setting_digests, unit_digests
+from .drop_in_changes import changed_since_note, read_at_start
 from .machine import read_text
 from .notes import RUNNING, USED_IDS
+from .pending_files import originals
 from .process import DELETED, jar_in
 from .shared_file import own_lines
 from .unit import MARK, UNIT, Unit, UnitFiles, drop_ins, foreign, is_foreign, main_process
@@ -50,8 +52,9 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
     texts.update({path: read_text(path) for path in certificates if path in texts[toml]})
     programs = [f"{given['install_dir']}/{name}" for name in START_PROGRAMS]
     files = [UNIT % service, *texts, *(path for path in programs if path in unit_text)]
-    used = [*files, *(one["path"] for one in settings if one["environment"])]
-    changed = newer(used, given["data_dir"] + "/" + RUNNING) if command else []
+    changed = _changed_since_start(given, files, settings) if command else []
+    replaced = _replaced_texts(service, shared) if command else {}
+    at_start = {UNIT % service: unit_text, **texts, **replaced}
     if _has_removed_secrets(process.environment, unit_text, settings):
         changed = list(dict.fromkeys([*changed, f"{folder}/secrets.env"]))
     return {
@@ -63,10 +66,32 @@ def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
         "digests": {path: digest(text) for path, text in texts.items()},
         "secret_digest": digest(secret) if secret else "",
         "unit_digests": unit_digests(unit_text),
+        "setting_digests": {path: setting_digests(path, text) for path, text in at_start.items()},
         "permissions": {
             path: permissions_of(path, given["user"], given["group"]) for path in files
         },
         "changed_since_start": changed,
+    }
+
+
+def _changed_since_start(
+    given: Mapping[str, Any], files: Sequence[str], settings: Sequence[Data]
+) -> list[str]:
+    start_mark = f"{given['data_dir']}/{RUNNING}"
+    paths = read_at_start(settings)
+    changed_drop_ins = changed_since_note(given["service"], paths)
+    if changed_drop_ins is None:
+        changed_drop_ins = newer(paths, start_mark)
+    return [*newer(files, start_mark), *changed_drop_ins]
+
+
+def _replaced_texts(service: str, shared: Sequence[str]) -> dict[str, str]:
+    """Return what the process has read from those files that role aether_tls has replaced."""
+    replaced = originals(service)
+    return {
+        path: own_lines((replaced[path] or {}).get("content", ""))
+        for path in shared
+        if path in replaced
     }
 
 

@@ -16,7 +16,8 @@ import re
 import shutil
 import stat
 import zipfile
-from collections.abc import Iterable, Iterator, Mapping
+from collections import Counter
+from collections.abc import Container, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -65,7 +66,18 @@ def unpacked(files: Iterable[File]) -> Iterator[File]:
         with zipfile.ZipFile(io.BytesIO(base64.b64decode(file["archive"]))) as archive:
             for name in archive.namelist():
                 path = os.path.join(file["path"], name)
-                yield dict(file, path=path, content=archive.read(name).decode("utf-8"))
+                content = archive.read(name).decode("utf-8")
+                yield dict(file, path=path, content=content, unpacked_in=file["path"])
+
+
+def _archive_diffs(files: Iterable[File], written: Container[str]) -> list[dict[str, str]]:
+    """Return one line for each folder of archives: a program has hundreds of files."""
+    counts = Counter(file.get("unpacked_in") for file in files if file["path"] in written)
+    return [
+        {"before": "", "after": "", "prepared": f"New or changed files in {folder}: {count}\n"}
+        for folder, count in counts.items()
+        if folder
+    ]
 
 
 def _former(path: str) -> File | None:
@@ -121,6 +133,8 @@ class WrittenFiles:
             self.separate_jars(file["path"])  # while the unit names the user who can read them
         for file in files:
             (self.make_directory if file["directory"] else self.write)(file)
+        if self.module._diff:
+            self.diffs += _archive_diffs(files, self.replaced)
         if self.given["state"] != "stopped":
             self.remove_all()
         folder, release = self.given["install_dir"], self.given["release"]
@@ -271,7 +285,7 @@ class WrittenFiles:
         differs = _without_value(old, ignored) != _without_value(content, ignored)
         may_replace = file.get("force", True)
         if (differs and may_replace) or not os.path.exists(path):
-            if self.module._diff and secret is None:
+            if self.module._diff and secret is None and "unpacked_in" not in file:
                 before, after = without_credentials(old), without_credentials(content)
                 header = {"before_header": path, "after_header": path}
                 self.diffs.append({**header, "before": before, "after": after})

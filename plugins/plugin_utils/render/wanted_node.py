@@ -17,7 +17,7 @@ from typing import Any
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_started_with
-from ...module_utils.host.description import digest, permissions, unit_digests
+from ...module_utils.host.description import digest, permissions, setting_digests, unit_digests
 from ...module_utils.host.node_jar import generation_on
 from ...module_utils.host.running import text_of, without_secrets
 from ...module_utils.operations.members.comparison import USE_PORT
@@ -73,6 +73,9 @@ def wanted_node(
         "arguments": without_secrets(shlex.split(line)[1:-1]),  # without Java and the peer list
         "digests": {**_digests(node, files), **renewed},
         "unit_digests": settings,
+        "setting_digests": {
+            file["path"]: setting_digests(file["path"], text_of(file)) for file in files
+        },
         "permissions": {file["path"]: _permissions(file) for file in files if text_of(file)},
         "secret_digest": digest(node["cluster_secret"]) if node["cluster_secret"] else "",
         "unread_certificates": unread_certificates,

@@ -129,7 +129,8 @@ class NodeChange:
             done = self.on_host()
         if session.disk_lists:
             session.disk_lists[node] = list(step.peers)
-        text = "%s %s %s." % (node, "would be" if session.check_mode else "is", state)
+        outcome = "started" if step.action == "form" else state
+        text = f"{node} {'would be' if session.check_mode else 'is'} {outcome}."
         if starts:
             arrival = self.start(done, leads)
             if leads and not step.count:  # after a plan, the play does it for all members

@@ -15,6 +15,7 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
 from ...cluster.remedies import play_for
+from ...cluster.setting_changes import of_next_start
 from ..session import Session
 from .comparison import ENDED_BY_A_START, compare, merged
 from .unread_certificates import unread_certificates
@@ -23,13 +24,15 @@ from .unread_certificates import unread_certificates
 class Drift(NamedTuple):
     """``copies``: sentences about JARs that the play copies. ``remaining``: about what it leaves.
 
-    ``moved``: the members whose previous address stays in a peer list.
+    ``moved``: the members whose previous address stays in a peer list. ``applied``: sentences
+    about the settings that the steps change.
     """
 
     refusals: list[Finding]
     copies: list[str]
     remaining: list[str]
     moved: list[str]
+    applied: list[str]
 
 
 def drift(
@@ -77,7 +80,19 @@ def drift(
     else:
         notes += [_note(session, finding) for finding in found.lost_jars]
     is_moved = any(finding.code.startswith("former_address") for finding in left)
-    return Drift(refusals, copies, notes, list(found.moved if is_moved else ()))
+    applied = _applied(found.findings, [host for host in hosts if host.id in starts])
+    return Drift(refusals, copies, notes, list(found.moved if is_moved else ()), applied)
+
+
+def _applied(findings: Sequence[Finding], starting: Sequence[Host]) -> list[str]:
+    """Name what changes on these hosts. Only a node that runs has findings about its settings."""
+    changes: list[Finding] = []
+    for host in starting:
+        changes += [one for one in findings if (one.code, one.node) == ("not_applied", host.id)]
+        state = host.state
+        if host.is_compared and state.peers and not (state.active or state.foreign):
+            changes += [Finding("not_applied", text, node=host.id) for text in of_next_start(host)]
+    return [change.sentence for change in merged(changes)]
 
 
 def _not_compared(hosts: Sequence[Host]) -> list[Finding]:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
@@ -15,7 +14,9 @@ from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
+from ...cluster.setting_changes import OF_OTHER_PLAYS, setting_changes
 from ...host.belonging import peers_of
+from ...host.description import OF_PROCESS, option_name
 from ...host.node import EXIT_WHEN_OUT_OF_HEAP
 from ...host.running import NOT_OURS
 from ...saving.saved import newer_format
@@ -24,10 +25,6 @@ from ..session import Session
 from .identities import identity_of
 from .start import is_api_open
 
-# Arguments that a plan chooses for one process, and not the inventory.
-OF_PROCESS = re.compile(
-    r"--(peers|advertise-host)=.*|-Daether\.(state\.dir|storage\.defaultRoot)=.*/storage(/ids/.*)?"
-)
 USE_PORT = {
     "aether_app_http_port": "firewalls, load balancers and clients",
     "aether_management_port": "firewalls and scripts, and the exporter with the play monitoring",
@@ -254,9 +251,22 @@ def not_applied(host: Host) -> Iterator[str]:
     settings = _other_settings(host)
     if of_arguments:
         settings.discard("ExecStart")
+    if hidden := _hidden_arguments(host):
+        settings.discard("ExecStart")
+        settings.add(f"ExecStart ({', '.join(hidden)})")
     if settings:
         yield f"the unit differs from the inventory in {', '.join(sorted(settings))}."
-    yield from _other_files(host)
+    of_files = list(_other_files(host))
+    yield from of_files
+    if (of_arguments or of_files) and setting_changes(host, host.wanted.setting_digests).removed:
+        yield OF_OTHER_PLAYS
+
+
+def _hidden_arguments(host: Host) -> list[str]:
+    """Name the changes that the command does not show, such as a value that may be a secret."""
+    units = [path for path in host.wanted.setting_digests if path.endswith(".service")]
+    shown = set(map(option_name, set(host.state.command) ^ set(host.wanted.arguments)))
+    return [name for name in setting_changes(host, units).changed if name not in shown]
 
 
 def _other_arguments(host: Host) -> Iterator[str]:
@@ -288,7 +298,7 @@ def _other_files(host: Host) -> Iterator[str]:
     digests = wanted.digests
     other = [path for path, digest in digests.items() if state.digests.get(path) != digest]
     if other:
-        yield "%s is not as the inventory says." % " and ".join(other)
+        yield f"{' and '.join(other)} is not as the inventory says.{_by_a_restart(host, other)}"
     for path, permissions in wanted.permissions.items():
         present = state.permissions.get(path)
         if present and present != permissions:
@@ -296,8 +306,22 @@ def _other_files(host: Host) -> Iterator[str]:
         elif not present and path not in other:
             yield f"{path} is missing."
     late = [path for path in state.changed_since_start if path not in other]
-    if late:
-        yield "%s was written after the node started." % " and ".join(late)
+    drop_ins = [drop_in["path"] for drop_in in state.drop_ins]
+    removed = [path for path in late if path.endswith(".conf") and path not in drop_ins]
+    if removed:
+        yield f"{' and '.join(removed)} was removed after the node started."
+    if written := [path for path in late if path not in removed]:
+        paths = " and ".join(written)
+        yield f"{paths} was written after the node started.{_by_a_restart(host, written)}"
+
+
+def _by_a_restart(host: Host, paths: Sequence[str]) -> str:
+    """Return a further sentence with the settings of these files, if their names are known."""
+    parts = [setting_changes(host, paths).in_words()]
+    for drop_in in host.state.drop_ins:
+        if drop_in["path"] in paths and drop_in["sets"]:
+            parts.append(f"applies {', '.join(drop_in['sets'])}")
+    return f" A restart {'; '.join(filter(None, parts))}." if any(parts) else ""
 
 
 def of_jars(stock: Stock) -> Iterator[Finding]:

@@ -133,11 +133,12 @@ def run(params: Options, session: Session) -> Data:
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
     has_only_drift = not steps and (drifted.copies or drifted.remaining)
+    changes = [*changed_jars(steps), *drifted.applied]
     plan = Plan(
         want.change,
         steps=() if refusals else steps,
         refusals=tuple(refusals),
-        notes=(*changed_jars(steps), *standby_notes(hosts), *drifted.copies, *remaining),
+        notes=(*changes, *standby_notes(hosts), *drifted.copies, *remaining),
         story=order.story or (("No member changes.",) if has_only_drift else ()),
         save=order.save,
         restore=order.restore,

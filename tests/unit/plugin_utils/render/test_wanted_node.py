@@ -265,3 +265,24 @@ def test_keys_that_only_the_process_still_has_are_drift(monkeypatch):
     member = Member(monkeypatch, {})
     member.environment["AETHER_API_KEYS"] = "removed"
     assert "secrets.env" in member.drift()
+
+
+@pytest.mark.parametrize(
+    ("name", "before", "after", "named"),
+    [
+        ("extra_env", {"A": "hush", "B": "1"}, {"B": "2", "C": "3"}, "removes A; changes B; adds C"),
+        ("config", {"app": {"greet": {"text": "hush"}}}, {}, "removes app.greet.text"),
+        ("java_options", ["-Ddb.password=hush"], [], "removes -Ddb.password"),
+        ("java_options", ["-Ddb.password=hush"], ["-Ddb.password=1"], "changes -Ddb.password"),
+        ("java_options", ["-Dkeys=hush"], ["-Dkeys=6", "-Xss1m"], "ExecStart (-Dkeys)"),
+        ("java_options", ["-Dmode=live"], [], "runs with -Dmode=live"),
+        ("heap", "1g", "2g", "the inventory has -Xmx2g"),
+        ("api_keys", [{**KEY, "key": "hush" * 8}], [KEY], "changes AETHER_API_KEYS"),
+    ],
+)
+def test_each_setting_of_a_restart_is_named(monkeypatch, name, before, after, named):
+    member = Member(monkeypatch, {**BEFORE, f"aether_{name}": before})
+    drift = member.drift(**{f"aether_{name}": after})
+    assert named in drift
+    assert "hush" not in drift
+    assert ("another play" in drift) == ("removes" in named or not after)

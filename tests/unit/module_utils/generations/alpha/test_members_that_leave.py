@@ -56,7 +56,7 @@ def carry_out(plays, steps):
         (5, "n5 n4", "n5 n4", "restart n4, stop n5, restart n3"),
         (5, "n5 n4", "n4", "stop n4, restart n3"),
         (5, "n1 n5", "n5 n1", "stop n5, restart n4"),
-        pytest.param(7, "n7 n6", "n7 n6", "restart n6, stop n7", marks=pytest.mark.slow),
+        (7, "n7 n6", "n7 n6", "restart n6, stop n7"),
     ],
 )
 def test_no_member_is_cut_off(members, size, leaving, drained, begins):
