@@ -112,6 +112,11 @@ PARTS = (
         settings=(SAME_ORDER,),
     ),
     Part(
+        "gates",
+        "each gate of the roles fails once, on hosts that need no root",
+        ("tests/gates", "-m", "not slow"),
+    ),
+    Part(
         "runbook",
         "the scaling runbook: in Molecule on sandbox hosts, else as the quickstart",
         (*MAIN_JOB, "-v"),
@@ -160,7 +165,7 @@ PARTS = (
     Part(
         "slow",
         "long series, the playbook recover, and further runs of playbooks",
-        (*UNIT, "tests/tree", "tests/plays", "-m", "slow", "-n", "3"),
+        (*UNIT, "tests/tree", "tests/gates", "tests/plays", "-m", "slow", "-n", "3"),
         always=False,
         settings=(RETRY_MARKED,),
     ),

@@ -1,0 +1,84 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Connects ansible-playbook with local_hosts.py: its modules, its waits and its results."""
+
+from __future__ import annotations
+
+import importlib
+import time
+from pathlib import Path
+
+from ansible.plugins.action import ActionBase
+from ansible.plugins.callback import CallbackBase
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
+from host_folder import ask_test, run_module
+
+MODULES = "ansible_collections.pragmatica.aether.plugins.modules"
+LEAP = 15.0  # seconds that each pause of a hopeless wait skips
+execute_elsewhere = ActionBase._execute_module
+
+
+def execute_module(action, module_name=None, module_args=None, *more, **named):
+    """Skip Ansible's packing of the module, and the start of a Python."""
+    if action._connection.transport != "host_folder":
+        return execute_elsewhere(action, module_name, module_args, *more, **named)
+    name = (module_name or action._task.action).rpartition(".")[2]
+    package = MODULES if "aether_" in name else "ansible.modules"
+    arguments = {
+        **plain(action._task.args if module_args is None else module_args),
+        "_ansible_check_mode": bool(action._task.check_mode),
+        "_ansible_diff": bool(action._task.diff),
+    }
+    return run_module(action._connection.reached_host(), f"{package}.{name}", arguments)
+
+
+class Clock:
+    """That of the collection's waits. It is the real one until the test calls ``stop_waiting``."""
+
+    skipped = 0.0
+
+    def monotonic(self):
+        return time.monotonic() + self.skipped
+
+    def sleep(self, seconds):
+        if ask_test("is_patient"):
+            time.sleep(seconds)
+        else:
+            self.skipped += LEAP
+
+
+class CallbackModule(CallbackBase):
+    CALLBACK_VERSION = 2.0
+    CALLBACK_TYPE = "aggregate"
+    CALLBACK_NAME = "local_hosts"
+
+    def __init__(self):
+        super().__init__()
+        ActionBase._execute_module = execute_module
+        waiting.time = Clock()
+        # Else the process of each task would load these again.
+        options()
+        for path in Path(waiting.__file__).parents[2].glob("modules/*aether_*.py"):
+            importlib.import_module(f"{MODULES}.{path.stem}")
+
+    def v2_runner_on_start(self, host, task):
+        ask_test("note_start", host.name, task.name)
+
+    def v2_runner_on_ok(self, result):
+        _report(result, "changed" if result.is_changed() else "ok")
+
+    def v2_runner_on_failed(self, result, ignore_errors=False):
+        _report(result, "ignored" if ignore_errors else "failed")
+
+    def v2_runner_on_unreachable(self, result):
+        _report(result, "unreachable")
+
+
+def _report(result, status):
+    message = result._result.get("msg", "")
+    lines = message if isinstance(message, list) else [message]
+    ask_test("note_result", result._host.name, result._task.name, status, "\n".join(map(str, lines)))
