@@ -14,6 +14,7 @@ from typing import Any
 import yaml
 
 from ...module_utils.basics.errors import Data
+from ...module_utils.cluster.slice_load import SLOW
 from ...module_utils.host.configuration import HEAD
 from ..inventory.variables import Variables, options, value_of
 
@@ -44,11 +45,13 @@ FOR_SCALING_IN = (
     "aether_cluster_complete == 1",
     f"count by (cluster) ({CPU} <= $aether_monitoring_cpu_warning) == {MEMBERS}",
     f"sum by (cluster) ({CPU}) / {FEWER_MEMBERS} <= $aether_monitoring_cpu_warning",
+    # A removal restarts the others, one at a time.
+    f"sum by (cluster) ({CPU}) / ({FEWER_MEMBERS} - 1) <= $aether_monitoring_cpu_critical",
 )
 AGAINST_SCALING_IN = (
     f"max by (cluster) (aether_slice_wanted_instances) > {FEWER_MEMBERS}",
     "min_over_time(aether_heap_usage_ratio[${sixth}s]) > $aether_monitoring_heap_warning",
-    f"({LATENCY} > 0.5 and {HAS_TRAFFIC})",
+    f"({LATENCY} > {SLOW} and {HAS_TRAFFIC})",
     f"({LATENCY_RISES})",
 )
 CAN_SCALE_IN = " unless on (cluster) ".join(

@@ -51,10 +51,10 @@ def of_counters(view: View, counters: Counters, usage: Usage | None) -> Iterator
         yield "aether_slice_call_seconds_total", calls.seconds, *labels
 
 
-def of_gauges(node: str, load: Mapping[str, Any], counters: Counters | None) -> Iterator[Sample]:
+def of_gauges(node: str, load: Mapping[str, Any], has_counters: bool) -> Iterator[Sample]:
     """Aether's cpu.usage is the host's load average. An API without counters has nothing better."""
     yield "aether_host_load_ratio", load["cpu"], node
-    if counters and counters.calls is None:
+    if not has_counters:
         yield "aether_cpu_usage_ratio", load["cpu"], node
     yield "aether_heap_usage_ratio", load["heap"], node
     yield "aether_heap_max_bytes", load["heap_max"], node

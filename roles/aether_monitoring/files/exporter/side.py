@@ -163,7 +163,6 @@ class Side:
         client = self.session.client
         dialect = self.session.dialect
         samples = Samples()
-        counters = None
         trouble = None
         try:
             counters = dialect.read_counters(client, endpoint)
@@ -171,7 +170,7 @@ class Side:
         except EndpointTrouble as error:
             trouble = error.trouble
         try:
-            samples += of_gauges(view.id, dialect.read_load(client, endpoint), counters)
+            samples += of_gauges(view.id, dialect.read_load(client, endpoint), dialect.HAS_COUNTERS)
         except EndpointTrouble as error:
             trouble = error.trouble
         return samples, trouble
