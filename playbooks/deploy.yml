@@ -56,6 +56,7 @@
       pragmatica.aether.aether_deploy:
         src: "{{ aether__blueprint }}"
         has_clients: "{{ aether__has_clients | default(true) }}"
+        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
         jars: "{{ lookup('pragmatica.aether._variable', 'aether_jars') }}"
         check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
         check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') }}"

@@ -5,6 +5,7 @@
 # Scale one slice, or apply a whole blueprint, and wait until every member shows it:
 #   -e aether_artifact=org.example:my-slice:1.0.0 -e aether_instances=5
 #   -e aether_blueprint=shop.toml
+# Without either, every slice gets exactly the count of aether_slice_instances.
 # A refusal names the variable that overrides it. --check --diff shows what would change.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
@@ -31,17 +32,20 @@
           - aether__blueprint | length > 0 or aether_instances is defined or instances is defined
         fail_msg: >-
           No changes were made. Name either a slice, with -e aether_artifact=GROUP:ARTIFACT:VERSION -e aether_instances=NUMBER, or a blueprint, with
-          -e aether_blueprint=shop.toml [no_blueprint]
+          -e aether_blueprint=shop.toml, or set aether_slice_instances. [no_blueprint]
         quiet: true
       vars:
         aether__scales: "{{ aether_artifact | default(artifact | default(''), true) }}"
+        aether__count: "{{ aether_instances | default(instances | default(''), true) }}"
       run_once: true
+      when: (aether__blueprint or aether__scales or aether__count) is truthy or aether_slice_instances | default('') is falsy
 
     # Before the lock, so that a typing error holds up nobody.
     - name: Check the slice or the blueprint
       pragmatica.aether.aether_blueprint:
         src: "{{ aether__blueprint or omit }}"
         validate_only: true
+        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
         artifact: "{{ lookup('pragmatica.aether._variable', 'aether_artifact') }}"
         instances: "{{ lookup('pragmatica.aether._variable', 'aether_instances') }}"
       run_once: true

@@ -28,6 +28,7 @@
     - name: Look at the cluster
       pragmatica.aether.aether_info:
         compare: true
+        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
         check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"

@@ -7,6 +7,7 @@
     src: "{{ aether__blueprint or omit }}"
     artifact: "{{ lookup('pragmatica.aether._variable', 'aether_artifact') }}"
     instances: "{{ lookup('pragmatica.aether._variable', 'aether_instances') }}"
+    slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
     prune: "{{ lookup('pragmatica.aether._variable', 'aether_prune') }}"
     allow_downtime: "{{ lookup('pragmatica.aether._variable', 'aether_allow_downtime') }}"
     allow_lost_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_lost_routes') }}"

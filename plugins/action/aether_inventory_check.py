@@ -17,6 +17,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data, with_code
+from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import extra_variables
 from ..plugin_utils.core_version import too_old
@@ -28,11 +29,19 @@ from ..plugin_utils.inventory.controller_files import role_folders, wrong_files
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.play_variables import wishes_of
 from ..plugin_utils.inventory.translation import Translation
-from ..plugin_utils.inventory.variables import EMPTY, wrong_variables
+from ..plugin_utils.inventory.variables import EMPTY, HostVariables, wrong_variables
 from ..plugin_utils.inventory.window import window
 from ..plugin_utils.legacy.names import hidden_names
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.report.change_report import why_not_writable
+
+
+def _unequal_counts(hosts: list[HostVariables]) -> list[str]:
+    """Only one host's value would count."""
+    others = [host.host for host in hosts if host.get(COUNTS) != hosts[0].get(COUNTS)]
+    if not others:
+        return []
+    return [f"{COUNTS} differs between {hosts[0].host} and {others[0]}. Set it for the group"]
 
 
 class ActionModule(ActionBase):
@@ -88,6 +97,8 @@ class ActionModule(ActionBase):
             if only_command:
                 return
             self._wishes = wishes_of(command.plays if command.is_own else ())
+            if {"deploy", "scale_slices", "status"}.intersection(command.plays):
+                self._wishes.append(COUNTS)
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
             self._note_job()
@@ -139,6 +150,8 @@ class ActionModule(ActionBase):
         hosts = [inventory.variables_of(host) for host in self._hosts]
         names = list(dict.fromkeys([*needed(self._needs_all), *self._wishes]))
         wrong = wrong_variables(hosts, names)
+        if COUNTS in names and not wrong:
+            wrong = _unequal_counts([host for host in hosts if host.host in inventory.hosts])
         if wrong:
             yield with_code(
                 "The inventory is refused, no changes were made: %s." % "; ".join(wrong),

@@ -24,6 +24,15 @@ options:
   instances:
     description: The number of instances of O(artifact), and required with it. Each needs its own node on duty.
     type: int
+  slice_instances:
+    description:
+      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
+        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
+      - With a blueprint, these counts replace its own. With O(artifact), they have no effect.
+      - Alone, it scales the slices that run to exactly these counts. The result then describes no
+        single blueprint, and its diff has the counts.
+    type: raw
+    version_added: 0.10.0
   id:
     description: The id of a blueprint, as GROUP:ARTIFACT:VERSION, for O(slices) or with O(state=absent). V(GROUP:ARTIFACT) deletes any version.
     type: str

@@ -74,6 +74,13 @@ options:
     type: bool
     default: true
     version_added: 0.7.0
+  slice_instances:
+    description:
+      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
+        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
+      - These counts replace those of the blueprint.
+    type: raw
+    version_added: 0.10.0
   stand_in:
     description:
       - Let a copy of the previous version serve while the new one replaces it, so that hardly any

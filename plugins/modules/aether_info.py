@@ -40,6 +40,13 @@ options:
     elements: dict
     default: []
     version_added: 0.5.0
+  slice_instances:
+    description:
+      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
+        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
+      - A slice with a lower count needs attention.
+    type: raw
+    version_added: 0.10.0
   moved:
     description: Members that a peer list has at an old address, as a plan has found them. The cluster cannot count on them.
     type: list

@@ -111,6 +111,13 @@ options:
     type: bool
     default: false
     version_added: 0.4.0
+  slice_instances:
+    description:
+      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
+        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
+      - The plan names the counts that change, and refuses those that Aether cannot run.
+    type: raw
+    version_added: 0.10.0
   allow_overload:
     description: Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
     type: bool
@@ -234,6 +241,7 @@ plan:
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
     - C(ran), the wanted number of instances of each slice that runs now.
+    - C(counts_first) and C(counts_last), the counts that C(slice_instances) sets before the first step and after the last one.
     - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,
       each step has the C(node_id) that its node starts with.
   returned: always

@@ -59,6 +59,8 @@ class RegisteredPlan:
     anew: bool = False
     save: bool = False
     copies_jars: bool = True
+    slice_instances: object = None
+    counts_first: Mapping[str, int] = field(default_factory=dict)
 
     @cached_property
     def steps(self) -> tuple[Step, ...]:
@@ -295,6 +297,10 @@ class HostResults:
     def status(self) -> Result:
         return self._result("aether__status")
 
+    @property
+    def scaling(self) -> Result:
+        return self._result("aether__counts")
+
     # --- a full restart
 
     @property
@@ -403,10 +409,14 @@ class RunState:
         return self.plan.data is not NO_PLAN
 
     @property
+    def has_ended(self) -> bool:
+        """Whether the planned change is verified already, and a later playbook runs."""
+        return any(self.of(host).verified_plan == self.plan.at for host in self.plan.everyone)
+
+    @property
     def ran_before(self) -> Mapping[str, int]:
         """The slices that the change must leave running. Empty once it has ended."""
-        has_ended = any(self.of(host).verified_plan == self.plan.at for host in self.plan.everyone)
-        return {} if has_ended else self.plan.ran
+        return {} if self.has_ended else self.plan.ran
 
     @property
     def inspections(self) -> dict[str, Result]:

@@ -25,6 +25,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.liveness im
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     blueprint,
+    counts,
     deploy,
     routes,
     slice_jars,
@@ -77,6 +78,7 @@ class Plays:
         self.drift, self.note, self.reports = {}, Standby(), {}
         self.expected_starts = set()  # if a case says which nodes the remedy may start
         self.validates = True  # aether_validate_certs of the play that runs
+        self.counts = {}  # slice_instances, if the inventory has them
         self.file = folder / "shop.toml"  # what people give as FILE
         for module in (info, hung_nodes):
             patches.setattr(module, "ask_keepers", lambda *_where: self.reports)
@@ -92,6 +94,7 @@ class Plays:
     def status(self):
         """Return the findings, and the lines that the play prints."""
         options = {"gather": ["members", "certificate"], "keeper_port": int(bool(self.reports))}
+        options.update(self.counts)
         with mock.patch.object(info, "attention_lines", wraps=info.attention_lines) as printing:
             table = self.task(info, compare=True, hosts=self.hosts(), **options)["table"]
         return printing.call_args.args[0], table
@@ -110,13 +113,15 @@ class Plays:
             return self.change(CHANGES[play], **options)
 
     def scale_slices(self, artifact=None, instances=None, **file):
+        if not (file or artifact):
+            return self.task(blueprint, stable_for=0.0, **self.counts)
         if file:
             return self.task(blueprint, src=str(self.file), stable_for=0.0)
         return self.task(blueprint, artifact=artifact, instances=int(instances), stable_for=0.0)
 
     def deploy(self, blueprint, allow_standby=""):
         assert self.note.gets_traffic or allow_standby == "true", "deploy.yml refuses a standby"
-        return self.task(deploy, src=str(self.file), min_healthy_time=0.0)
+        return self.task(deploy, src=str(self.file), min_healthy_time=0.0, **self.counts)
 
     def restore_state(self, state_host="", state_path=""):
         return self.task(state, path=state_path or str(self.folder / "saved"), stable_for=0.0)
@@ -195,8 +200,10 @@ class April(Plays):
         """As change_members.yml and full_restart.yml."""
         if change != "full_restart":
             self.task(drain, state="settled")
-        options.update(hosts=self.hosts(), allow_overload=True)
+        options.update(hosts=self.hosts(), allow_overload=True, **self.counts)
         plan = self.task(plan_info, change=change, **options)["plan"]
+        if plan["counts_first"]:
+            self.task(counts, leaving=options["remove"], **self.counts)
         if plan["copies_jars"]:
             self.task(slice_jars)
         saves = plan["save"] and not options.get("recover")  # that takes the keepers' state
@@ -251,6 +258,8 @@ class April(Plays):
             for name in stuck:
                 self.step({"node": name})
         self.task(drain, state="settled")
+        if self.counts:
+            self.task(counts, **self.counts)
         if self.task(info)["routes"]["problems"]:
             self.task(routes)
 
@@ -296,6 +305,8 @@ class Rc4(Plays):
         if not self.world.get("n1", "/blueprints").get("blueprints"):
             self.world.request("n1", "POST", "/api/v1/blueprints", self.BLUEPRINT)
         self.world.advance(100)
+        if self.counts:
+            self.task(counts, **self.counts)
 
 
 class Rc4WithDisks(Plays):

@@ -489,6 +489,20 @@ def interrupted_drain(april):
     yield
 
 
+@case("fewer_instances")
+@case("fewer_instances", Rc4, size=5)
+def inventory_wants_more(plays):
+    plays.counts = {"slice_instances": "100%"}
+    yield
+
+
+@case("slice_instances")
+def misspelled_slice(april):
+    april.counts = {"slice_instances": {"org.example:card": 2}}
+    yield
+    april.counts = {"slice_instances": {"org.example:cart": 2}}
+
+
 @case("unreadable_drain")
 def damaged_note(april):
     note = april.folder / "pragmatica.aether" / "drain-n3.json"

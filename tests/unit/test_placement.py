@@ -106,8 +106,9 @@ def test_another_node_that_counts_on_the_same_room():
     (refusal,) = plan(draining, "n2", make_room=True).refusals
     assert refusal.code == "others" and "(n1)" in refusal.sentence and refusal.option is None
     decommissioned = running(THREE, placed(CART, ["n1", "n2"]), states={"n3": "DECOMMISSIONED"})
-    (refusal,) = plan(decommissioned, "n2", make_room=True).refusals
+    (refusal,) = plan(decommissioned, "n2").refusals
     assert refusal.code == "others" and "(n3)" in refusal.sentence
+    assert plan(decommissioned, "n2", make_room=True) == ([], {CART: {"from": 2, "to": 1}})
     enough = running(
         FIVE, placed(CART, ["n1", "n2"]), states={"n1": "DRAINING", "n3": "DECOMMISSIONED"}
     )

@@ -2,6 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+- name: Scale the slices to aether_slice_instances
+  pragmatica.aether.aether_blueprint:
+    slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
+    allow_lost_routes: true  # the target has no clients yet, and the task repairs them
+  when:
+    - aether__is_first_host and 'build' in aether__switchover.stages
+    - aether_slice_instances | default('') is truthy
+
 - name: Pause the scheduled tasks of the new version
   pragmatica.aether._aether_side:
     check: paused

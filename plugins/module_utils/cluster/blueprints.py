@@ -30,6 +30,7 @@ class Slice:
     artifact: str
     instances: int
     minimum: int
+    maximum: int = field(default=0, compare=False)  # 0 for none; only its file shows it
 
 
 @dataclass(frozen=True)
@@ -157,7 +158,9 @@ def _read(
             least = (count + 1) // 2 if least is None else least
             wrong = count_findings(least, where + "minAvailable", count)
         found += wrong
-        slices += [] if found else [Slice(as_node_writes(str(artifact)), count, least)]
+        most = entry.get("maxInstances")
+        maximum = most if isinstance(most, int) else 0
+        slices += [] if found else [Slice(as_node_writes(str(artifact)), count, least, maximum)]
     return tuple(slices), found
 
 

@@ -94,6 +94,8 @@ REMEDIES = {
     "moving": BY_HAND,
     "downgraded": DEPLOY,
     "lowered": Remedy(SITE),
+    "fewer_instances": Remedy(SITE),
+    "slice_instances": BY_HAND,
     "unreadable_drain": BY_HAND,
     "small_heap": Remedy(RESTART),
     # Routes and topics

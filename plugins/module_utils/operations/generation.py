@@ -115,6 +115,9 @@ class Slices(Protocol):
     def delete(self, identity: str, policy: Policy) -> Outcome:
         """Remove a blueprint with its slices."""
 
+    def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
+        """Lower counts as far as no instance has to move. No member in ``leaving`` is drained."""
+
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         """Return a running blueprint so that sending it again keeps these scaled counts."""
 

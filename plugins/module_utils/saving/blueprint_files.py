@@ -14,7 +14,7 @@ from contextlib import suppress
 
 from ..basics.names import base
 from ..cluster.blueprint_text import renamed_in, with_numbers
-from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
+from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of, with_counts
 from ..cluster.succession import with_id
 from .state import Kept, Part, State, is_same
 
@@ -48,6 +48,12 @@ def noted_ids(overrides: Mapping[str, str | None]) -> list[str]:
     """The blueprints whose files the cluster keeps."""
     files = (from_note(note) for key, note in overrides.items() if key.startswith(NOTE))
     return [file.id for file in files if file]
+
+
+def as_written(overrides: Mapping[str, str | None], identity: str) -> dict[str, Slice]:
+    """Return a blueprint's slices as its kept file has them. Repairs change what the API shows."""
+    file = from_note(overrides.get(note_of(identity)))
+    return {entry.artifact: entry for entry in file.slices} if file else {}
 
 
 def after_rollbacks(
@@ -109,9 +115,15 @@ def _as_kept(file: Blueprint, state: State) -> Blueprint:
     """If the cluster keeps just this file, it has the numbers of now."""
     kept = next(b for b in state.blueprints if b.id == file.id)
     noted = from_note(state.overrides.get(note_of(file.id)))
-    if noted is None or noted.text != file.text:
+    if noted is None or _without_counts(noted) != _without_counts(file):
         return file
     return from_toml(whole_file(state, kept))[0] or file
+
+
+def _without_counts(file: Blueprint) -> str:
+    """Make files comparable: a deployment may have taken the counts from the inventory."""
+    plain = file if file.more else made_of(file.id, file.slices)
+    return with_counts(plain, {entry.artifact: entry.minimum for entry in file.slices}).text
 
 
 def text_of(blueprint: Kept) -> str:

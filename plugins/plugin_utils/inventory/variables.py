@@ -27,6 +27,7 @@ from yaml import YAMLError
 
 from ...module_utils.api.redaction import is_secret_option
 from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.cluster.count_rule import read_rule
 from ...module_utils.host.configuration import values
 from ...module_utils.host.state_folder import unit_lines
 from ...module_utils.host.systemd import PLAIN, PLAIN_FORM
@@ -233,6 +234,14 @@ def _from_yaml(value: Any) -> Any:
     return value
 
 
+def _checked_counts(value: Any) -> Any:
+    """Check aether_slice_instances. A form, or -e NAME=VALUE, gives a dictionary as a string."""
+    if isinstance(value, str) and ":" in value:
+        with suppress(YAMLError):
+            value = yaml_load(value)
+    return value if read_rule(value) else None
+
+
 TYPES = {
     "bool": "true or false",
     "dict": "a dictionary",
@@ -267,6 +276,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_jar_sha256": checksum,
     "aether_keeper_dir": lambda folder: unit_lines(folder, "", "") and folder,
     "aether_pause": checked_pause,
+    "aether_slice_instances": _checked_counts,
     "aether_state_copy": lambda command: shlex.split(command) and command,
     "aether_window": checked_window,
 }

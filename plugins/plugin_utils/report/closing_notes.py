@@ -105,16 +105,18 @@ def failed_probes(probes: Sequence[Mapping[str, int]], path: str) -> list[str]:
     return [text % (failed, sent, path)] if sent else []
 
 
-def idle_members(slices: Mapping[str, Sequence[str]]) -> list[str]:
-    """Slices do not move to new members by themselves. ``slices``: member -> its artifacts."""
-    idle = [member for member, artifacts in slices.items() if not artifacts]
-    running = sorted({artifact for artifacts in slices.values() for artifact in artifacts})
-    if not (idle and running):
+def unused_capacity(slices: Mapping[str, Sequence[str]], has_counts: bool) -> list[str]:
+    """Say that new members get no instances by themselves. ``slices``: member -> its artifacts."""
+    if not any(slices.values()):
         return []
+    idle = [member for member, artifacts in slices.items() if not artifacts]
+    lines = [f"No slice runs on {', '.join(idle)}."] if idle else []
+    if has_counts:
+        return lines
     return [
-        "No slice runs on %s. To use every member, raise instance counts, such as:"
-        % ", ".join(idle),
-        "  scale_slices -e aether_artifact=%s -e aether_instances=%d" % (running[0], len(slices)),
+        *lines,
+        "More members add no instances. To use them all, set this in the inventory, and run site:",
+        "  aether_slice_instances: 100%",
     ]
 
 
@@ -124,6 +126,7 @@ def closing_notes(run: RunState, variables: Variables) -> list[str]:
     if not (run.plan.steps and "slices" in status) or variables.get("ansible_check_mode"):
         return []
     probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
-    idle = idle_members(status["slices"]) if run.plan.change == "add" else []
+    has_counts = bool(run.plan.slice_instances)
+    idle = unused_capacity(status["slices"], has_counts) if run.plan.change == "add" else []
     dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
     return [*failed_probes(probes, variables.get("aether_check_path") or ""), *idle, *dead]

@@ -13,6 +13,7 @@ from ...module_utils.cluster.member_step import Graceful
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
+from ..inventory.window import window
 from ..run_state import HostResults, RegisteredPlan, RunState
 from .build_step import early_leave
 
@@ -36,6 +37,7 @@ class HostPlan:
     checks_new_hosts: bool
     confirmation: str  # what the user must type; empty if the change needs none
     saves_or_asks: bool
+    lowers_counts: bool
     updates_keeper: bool
     finishes_step: bool  # one that an earlier run began
     leaves_balancer: Graceful | None  # how, if its member is removed after others restart
@@ -88,6 +90,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         checks_new_hosts=bool(plan.new) and not fences,
         confirmation=confirmation,
         saves_or_asks=plan.anew or plan.save or asks,
+        lowers_counts=bool(plan.counts_first) and _is_window_open(variables),
         updates_keeper=updates_keeper,
         finishes_step=bool(state.unfinished_step),
         leaves_balancer=leaves_balancer,
@@ -108,6 +111,11 @@ def _hook_files(variables: Variables, reboots: bool) -> list[str]:
     if reboots:
         names.append("aether_maintenance_tasks")
     return [variables[name] for name in names if variables.get(name)]
+
+
+def _is_window_open(variables: Variables) -> bool:
+    hours = variables.get("aether_window")
+    return not hours or window(hours).is_open()
 
 
 def _exporters(inventory: Inventory) -> list[str]:

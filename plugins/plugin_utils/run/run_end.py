@@ -38,6 +38,7 @@ class RunEnd:
     require: str
     settle_timeout: int
     ends_drains: bool
+    slice_instances: object  # the counts to set; None if the run sets none
     keeper_port: int  # 0: no keeper is asked
 
     # Once the quorum is checked
@@ -78,6 +79,7 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         require=requirement(run),
         settle_timeout=SETTLE_TIMEOUT if run.is_planned else 0,
         ends_drains=bool(run.plan.steps) and not is_dry_run,
+        slice_instances=counts_to_set(run, is_dry_run),
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
         stuck=restart if run.is_planned else [],
         restarts_gracefully=is_complete and value_of("aether_graceful", variables),
@@ -94,6 +96,17 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
 def members_at_end(run: RunState) -> list[str]:
     """If aether_window has left steps for later, new nodes may be no members yet."""
     return list(run.steps_left["members"] if run.steps_left else run.plan.members)
+
+
+def counts_to_set(run: RunState, is_dry_run: bool) -> object:
+    """Return aether_slice_instances once all steps are done: their drains need the room."""
+    has_steps_left = run.steps_left or (is_dry_run and run.plan.steps)
+    return None if has_steps_left or run.has_ended else run.plan.slice_instances
+
+
+def scaled_slices(run: RunState) -> list[str]:
+    scaling = run.own.scaling
+    return scaling["msg"].splitlines() if scaling.get("changed") else []
 
 
 def requirement(run: RunState) -> str:
@@ -149,6 +162,7 @@ def repairs(run: RunState) -> list[str]:
 def last_notes(run: RunState, variables: Variables) -> list[str]:
     """The lines below the last table."""
     return [
+        *scaled_slices(run),
         *run.plan.remaining,
         *left_to_do(run, variables),
         *closing_notes(run, variables),

@@ -19,13 +19,18 @@ from ...module_utils.basics.errors import AetherError
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.names import base
 from ...module_utils.basics.release import ALPHA, RC4
+from ...module_utils.cluster.blueprints import Slice
+from ...module_utils.cluster.count_rule import CountRule, RuledCounts, counts_for, lowering_warnings
 from ...module_utils.cluster.needs import Manifest, hanging_tasks
 from ...module_utils.cluster.new_version import NewVersion
+from ...module_utils.cluster.report import short
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
 from ...module_utils.host.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.build import Build, read_build
+from ...module_utils.saving.blueprint_files import as_written
 from ...module_utils.saving.saved import Saved
+from ...module_utils.saving.state import with_counts_up_to
 
 
 @dataclass(frozen=True)
@@ -52,6 +57,41 @@ class Applications:
         if self.blueprint and self._build is None:
             yield f"Routes and subscriptions are not compared: {self.blueprint} is not found."
         yield from self._version.differences()
+
+    def ruled_counts(self, rule: CountRule, members: int) -> RuledCounts:
+        """Compute the counts that the target's inventory gives the slices that it will run."""
+        by_name = {base(entry.artifact): entry for entry in (*self._copied(), *self._new_slices)}
+        floor = Session.with_api(api_of(self.target_generation or ALPHA)).api.FLOOR
+        return counts_for(rule, list(by_name.values()), members, floor)
+
+    def count_remarks(self, ruled: RuledCounts, members: int, group: str) -> Iterator[str]:
+        """Say which slices run with other counts on the target than on the source."""
+        running = self.saved.state.counts or {}
+        before = {base(artifact): count for artifact, count in running.items()}
+        set_anew = {*map(base, ruled.counts), *(base(entry.artifact) for entry in self._new_slices)}
+        copied = with_counts_up_to(self.saved.state, members).counts or {}
+        kept = {a: count for a, count in copied.items() if base(a) not in set_anew}
+        for artifact, count in sorted({**kept, **ruled.counts}.items()):
+            previous = before.get(base(artifact), count)
+            if count != previous:
+                yield f"{short(artifact)} gets {count} instances on {group}, not {previous}."
+        yield from ruled.notes
+        yield from (f"Warning: {sentence}" for sentence in ruled.warnings)
+        yield from lowering_warnings(running, self._new_slices, ruled.counts)
+
+    def _copied(self) -> Iterator[Slice]:
+        """List the slices of the source. Those that a blueprint lists come last."""
+        state = self.saved.state
+        yield from (Slice(a, 1, 1) for kept in state.blueprints for a in kept.dependencies)
+        for kept in state.blueprints:
+            in_file = as_written(state.overrides, kept.id)
+            for part in kept.slices:
+                shown = Slice(part.artifact, part.instances, part.own_minimum or 1)
+                yield in_file.get(part.artifact, shown)
+
+    @property
+    def _new_slices(self) -> Sequence[Slice]:
+        return self._build.blueprint.slices if self._build else ()
 
     @cached_property
     def _build(self) -> Build | None:

@@ -127,6 +127,8 @@ class Groups:
     def _settings(self) -> dict[str, str]:
         nodes = self.nodes(self.target)
         values = {name: [value_of(name, node) for node in nodes] for name in BUILT_WITH}
+        if counts := value_of("aether_slice_instances", nodes[0]):  # older proofs lack this part
+            values["aether_slice_instances"] = [counts]
         values["hosts"] = [member_of(node)["peer"] for node in nodes]
         values["aether_jar"] = [_file_checksum(value_of("aether_jar", nodes[0]))]
         return {

@@ -17,7 +17,7 @@ from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import RC4
 from ...module_utils.basics.standby import Standby
-from ...module_utils.cluster.report import short
+from ...module_utils.cluster.count_rule import VARIABLE, RuledCounts, read_rule
 from ...module_utils.cluster.switchover import stages, steps
 from ...module_utils.cluster.switchover.checks import (
     ACCEPTABLE,
@@ -35,7 +35,6 @@ from ...module_utils.operations.applications.predictions import refusals_and_war
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved
 from ...module_utils.saving.agreement import node_of
-from ...module_utils.saving.state import State, with_counts_up_to
 from ..hosts.facts import jar_checksum, wrong_settings
 from ..inventory.cluster import members_of
 from ..inventory.variables import HostVariables, value_of
@@ -90,6 +89,16 @@ class Planner:
         )
 
     @cached_property
+    def _ruled(self) -> RuledCounts:
+        """The counts that the target's inventory sets. Their limits are in the saved state."""
+        nodes = self.groups.nodes(self.target.group)
+        rule = read_rule(value_of(VARIABLE, nodes[0]))
+        if self._applications:
+            return self._applications.ruled_counts(rule, len(nodes))
+        amounts = {artifact: rule.amount_for(artifact) for artifact in self.source.survey.counts}
+        return RuledCounts({a: amount.of(len(nodes)) for a, amount in amounts.items() if amount})
+
+    @cached_property
     def _predictions(self) -> tuple[list[Finding], list[str]]:
         """The refusals and the warnings that the deployment would only find on a built target."""
         findings = self._applications.findings() if self._applications else ()
@@ -99,7 +108,8 @@ class Planner:
     def _findings(self) -> list[Finding]:
         if self.plan.refusals:
             return list(self.plan.refusals)
-        findings = list(obstacles(self.source, self.target, self.plan.stages))
+        findings = list(obstacles(self.source, self.target, self.plan.stages, self._ruled.counts))
+        findings += self._ruled.refusals
         if self.state:
             findings += self._unfit_target(self.state)
         hours = self.groups.option("aether_window")
@@ -156,7 +166,6 @@ class Planner:
             yield f"What {target.group} had before is discarded. Its saved states are set aside."
         if self.state:
             yield from _side_effects(self.state, source.survey.generation == RC4)
-            yield from _fewer_instances(self.state.state, target)
             if self.state.left_out:
                 yield f"Not copied, as allowed: {', '.join(self.state.left_out)}."
         elif stages.OPEN in self.plan.stages:
@@ -164,6 +173,9 @@ class Planner:
             if source.survey.generation == RC4:
                 yield from left_on_rc4()
         if self._applications:
+            yield from self._applications.count_remarks(
+                self._ruled, len(target.hosts), target.group
+            )
             yield from self._applications.differences()
         if stages.DEPLOY in self.plan.stages:
             yield f"Migrations run while {source.group} still serves, and are never rolled back."
@@ -261,12 +273,3 @@ def _side_effects(state: saved.Saved, is_rc4: bool) -> Iterator[str]:
         except (KeyError, UnfitJar):
             unread.append(artifact)
     return side_effects(manifests, unread, is_rc4)
-
-
-def _fewer_instances(state: State, target: Side) -> Iterator[str]:
-    before = state.counts or {}
-    after = with_counts_up_to(state, len(target.hosts)).counts or {}
-    for artifact, count in sorted(after.items()):
-        if count < before[artifact]:
-            name = short(artifact)
-            yield f"{name} gets {count} instances on {target.group}, not {before[artifact]}."

@@ -57,6 +57,12 @@ argument_specs:
         default: false
         description: >-
           Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
+      aether_slice_instances:
+        version_added: 0.10.0
+        type: raw
+        description: >-
+          How many instances each slice runs: a number, a share of the members such as V(80%), or a dictionary of these by GROUP:ARTIFACT.
+          Adding and removing members, C(site), C(deploy), C(switchover) and C(scale_slices) follow it. By default the blueprints decide.
       aether_repeated_replacements:
         version_added: 0.6.0
         type: bool

@@ -63,8 +63,10 @@
     allow_large: "{{ lookup('pragmatica.aether._variable', 'aether_allow_large') }}"
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
     repeated_replacements: "{{ lookup('pragmatica.aether._variable', 'aether_repeated_replacements') }}"
+    slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__sets_counts else omit }}"
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:
+    aether__sets_counts: "{{ aether_change in ['apply', 'start', 'add', 'remove'] and aether__stage is not defined }}"
     aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan
@@ -106,14 +108,14 @@
 
 - name: Prepare the downtime, or confirm the change
   ansible.builtin.include_tasks: confirm.yml
-  when: aether__host_plan.saves_or_asks
+  when: aether__host_plan.saves_or_asks or aether__host_plan.lowers_counts
 
 # On every host: the play changes them one by one, and until its end another run must find the lock on a majority.
 - name: Renew the cluster's lock
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_lock
     tasks_from: begin.yml
-  when: aether__own_play is truthy or not aether__plan.plan.done
+  when: aether__own_play is truthy or not aether__plan.plan.done or aether__plan.plan.counts_last is truthy
 
 - name: Bring keepers and the load balancer up to date before the first step
   ansible.builtin.include_tasks: before_steps.yml

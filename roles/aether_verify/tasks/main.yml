@@ -38,6 +38,15 @@
   register: aether__drains_ended
   when: aether__run_end.ends_drains
 
+- name: Raise the instance counts to aether_slice_instances
+  pragmatica.aether._aether_counts:
+    slice_instances: "{{ aether__run_end.slice_instances }}"
+    members: "{{ aether__run_end.members }}"
+    retired: "{{ aether__run_end.retired or omit }}"
+  run_once: true
+  register: aether__counts
+  when: aether__run_end.slice_instances is truthy
+
 - name: Look at the members and the slices
   ansible.builtin.import_tasks: read_status.yml
 

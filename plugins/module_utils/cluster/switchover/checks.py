@@ -6,9 +6,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from ...basics.findings import Finding
+from ...basics.names import base
 from ...basics.standby import ACTIVE
 from ..needs import Manifest
 from ..report import short
@@ -36,7 +37,10 @@ def collisions(source: Sequence[SideHost], target: Sequence[SideHost]) -> Iterat
                 )
 
 
-def obstacles(source: Side, target: Side, stages: Sequence[str]) -> Iterator[Finding]:
+def obstacles(
+    source: Side, target: Side, stages: Sequence[str], ruled: Collection[str] = ()
+) -> Iterator[Finding]:
+    """``ruled``: the slices whose counts the target's inventory sets, in any version."""
     for side in (source, target) if stages else ():
         for host in side.hosts:
             if host.foreign:
@@ -47,7 +51,7 @@ def obstacles(source: Side, target: Side, stages: Sequence[str]) -> Iterator[Fin
     if BUILD in stages:
         yield from _in_use(target)
         yield from _shared_backup(source, target)
-        yield from _too_small(source, target)
+        yield from _too_small(source, target, ruled)
         for host in target.hosts:
             yield from _no_room(host, source)
     if OPEN in stages and not source.survey.no_majority:
@@ -97,16 +101,19 @@ def _shared_backup(source: Side, target: Side) -> Iterator[Finding]:
         )
 
 
-def _too_small(source: Side, target: Side) -> Iterator[Finding]:
+def _too_small(source: Side, target: Side, ruled: Collection[str]) -> Iterator[Finding]:
     """What was only scaled beyond the target's size is no obstacle: the copy gets less."""
     size = len(target.hosts)
     for artifact, count in sorted(source.survey.counts.items()):
+        if base(artifact) in map(base, ruled):
+            continue
         is_declared = source.survey.declared.get(artifact, 0) > size
         if is_declared and size < count <= len(source.hosts):
             yield Finding(
                 "no_place",
                 f"{artifact} has {count} instances, and the {size} members of {target.group} run"
-                f" one each. Scale it to {size} on {source.group} first, with scale_slices.",
+                f" one each. Scale it to {size} on {source.group} first, with scale_slices, or set"
+                f" aether_slice_instances for {target.group}.",
             )
 
 

@@ -6,13 +6,15 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from ...cluster.failures import changed_by_autoscaler
 from ...cluster.placement import Numbers, autoscaled, wanted_numbers
 from ...operations.applications.released import read_documents
 from ...operations.best_effort import best_effort
 from ...operations.session import Session
 from ...operations.via_leader import ask
-from ...saving.blueprint_files import from_note, note_of
+from ...saving.blueprint_files import as_written
 from .missing_instances import apply_again, downgraded
 from .route_guard import RouteGuard
 
@@ -26,14 +28,23 @@ def own_minimum(session: Session, artifact: str) -> int | None:
     document = next((d for d in read_documents(session) if artifact in d.slices), None)
     if document is None:  # only a blueprint that lists the slice can lower it
         return shown
-    file = from_note(ask(session, session.dialect.overrides).get(note_of(document.id)))
-    for entry in file.slices if file else ():
-        if entry.artifact == artifact:
-            return min(entry.minimum, shown)
+    in_file = as_written(ask(session, session.dialect.overrides), document.id)
+    if artifact in in_file:
+        return min(in_file[artifact].minimum, shown)
     if shown > document.slices[artifact]:
         return None
     is_overwritten = shown == count and artifact in changed_by_autoscaler(session.events())
     return None if is_overwritten else shown
+
+
+def minimums_for(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
+    """Find what replaces each minimum that forbids one of these counts: its blueprint's own."""
+    shown = session.last.layout.minimums
+    return {
+        artifact: min(count, own_minimum(session, artifact) or count)
+        for artifact, count in counts.items()
+        if shown.get(artifact, 0) > count
+    }
 
 
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:

@@ -32,7 +32,7 @@ from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import unsettled
 from ...operations.session import Session, common_result
 from ...operations.via_leader import ask, key_refusals
-from .autoscaling import own_minimum
+from .autoscaling import minimums_for, own_minimum
 from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
 from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves
@@ -210,22 +210,23 @@ class Drain:
         return plan_drain(self.look, self.node, make_room, params["allow"], deployments, minimums)
 
     def _own_minimums(self) -> dict[str, int]:
-        """Read those of the slices whose minimum keeps an instance on every member."""
+        """Read those of the slices on the node whose minimum forbids one instance less."""
         seen = self.look.layout
         return {
             artifact: own_minimum(self.session, artifact) or 1
-            for artifact in seen.targets
-            if seen.minimums.get(artifact, 0) >= len(seen.on_duty) > 0
+            for artifact in seen.on(self.node)
+            if seen.minimums.get(artifact, 0) >= seen.targets.get(artifact, 0) > 1
         }
 
     def _make_room(self, counts: Mapping[str, int]) -> bool:
         """Lower these counts, and say whether every route has stayed reachable."""
+        self.moves.allow(minimums_for(self.session, counts))
         keeps_routes = True
         if self.check_mode:
             self.remarks += self.guard.forecast(counts)
         else:
             keeps_routes = self._lower_safely(counts)
-        self.moves.allow(counts)
+            self.moves.allow(counts)  # the autoscaler may have raised one meanwhile
         for artifact, count in counts.items():
             if self.look.layout.targets.get(artifact) != count:
                 self._scale(artifact, count)
@@ -284,7 +285,8 @@ class Drain:
             nonlocal halted
             self.guard.start_repair(self.look.layout.on(node))
             found = why_not_drained(self.look, node)
-            is_stuck = plan_drain(self.look, node, make_room).scale
+            minimums = self._own_minimums() if make_room and found else {}
+            is_stuck = plan_drain(self.look, node, make_room, own_minimums=minimums).scale
             is_halted = found and (is_stuck or self.moves.states(node) == {ON_DUTY})
             halted = halted + 1 if is_halted else 0
             return found if halted < LOOKS else []
@@ -328,7 +330,11 @@ class Drain:
                 now = seen.targets.get(artifact, 0)
                 if not self._is_member(node):  # nobody can run its instance
                     before = min(before, len(seen.on_duty))
-                if counts["to"] <= now < before:  # else something has set another count since
+                held = self._held_counts(artifact, without=node)
+                if held:
+                    before = min(before, len(seen.on_duty | {node}))
+                lowest = min(lowered["to"] for lowered in (counts, *held))
+                if lowest <= now < before:  # else something has set another count since
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
             for artifact, count in wanted.items():  # many starts at once leave stale entries
@@ -347,6 +353,11 @@ class Drain:
             self.intents.drop(node)
             self.intent = self.intents.get(self.node) or {}
         return text
+
+    def _held_counts(self, artifact: str, without: str) -> list[Mapping[str, int]]:
+        """List how other members, which stay drained on purpose, have lowered a slice."""
+        notes = [note for note in self.intents.all() if note["hold"] and note["node"] != without]
+        return [note["restore"][artifact] for note in notes if artifact in note["restore"]]
 
     def _put_on_duty(self, node: str) -> str:
         """Wait until every member in sync shows the node on duty, or that it has stopped."""
@@ -401,7 +412,10 @@ class Drain:
         restore = dict(intent["restore"])
         without_extras = wanted_counts(self.guard.extras()) if scale else {}
         for artifact, counts in scale.items():
-            wanted = {"from": without_extras.get(artifact, counts["from"])}
+            now = without_extras.get(artifact, counts["from"])
+            # Drained members may return in any order, and the last one restores the whole count.
+            held = self._held_counts(artifact, without=self.node)
+            wanted = next((lowered for lowered in held if lowered["to"] == now), {"from": now})
             restore[artifact] = {**counts, "from": restore.get(artifact, wanted)["from"]}
         self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
         if self.check_mode:

@@ -19,6 +19,7 @@ from ...operations.session import Session
 from ...saving.difference import Step, counts_after
 from ...saving.saved import Saved
 from ...saving.state import State
+from .autoscaling import minimums_for
 from .races import MOST_TRIES, Races, keep_from_removal
 from .route_guard import RouteGuard
 
@@ -86,9 +87,10 @@ class Restoration:
             self._guard.preview_protection(leaving, fixed=counts)
             return step.kind != "count" or not lowered
         running = self._session.observe().layout.targets
-        self._guard.want(counts)
         if step.kind == "count":
+            self._guard.want(counts, blocked=minimums_for(self._session, counts))
             return step.name not in self._guard.extras()
+        self._guard.want(counts)
         self._changing.update(leaving, counts.keys() - running.keys())
         if not self._lower(counts):
             self._session.say("The restore continues. Requests may fail for a few seconds.")

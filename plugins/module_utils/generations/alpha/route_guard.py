@@ -17,7 +17,7 @@ from dataclasses import replace
 
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
-from ...cluster.extra_instances import NOTE, Extra, describe, wanted_counts
+from ...cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ...cluster.model import DRAINING
 from ...cluster.placement import unsettled, wanted_numbers
 from ...cluster.report import short
@@ -78,16 +78,20 @@ class RouteGuard:
         noted = self._tables.noted()
         return {a: counts for a, counts in noted.items() if counts.running > counts.wanted}
 
-    def want(self, counts: Mapping[str, int]) -> dict[str, Extra]:
-        """Note requested counts. Running instances above them become extra ones."""
+    def want(self, counts: Mapping[str, int], blocked: Collection[str] = ()) -> dict[str, Extra]:
+        """Note requested counts. Running instances above them become extra ones.
+
+        ``blocked``: slices that cannot be scaled directly, because their minimum was raised.
+        """
         noted = self._tables.noted()
         extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
         planner = self._planner()
         for artifact in planner.above(counts):
             may_do_harm = artifact in planner.routing.hosts or planner.routing.unread
-            if counts[artifact] and may_do_harm:
+            if counts[artifact] and (may_do_harm or artifact in blocked):
                 extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
-        if extras != noted:
+        # An outdated entry would explain a requested count as extra instances.
+        if extras != noted or from_note(self._tables.overrides, counts):
             self._tables.note(extras)
         return extras
 
@@ -331,7 +335,7 @@ class RouteGuard:
         extras = self.extras()
         if NOTE in self._tables.overrides:
             self._tables.note(extras)
-            self._align_blueprints()
+            self.align_blueprints()
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
             check_routes(self.session)
@@ -357,7 +361,7 @@ class RouteGuard:
                 break
         return planner
 
-    def _align_blueprints(self) -> None:
+    def align_blueprints(self) -> None:
         """Write lowered counts into their blueprints.
 
         A new leader or a restore would start the higher number, and then unload the difference.

@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from ...api.client import EndpointTrouble
 from ...basics.times import utc
@@ -19,7 +19,9 @@ from ...cluster.model import View
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...operations.applications.slices import PlainSlices
 from ...saving.saved import Saved
+from .autoscaling import minimums_for
 from .executor import Executor
+from .moves import Moves
 from .restoration import Restoration
 from .rollout import Rollout
 from .route_guard import RouteGuard
@@ -35,6 +37,19 @@ class Slices(PlainSlices):
 
     def restoration(self, saved: Saved) -> Restoration:
         return Restoration(self.session, saved)
+
+    def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
+        session = self.session
+        moves = Moves(session)
+        moves.allow(minimums_for(session, counts))
+        for artifact, count in counts.items():
+            layout = session.last.layout
+            fitting = max(count, len(layout.hosts.get(artifact, ())))
+            if fitting < layout.targets.get(artifact, 0):  # this unloads nothing
+                moves.scale(artifact, fitting)
+        guard = RouteGuard(session, moves, spared=leaving)
+        guard.lower_where_easy(counts)
+        guard.align_blueprints()
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         if not counts:

@@ -22,6 +22,8 @@ from ...cluster.blueprints import (
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..session import Session, common_result
 from ..via_leader import bad_input
+from .count_plan import RULE_SPEC, rule_of, with_ruled_counts
+from .counts import apply_exactly
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
 from .planning import (
@@ -46,6 +48,7 @@ FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 ARGUMENT_SPEC = {
     "slices": {"type": "list", "elements": "dict", "options": SLICE_SPEC},
     "allow": ALLOW_SPEC,
+    **RULE_SPEC,
     **options("path", src=str),
     **options(artifact=str, instances=int, id=str, content=str, state=("present", "absent")),
     **options(validate_only=False, rollback_on_failure=False, prune=False, allow_downtime=False),
@@ -57,13 +60,13 @@ OPTION_RULES = {
     "required_together": [("artifact", "instances")],
     "required_by": {"slices": "id"},
     "required_if": [
-        ("state", "present", ("artifact", "slices", "src", "content"), True),
+        ("state", "present", ("artifact", "slices", "src", "content", "slice_instances"), True),
         ("state", "absent", ("id", "src", "content"), True),
     ],
 }
 USAGE = (
     "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
-    " or 'id' and 'slices'; or the 'id' of a blueprint with state: absent."
+    " or 'id' and 'slices'; 'slice_instances' alone; or the 'id' of a blueprint with state: absent."
 )
 DONE = {
     "scale": "scaled",
@@ -79,6 +82,7 @@ def run(params: Options, session: Session) -> Data:
     ``lost_routes``.
     """
     params = {**params, **{n: as_node_writes(params[n]) for n in ("artifact", "id") if params[n]}}
+    rule = rule_of(params)
     blueprint, remarks = read_options(params, session)
     lack = "does not accept whole blueprints. Scale each slice with 'artifact'."
     session.require(params["artifact"] or session.dialect.CAN_APPLY, lack)
@@ -91,6 +95,8 @@ def run(params: Options, session: Session) -> Data:
         text = " ".join(["The options are valid.", *remarks])
         return common_result(session, look, msg=text, remarks=remarks)
     session.look()
+    if not (blueprint or params["artifact"] or params["id"]):
+        return apply_exactly(session, rule, policy_of(params), params["rollback_on_failure"])
     return change_slices(params, session, blueprint, remarks)
 
 
@@ -121,22 +127,30 @@ def change_slices(
     return blueprint_result(session, rollout, remarks, verdict(params, session, outcome.plan))
 
 
-def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:
-    policy = Policy(
+def policy_of(params: Options) -> Policy:
+    return Policy(
         allowed=frozenset(code for code, option in ALLOWABLE.items() if params[option]),
         timeout=params["timeout"],
         stable_for=params["stable_for"],
         cli=params["cli"],
     )
+
+
+def plan_change(params: Options, session: Session, blueprint: Blueprint | None) -> SlicePlan:
+    policy = policy_of(params)
     if params["artifact"]:
         return plan_scaling(session, params["artifact"], params["instances"], policy)
     if blueprint is None or params["state"] == "absent":
         return plan_deletion(session, blueprint.id if blueprint else params["id"], policy)
     documents = read_documents(session)
+    of_counts: list[str] = []
+    if rule := rule_of(params):
+        blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, policy)
     plan = plan_blueprint(session, blueprint, policy, documents)
     if any(refusal.code == "owned" for refusal in plan.refusals):  # perhaps by an earlier version
         _running, successor = as_successor(session, blueprint, documents)
         plan = plan_blueprint(session, successor, policy, documents)
+    plan = replace(plan, remarks=(*plan.remarks, *of_counts))
     if plan.refusals or not plan.applies:
         return plan
     return with_predictions(session, plan, params["allow"])
@@ -185,6 +199,10 @@ def read_options(params: Options, session: Session) -> tuple[Blueprint | None, l
     elif "slices" in given:
         entries = [{**e, "minAvailable": e.get("min_available")} for e in params["slices"]]
         blueprint, found = from_data(params["id"], entries)
+    elif not given:
+        found = [] if rule_of(params) else [USAGE]
+    elif "id" in given and params["state"] == "present":
+        found = [USAGE]
     elif "id" in given:  # of any version, if it has none
         version = ":1.0.0" if params["id"].count(":") == 1 else ""
         found = coordinate_findings(params["id"] + version, "id")

@@ -24,6 +24,7 @@ from ..generation import Rollout
 from ..session import Session
 from ..via_leader import failing_with, refused
 from .check import Check
+from .count_plan import RULE_SPEC
 from .deployment import Deployment, plan_deployment
 from .jars import Jars
 from .migrate import migrate_databases
@@ -37,6 +38,7 @@ FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 ARGUMENT_SPEC = {
     "check_headers": {"type": "dict", "no_log": True},
     "allow": ALLOW_SPEC,
+    **RULE_SPEC,
     **required(src="path"),
     **options("path", jars=list),
     **options(check_path=str, min_healthy_time=10.0, healthy_deadline=60.0, revert_after=3.0),

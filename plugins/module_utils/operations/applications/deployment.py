@@ -25,6 +25,7 @@ from ...host.slice_jar import BlueprintJar, UnfitJar
 from ..session import Session
 from ..via_leader import ask, bad_input
 from .build import read_build
+from .count_plan import rule_of, with_ruled_counts
 from .jar_plan import plan_jars
 from .jars import Jars, unlisted_members
 from .messages import refused
@@ -72,14 +73,16 @@ def plan_deployment(params: Options, session: Session) -> Deployment:
 
 def _plan(params: Options, session: Session) -> Deployment:
     folders = _checked_folders(params)
+    rule = rule_of(params)
     build = read_build(Path(params["src"]), folders, lambda: session.dialect.FLOOR)
     lack = "does not accept whole blueprints. Use scale_slices."
     session.require(session.dialect.CAN_APPLY, lack)
     look = session.look()
     documents = read_documents(session)
     running, blueprint = as_successor(session, build.blueprint, documents)
+    blueprint, policy, of_counts = with_ruled_counts(session, rule, blueprint, _policy_of(params))
     leftovers = session.slice_rules.leftovers(documents, blueprint)
-    plan = _plan_slices(session, blueprint, _policy_of(params), documents, leftovers)
+    plan = _plan_slices(session, blueprint, policy, documents, leftovers)
     jars = Jars(session, look)
     jar_plan = plan_jars(jars, build, folders)
     manifests = {manifest.artifact: manifest for manifest in jar_plan.manifests}
@@ -105,6 +108,7 @@ def _plan(params: Options, session: Session) -> Deployment:
         raise refused(refusals)
     warnings = (
         *build.remarks,
+        *of_counts,
         *plan.remarks,
         *jar_plan.remarks,
         *_unknown_ports(settings),

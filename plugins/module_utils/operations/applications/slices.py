@@ -68,6 +68,10 @@ class PlainSlices:
         self.session.look()
         return self._step(plan_deletion(self.session, identity, policy))
 
+    def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
+        for artifact, count in counts.items():
+            self.scale(artifact, count, Policy(accepts_minimum=True))
+
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         return blueprint
 

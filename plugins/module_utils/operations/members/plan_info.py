@@ -24,6 +24,7 @@ from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config_rules import KEY_ROLES
+from ..applications.count_plan import RULE_SPEC, rule_of
 from ..generation import Generation
 from ..legacy_results import of_plan
 from ..measuring import measure, measure_again
@@ -49,6 +50,7 @@ from .plan_checks import (
     too_busy,
     with_certificate_problems,
 )
+from .planned_counts import planned_counts
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
@@ -58,6 +60,7 @@ ARGUMENT_SPEC: Data = {
     "change": {"required": True, "choices": CHANGES},
     **options("dict", hosts=[]),
     "profile": PROFILE_SPEC,
+    **RULE_SPEC,
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
@@ -88,6 +91,7 @@ class Ordered(NamedTuple):
 
 def run(params: Options, session: Session) -> Data:
     """Look and plan. Raises AetherError (``refused``) with all refusals at once."""
+    rule = rule_of(params)
     hosts = read_hosts(params["hosts"])
     want, adopted = wanted(params, hosts), []
     if standby_of(hosts).is_stopped:
@@ -101,13 +105,16 @@ def run(params: Options, session: Session) -> Data:
 
     look, order, of_cluster, began, generation = _order(session, want, hosts, params["since"])
     order = replace(order, steps=in_order(order.steps, look, params["order"]))
-    steps = steps_for(generation.members, order.steps, look, want, hosts)
+    counts = planned_counts(session, rule, want, order.steps)
+    scaled = counts.during_steps(look)
+    steps = steps_for(generation.members, order.steps, scaled, want, hosts)
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
     refusals = [
         *other_releases(hosts, steps),
         *drifted.refusals,
+        *counts.ruled.refusals,
         *explained(of_cluster, look, hosts),
         *lost_jars(list(active_counts(look)), adopted),
         *key_refusals(params["key_role"], session),
@@ -116,7 +123,7 @@ def run(params: Options, session: Session) -> Data:
         *running_twice(session, look, hosts),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)
-    warnings = later_releases(hosts, steps)
+    warnings = [*later_releases(hosts, steps), *counts.ruled.warnings]
     more: Data = {"warnings": warnings} if warnings else {}
     if want.change != "full_restart":
         if not (order.anew and want.phase):  # else this plan finishes it
@@ -129,11 +136,11 @@ def run(params: Options, session: Session) -> Data:
                 loads = measure_again(session, look, loads)
             more["capacity"] = capacity_report(look, loads, params["profile"])
             if may_refuse:
-                refusals += too_busy(look, order, want, loads)
+                refusals += too_busy(scaled, order, want, loads)
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
-    has_only_drift = not steps and (drifted.copies or drifted.remaining)
-    changes = [*changed_jars(steps), *drifted.applied]
+    has_only_drift = not steps and (drifted.copies or drifted.remaining or counts.last)
+    changes = [*changed_jars(steps), *drifted.applied, *counts.lines]
     plan = Plan(
         want.change,
         steps=() if refusals else steps,
@@ -145,11 +152,14 @@ def run(params: Options, session: Session) -> Data:
         anew=order.anew,
     )
     data = {
-        **_as_data(session, want, plan, look, hosts, began or utc()),
+        **_as_data(session, want, plan, scaled, hosts, began or utc()),
         "generation": generation.name,
         "remaining": remaining,
         "copies_jars": bool(drifted.copies),
         "moved": drifted.moved,
+        "slice_instances": params["slice_instances"] if rule else None,
+        "counts_first": counts.first,
+        "counts_last": counts.last,
     }
     text = refused(refusals).message if refusals else " ".join(data["summary"])
     result = common_result(session, look, plan=data, slices=slices_per_node(look), msg=text, **more)
@@ -166,6 +176,7 @@ def _stays_stopped(session: Session, want: Want, hosts: Sequence[Host]) -> Data:
     look = session.look()
     data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, utc())
     data.update(generation="", remaining=[], copies_jars=False, moved=[])
+    data.update(slice_instances=None, counts_first={}, counts_last={})
     return common_result(session, look, plan=data, slices={}, msg=sentence)
 
 

@@ -21,6 +21,7 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...basics.query import Query
 from ...basics.waiting import Polled, Waited, wait_until
+from ...cluster.count_rule import VARIABLE, CountRule, describe_changes
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
@@ -33,6 +34,7 @@ from ...cluster.stale_entries import blocking
 from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
+from ..applications.count_plan import RULE_SPEC, count_members, plan_counts, rule_of
 from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
@@ -74,6 +76,7 @@ ARGUMENT_SPEC = {
     "query": {},
     "check_path": {},
     "check_headers": {"type": "dict", "no_log": True},
+    **RULE_SPEC,
 }
 
 
@@ -177,6 +180,22 @@ def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
     return [ToFix("lowered", sentence) for sentence in sentences]
 
 
+def _count_drift(session: Session, rule: CountRule) -> list[ToFix]:
+    """More instances than the inventory asks for are no drift: the autoscaler adds some."""
+    if not (rule and session.last.holds("majority")):
+        return []
+    try:
+        plan = plan_counts(session, rule, count_members(session.last))
+    except AetherError as error:
+        return [ToFix("slice_instances", f"{VARIABLE} is not compared: {error.message}")]
+    mistakes = [*(refusal.sentence for refusal in plan.ruled.refusals), *plan.ruled.warnings]
+    to_fix = [ToFix("slice_instances", sentence) for sentence in mistakes]
+    if higher := plan.to_raise(len(session.last.layout.on_duty)):
+        changes = describe_changes(plan.running, higher)
+        to_fix.append(ToFix("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
+    return to_fix
+
+
 def _small_heap(session: Session, look: Look) -> list[ToFix]:
     """Without a majority, no member may restart."""
     history = estimate_heap(session) if look.holds("majority") else None
@@ -230,7 +249,7 @@ def _result(
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
     if params["compare"]:  # first, because the lock refuses the other remedies
         to_fix = [*stale_locks(hosts), *to_fix]
-    to_fix += _lowered(session, hosts)
+    to_fix += _lowered(session, hosts) or _count_drift(session, rule_of(params))
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
     to_fix += application.findings()  # last, because each other finding may be its cause

@@ -1,0 +1,52 @@
+#!/usr/bin/python
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+from __future__ import annotations
+
+DOCUMENTATION = r"""
+module: _aether_counts
+short_description: Private - let the instance counts follow a change of members
+version_added: 0.10.0
+description:
+  - Roles C(aether_plan) and C(aether_verify) run it. Any version may change it.
+options:
+  slice_instances:
+    description: The value of C(aether_slice_instances).
+    type: raw
+  leaving:
+    description:
+      - Members that are about to leave. The counts are lowered to those for the others.
+      - Without any, counts are raised, and only lowered where they exceed the members.
+    type: list
+    elements: str
+    default: []
+attributes:
+  diff_mode:
+    support: full
+    description: Shows the count of each slice.
+extends_documentation_fragment:
+  - pragmatica.aether.connection
+  - pragmatica.aether.results
+author: Contributors to the pragmatica.aether project (!UNKNOWN)
+"""
+
+EXAMPLES = r"""
+- name: Run each slice on every member
+  pragmatica.aether._aether_counts:
+    slice_instances: 100%
+"""
+
+RETURN = r"""
+msg:
+  description: The counts that have changed.
+  returned: always
+  type: str
+"""
+
+from ..module_utils.operations.applications import counts
+from ..module_utils.run_operation import run_module
+
+if __name__ == "__main__":
+    run_module(counts)
