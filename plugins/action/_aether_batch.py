@@ -14,12 +14,12 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.plain import plain
-from ..plugin_utils.run.batch import build_batch, compared
-from ..plugin_utils.run.play_refusals import wrong_plan, wrong_play, wrong_step
+from ..plugin_utils.run.batch import APPLY, build_batch, compared
+from ..plugin_utils.run.play_refusals import wrong_hosts, wrong_plan, wrong_play, wrong_step
 
 OPTIONS = {
     "rolls": {"type": "bool", "default": False},
-    "check": {"choices": ["play", "hosts", "plan", "step"], "required": True},
+    "check": {"choices": ["play", "hosts", "plan", "step", "end"], "required": True},
 }
 
 
@@ -38,8 +38,10 @@ class ActionModule(ActionBase):
             refusal = wrong_plan(batch, inventory)
         elif options["check"] == "step":
             refusal = wrong_step(batch, inventory)
-        elif options["rolls"] or batch.is_serial:
+        elif options["check"] == "play" and (options["rolls"] or batch.is_serial):
             refusal = wrong_play(batch, inventory)
+        elif options["check"] == "play" and batch.requested == APPLY:
+            refusal = wrong_hosts(batch, inventory)
         if refusal:
             return {"changed": False, "failed": True, "msg": refusal}
         return {"changed": False, **plain(asdict(batch))}

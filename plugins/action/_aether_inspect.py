@@ -16,6 +16,7 @@ from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.run.lifetime import part_of_run
 from ..plugin_utils.run.locking import as_this_run
+from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(ActionBase):
@@ -24,6 +25,8 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         inventory = inventory_of(self._task, self._templar, task_vars or {})
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
+        if kept_releases := HostResults(task_vars).kept_releases:
+            arguments["keep_releases"] = max(kept_releases, arguments.get("keep_releases", 0))
         # Ansible looks for Python again: an upgrade may have removed the one that it knows.
         facts = dict(task_vars.get("ansible_facts") or {})
         facts.pop("discovered_interpreter_python", None)

@@ -23,6 +23,8 @@ from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
 from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
 from ..plugin_utils.inventory.translation import Translation
 from ..plugin_utils.inventory.variables import value_of, wrong_variables
+from ..plugin_utils.run.keyword_refusals import wrong_keywords
+from ..plugin_utils.run.play_hosts import in_play_order
 
 # Templates of the roles read these as they are written. Plugins clean the others themselves.
 IN_TEMPLATES = re.compile(
@@ -57,6 +59,8 @@ class ActionModule(ActionBase):
         unread = [f"{self._role} does not read {name}." for name in scope.unread_parameters()]
         return {
             "changed": False,
+            "kept_releases": scope.kept_releases(),
+            "members": self._members_in_play(),
             "new": translation.new_facts(),
             "parameters": scope.record(),
             "translated": translation.facts(),
@@ -69,6 +73,8 @@ class ActionModule(ActionBase):
         wrong = wrong_variables([self._variables], names)
         if wrong and self._role != "aether_preflight":  # it lists them among its findings
             yield _refusal("; ".join(wrong) + ".")
+        for sentence in wrong_keywords(self._role, self._task, self._inventory):
+            yield _refusal(sentence, "bad_keyword")
         yield from self._out_of_scope(scope)
         yield from self._missing()
         yield from translation.translate_names()
@@ -86,11 +92,8 @@ class ActionModule(ActionBase):
         gaps = {gap.name: str(gap) for gap in scope.gaps() if gap.changes_node}
         if gaps:
             yield _refusal(" ".join(gaps.values()))
-        inventory = self._inventory
-        batch = inventory.variable("ansible_play_batch")
-        members = [
-            host for host in inventory.variable("ansible_play_hosts") if host in inventory.hosts
-        ]
+        batch = self._inventory.variable("ansible_play_batch")
+        members = self._members_in_play()
         waiting = [host for host in members if host not in batch]
         early = scope.early_facts(waiting) if waiting and members[0] in batch else []
         if early:
@@ -99,6 +102,10 @@ class ActionModule(ActionBase):
                 f" {', '.join(waiting)}. Use vars or the inventory, or set it on all members in an"
                 " earlier play without serial."
             )
+
+    def _members_in_play(self) -> list[str]:
+        hosts = in_play_order(self._inventory.variable("ansible_play_hosts"))
+        return [host for host in hosts if host in self._inventory.hosts]
 
     def _missing(self) -> Iterator[str]:
         role, variables = self._role, self._variables

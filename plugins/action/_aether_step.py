@@ -53,7 +53,7 @@ class ActionModule(ActionBase):
         if planned is None:
             message = (
                 f"{run.host} has no step. Run role aether_plan first, and take the hosts of this"
-                " play from the filter pragmatica.aether.planned."
+                " play from the filter pragmatica.aether.planned. Do not use --start-at-task."
             )
             raise AnsibleActionFail(with_code(message, "bad_input"))
         step = build_step(run, planned, variables)

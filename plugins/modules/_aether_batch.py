@@ -16,7 +16,7 @@ options:
   check:
     description: What has just become known.
     type: str
-    choices: [play, hosts, plan, step]
+    choices: [play, hosts, plan, step, end]
     required: true
   rolls:
     description: Whether role C(aether_roll) asks.

@@ -240,6 +240,7 @@ plan:
     - C(remaining), those notes that still hold after the last step.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
+    - C(left_down), the members that are down and whose hosts the play leaves out.
     - C(ran), the wanted number of instances of each slice that runs now.
     - C(counts_first) and C(counts_last), the counts that C(slice_instances) sets before the first step and after the last one.
     - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,

@@ -48,6 +48,7 @@ class RegisteredPlan:
     retired: Sequence[str] | None = None
     moved: Sequence[str] = ()
     baseline: Sequence[str] = ()
+    left_down: Sequence[str] = ()
     ran: Mapping[str, int] = field(default_factory=dict)
     everyone: Sequence[str] = ()
     notes: Sequence[str] = ()
@@ -124,6 +125,11 @@ class HostResults:
     def role_parameters(self) -> Sequence[Result]:
         """The names of what earlier roles were given."""
         return self._result("aether__settings").get("parameters") or []
+
+    @property
+    def kept_releases(self) -> int | None:
+        """The parameter aether_keep_releases of role aether_install."""
+        return self._result("aether__settings").get("kept_releases")
 
     @property
     def lock_answer(self) -> Result:
@@ -234,6 +240,26 @@ class HostResults:
         noted = self._result("aether__due")
         plan = self.plan()
         return Due(**noted) if noted and plan and noted["at"] == plan.at else None
+
+    @property
+    def batch(self) -> Result:
+        """The Batch that a role has built last."""
+        return self._result("aether__batch")
+
+    @property
+    def hosts_to_plan(self) -> Sequence[str]:
+        """Only the rendered variables of a task have them, while a role plans."""
+        return self._result("aether__own_play").get("hosts") or []
+
+    @property
+    def is_rolling(self) -> bool:
+        """Role aether_roll has begun on the host, and has not succeeded."""
+        return bool(self._variables.get("aether__is_rolling"))
+
+    @property
+    def healthy_in_plan(self) -> Sequence[str]:
+        members = (self._result(PLAN).get("cluster") or {}).get("members") or ()
+        return [member["id"] for member in members if member["healthy"]]
 
     @property
     def stands_in(self) -> bool:

@@ -73,6 +73,10 @@ class RunningTask:
         return {*parameters, *self.task.get_include_params(), *self._manager._extra_vars}
 
     @property
+    def all_hosts(self) -> list[str]:
+        return list(self._task_vars["groups"]["all"])
+
+    @property
     def play_id(self) -> str:
         return str(self.play._uuid)
 

@@ -71,10 +71,11 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
     names = [member["id"] for member in found + retired]
     to_be = Membership(names, former_size(looks), leaving)
     of_hosts = "" if change in UPGRADES else generations.of_hosts(looks)
+    chosen = HostResults(inventory.here).hosts_to_plan
     for member in found:
         variables = inventory.variables_of(member["host"])
         results = HostResults(variables)
-        seen = results.inspection
+        seen = {} if chosen and variables.host not in chosen else results.inspection
         installed = value_of("aether_release", variables)
         jar = _jar(*(value_of("aether_" + name, variables) for name in JAR))
         named = generations.of_inventory(variables, looks)
@@ -84,7 +85,7 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             errors.append(jar["problem"])
         drain = None if variables.wrong("aether_drain") else variables.get("aether_drain")
         member.update(
-            in_play=variables.host in inventory.play_hosts(),
+            in_play=variables.host in (chosen or inventory.play_hosts()),
             seen=seen if "active" in seen else {},
             wanted_release=(installed or jar["sha256"])[:12].lower(),
             installed_id=generations.installed_id(seen),
@@ -222,7 +223,8 @@ def for_preflight(inventory: Inventory) -> list[Data]:
     """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
     hosts = inventory.nodes
     wrong = wrong_members([member_of(host) for host in hosts])
-    found = [preflight_entry(h, h.host in inventory.play_hosts(), hosts) for h in hosts]
+    in_play = HostResults(inventory.here).hosts_to_plan or inventory.play_hosts()
+    found = [preflight_entry(h, h.host in in_play, hosts) for h in hosts]
     for entry in found:
         if entry["host"] in wrong:
             entry["errors"].append("In the inventory, %s." % wrong[entry["host"]])

@@ -26,6 +26,7 @@ from ..plain import plain
 from ..run_state import HostResults
 from .cluster_group import GROUP, cluster_group, own_group
 from .default_key import default_key
+from .own_facts import without_own_facts
 from .variables import HostVariables, Variables, of_nodes, options, value_of, wrong_variables
 
 Member = Data
@@ -93,6 +94,7 @@ class Inventory:
     """
 
     def __init__(self, task_vars: Mapping[str, Any], template: Callable[[Any], Any] = plain):
+        task_vars = without_own_facts(task_vars)
         host = str(task_vars.get("inventory_hostname", ""))
         self.here = HostVariables({host: task_vars}, host, template)
         self.hostvars: Any = task_vars.get("hostvars") or {}

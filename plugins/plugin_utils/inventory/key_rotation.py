@@ -82,7 +82,7 @@ def _exporter_keys(inventory: Inventory) -> dict[str, str]:
     for result in HostResults(inventory.here).exporter_secrets:
         if "content" in result:
             environment = read_environment(b64decode(result["content"]).decode())
-            host = result["item"]
+            host = result[result.get("ansible_loop_var", "item")]
             of_side = "AETHER_API_KEY" + secret_suffix(inventory.group)
             if of_side in environment:
                 found[host] = environment[of_side]

@@ -22,6 +22,7 @@ from ..ansible_compat.running_task import RunningTask
 from ..ansible_compat.variables import Rendered, loader_of
 from ..run_state import HostResults
 from .cluster import MEMBER_VARIABLES, Inventory
+from .paths import ROOT
 from .play_variables import WISHES
 from .variables import of_nodes, of_role, options, value_of
 
@@ -34,6 +35,7 @@ OF_ONE_ROLE = (
     "aether_download_dir",
     "aether_java_install",
     "aether_java_package",
+    "aether_keep_releases",
     "aether_package_timeout",
 )
 OF_FILES = (
@@ -106,7 +108,10 @@ class RoleScope:
         self._host = inventory.here.host
         self._of_play = running.merged(self._host, None)
         self._own = self._call(role, running.task)
-        self._calls = [self._own, *(self._call(*call) for call in running.calls_of_roles())]
+        self._calls = [self._own]
+        for name, task in running.calls_of_roles():
+            if (ROOT / "roles" / name).is_dir():  # a template counts once its role has run
+                self._calls.append(self._call(name, task))
         self._earlier = HostResults(inventory.here.data).role_parameters
 
     def _call(self, role: str, task: Any) -> Call:
@@ -171,6 +176,16 @@ class RoleScope:
             "settings": self._beyond_inventory(),
         }
         return [*(earlier for earlier in self._earlier if earlier["role"] != role), own]
+
+    def kept_releases(self) -> int | None:
+        """Return the number that aether_install is given. A plan removes old versions, too."""
+        for call in self._calls:
+            number = call.parameters.get("aether_keep_releases")
+            if call.role == "aether_install" and isinstance(number, int):
+                return number
+        if self._own.role == "aether_install":
+            return None
+        return HostResults(self._inventory.here.data).kept_releases
 
     def unread_parameters(self) -> list[str]:
         """Name those that no role of the play reads. Cluster roles read more than their specs."""

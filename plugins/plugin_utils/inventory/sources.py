@@ -13,6 +13,7 @@ from ansible.errors import AnsibleError
 
 from ..ansible_compat.running_task import running_task
 from ..ansible_compat.variables import Rendered, loader_of, raw_variables
+from .own_facts import forget_in_users_task
 
 # They say which machine a host is. A play that sets one for its own hosts, such as localhost, says
 # nothing about the others.
@@ -28,8 +29,10 @@ IDENTITY = (
 
 def visible_on(hostvars: Any, host: str) -> dict[str, Any]:
     """Return all variables that a template sees on the host, not rendered."""
-    own = raw_variables(hostvars, host)
     running = running_task()
+    if running:
+        forget_in_users_task(running)
+    own = raw_variables(hostvars, host)
     if running is None or host not in hostvars:
         return dict(own, hostvars=hostvars)
     variables = {**running.on_host(host), **running.loop_variables}

@@ -17,13 +17,11 @@ from ...module_utils.basics.errors import Data, with_code
 from ..ansible_compat.running_task import running_task
 from ..ansible_compat.variables import raw_variables
 from ..legacy.names import CHANGE_OF, VARIABLES, present
-from ..run_state import HostResults
 from .cluster import Inventory, cluster_name
 from .cluster_group import GROUP, cluster_group
 from .ignored_input import typing_errors
+from .own_facts import Key, is_same, own_facts
 from .variables import corrected, is_secret, options, value_of
-
-Key = tuple[str, str]  # the host, and the name of the variable
 
 
 class Translation:
@@ -35,21 +33,16 @@ class Translation:
         self._earlier = self._forget_earlier_facts([*hosts, *inventory.hosts])
         self._hosts = list(dict.fromkeys([*hosts, *(host for host, _name in self._earlier)]))
         self.values: dict[Key, Any] = {}
+        self._renamed: set[Key] = set()
         self.warnings: list[str] = []
 
     def _forget_earlier_facts(self, hosts: Sequence[str]) -> dict[Key, Any]:
-        """Return their values. One that has another value by now is the user's."""
+        """Return their values."""
         running = running_task()
         if running is None:
             return {}
-        facts = {host: running.facts_set_on(host) for host in (self._inventory.here.host, *hosts)}
-        earlier = {}
-        for fact in (fact for known in facts.values() for fact in HostResults(known).translated):
-            host, name = fact["host"], fact["name"]
-            if name not in facts.get(host, ()):
-                continue
-            if fact.get("value") is None or _is_same(fact["value"], facts[host][name]):
-                earlier[host, name] = facts[host][name]
+        notes = own_facts(running, [self._inventory.here.host, *hosts])
+        earlier = {(host, name): running.facts_set_on(host)[name] for host, name in notes}
         for host, name in earlier:
             running.forget_fact(host, name)
             self._inventory.variables_of.cache_clear()
@@ -60,6 +53,7 @@ class Translation:
         names: set[str] = set()
         for host in self._hosts:
             yield from self._former_names(host)
+            self._renamed.update(key for key in self.values if key[0] == host)
             self._other_forms(host)
             names.update(self._inventory.variables_of(host))
         for wrong, meant in typing_errors(names, {*options(), *VARIABLES}):
@@ -132,12 +126,21 @@ class Translation:
 
     def facts(self) -> list[Data]:
         """List them for the play, which reads API keys itself."""
-        return [self._fact(host, name, value) for (host, name), value in self.values.items()]
+        return [
+            {**self._fact(host, name, value), "is_derived": self._is_derived(host, name)}
+            for (host, name), value in self.values.items()
+        ]
+
+    def _is_derived(self, host: str, name: str) -> bool:
+        """Tell whether a plugin gets the same value without the fact."""
+        running = running_task()
+        replaces_users_fact = running is not None and name in running.facts_set_on(host)
+        return not replaces_users_fact and (host, name) not in self._renamed
 
     def new_facts(self) -> list[Data]:
         """List those that the hosts do not have yet."""
         changed = (
-            key for key in self.values if not _is_same(self.values[key], self._earlier.get(key))
+            key for key in self.values if not is_same(self.values[key], self._earlier.get(key))
         )
         return [self._fact(*key, self.values[key]) for key in changed]
 
@@ -152,11 +155,6 @@ class Translation:
         elif name == "aether_cluster_name":
             value = value or cluster_name(variables)
         return {"host": host, "name": name, "value": value}
-
-
-def _is_same(value: Any, fact: Any) -> bool:
-    """Before ansible-core 2.19, set_fact makes a text of a number."""
-    return fact in (value, str(value))
 
 
 def _uses_omit(value: Any) -> bool:

@@ -12,11 +12,15 @@ from dataclasses import dataclass, replace
 
 from ...module_utils.cluster.host import read_hosts
 from ...module_utils.operations.members.applying import change_for, differing
+from ..ansible_compat.keywords import play_keywords
 from ..hosts.facts import for_plan
 from ..inventory.cluster import Inventory, members_of
 from ..inventory.role_scope import node_settings
 from ..inventory.variables import HostVariables, value_of
 from ..run_state import RunState
+from .between_hosts import Demand, demand_after
+from .play_hosts import hosts_of_role
+from .run_end import requirement
 
 APPLY = "apply"
 
@@ -27,13 +31,17 @@ class Batch:
 
     requested: str  # aether_change
     is_serial: bool  # one host plans for all, in the play that changes them
-    others: Sequence[str]  # the hosts of the play that are not in this batch
+    play: str
+    hosts: Sequence[str]  # those that the plan is for, in the order of the play
+    lost: Sequence[str]  # they have failed, or are unreachable
+    others: Sequence[str]  # the hosts that are not in this batch
     hosts_left: Sequence[str]  # from this batch on
     order: Sequence[str]  # their ids, if the plan has to follow them
-    is_last: bool
+    is_last: bool  # this host verifies and unlocks
     needs_plan: bool
     needs_preparation: bool
     settings: Mapping[str, str]  # a checksum of each, to compare two plays
+    before: Demand  # what the previous host has left
 
     # Once the hosts are inspected
     change: str
@@ -43,7 +51,8 @@ class Batch:
     planned_group: str
     planned_hosts: Sequence[str]  # those with a step first
     idle_member: str  # the host's node, if it is in sync and has no step
-    awaits_repair: bool  # the majority may return only with a later host
+    after: Demand
+    checks_members: bool  # after the last step, aether_verify does that, and may repair one
 
 
 def build_batch(inventory: Inventory, rolls: bool) -> Batch:
@@ -51,33 +60,63 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
     variables = inventory.here
     run = RunState(inventory.hostvars, variables.host)
     due = run.own.due
-    hosts = inventory.play_hosts()
+    is_certain = hosts_of_role(inventory)
+    of_role = list(is_certain)
     batch = variables["ansible_play_batch"]
-    hosts_left = hosts[hosts.index(batch[0]) :]
-    others = [host for host in variables["ansible_play_hosts"] if host not in batch]
-    is_serial = due.is_serial if due and rolls else rolls or bool(others)
+    active = variables["ansible_play_hosts"]
+    is_serial = due.is_serial if due and rolls else rolls or len(batch) < len(active)
+    position = of_role.index(variables.host) if rolls or is_serial else 0
+    passed = of_role[:position]
+    hosts_left = of_role[position:]
+    # Like --limit, a new plan leaves out the hosts whose batches are over.
+    hosts = [host for host in passed if due and host in run.plan.everyone] + hosts_left
+    rescued = [host for host in passed if run.of(host).is_rolling]
+    later = hosts_left[1:]
+    is_last = not later or (not is_certain[later[0]] and _may_end_before(later, run, is_serial))
     ids = {member["host"]: member["id"] for member in members_of(inventory.nodes)}
     node = ids.get(variables.host, "")
     requested = variables.get("aether_change") or APPLY
     with_steps = [step.host for step in run.plan.steps]
     stays = node in run.plan.baseline and node in run.plan.members
+    after = demand_after(run, later)
+    is_verified = is_last and variables.host in with_steps and requirement(run) == "complete"
     return Batch(
         requested=requested,
         is_serial=is_serial,
-        others=others,
+        play=play_keywords().id,
+        hosts=hosts,
+        lost=[host for host in of_role if host not in active or host in rescued],
+        others=[host for host in hosts if host in active and host not in batch],
         hosts_left=hosts_left,
         order=[ids[host] for host in hosts_left if host in ids] if is_serial else [],
-        is_last=variables.host == hosts[-1],
+        is_last=is_last,
         needs_plan=not (due and is_serial),
         needs_preparation=not (due and due.is_prepared),
         settings={} if is_serial else checksums(inventory.variables_of(variables.host)),
+        before=_last_demand(passed, run).without(node),  # a new plan starts the own node
         change=requested,
         differing=[],
         planned_group=f"{inventory.group}_planned",
         planned_hosts=list(dict.fromkeys([*with_steps, *run.plan.everyone])),
         idle_member=node if stays and variables.host not in with_steps else "",
-        awaits_repair=run.plan.change == "start" and any(host in hosts_left for host in with_steps),
+        after=after,
+        checks_members=bool(after.healthy) and not is_verified,
     )
+
+
+def _may_end_before(later: Sequence[str], run: RunState, is_serial: bool) -> bool:
+    """Tell whether the cluster is complete without these hosts. One that comes plans anew."""
+    actions = {step.action for step in run.plan.steps if step.host in later}
+    only_restarts = actions == {"restart"} and run.plan.change in ("restart", "upgrade")
+    return not actions or (is_serial and only_restarts)
+
+
+def _last_demand(passed: Sequence[str], run: RunState) -> Demand:
+    for host in reversed(passed):
+        batch = run.of(host).batch
+        if batch.get("play") == play_keywords().id:
+            return Demand(**batch["after"])
+    return Demand()
 
 
 def compared(batch: Batch, inventory: Inventory) -> Batch:

@@ -94,7 +94,7 @@ def lock_verdict(
     for host, result in [("", first or {}), *results.items(), ("", others or {})]:
         for answer in result.get("results", [dict(result, item=host or play_hosts[0])]):
             if "held" in answer:  # else it could not be asked, or the first host has refused
-                answers[str(answer["item"])] = answer
+                answers[str(answer[answer.get("ansible_loop_var", "item")])] = answer
     living = [host for host in hosts if not dead or _node_id(hostvars, host) not in dead]
     # "none" for a host that was unreachable.
     boots = {host: answers.get(host, {}).get("boot", "none") for host in living}

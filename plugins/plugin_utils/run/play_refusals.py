@@ -13,6 +13,7 @@ from ...module_utils.cluster.unfinished_step import AFTER_HOOK, UnfinishedStep
 from ..inventory.cluster import Inventory
 from ..run_state import RunState
 from .batch import APPLY, Batch
+from .play_hosts import batches_of
 from .steps_left import starts_together
 
 PLAYBOOKS = {
@@ -40,25 +41,27 @@ TWO_PLAYS = """
 
 def wrong_play(batch: Batch, inventory: Inventory) -> str:
     """Check the hosts of a play that changes members, before each of them."""
-    variables = inventory.here
-    hosts = inventory.play_hosts()
-    lost = [host for host in hosts if host not in variables["ansible_play_hosts"]]
-    strangers = [host for host in hosts if host not in inventory.hosts]
-    if lost:
-        return _lost(lost)
-    if len(variables["ansible_play_batch"]) > 1:
-        names = ", ".join(variables["ansible_play_batch"])
-        message = f"This play would change {names} at once. Set serial: 1 in it."
-        return with_code(f"{message} Their nodes were not changed.", "not_serial")
-    if strangers:
-        message = (
-            f"No node was changed. {', '.join(strangers)} is in this play, and not in the group"
-            f" {inventory.group}. Correct the hosts of the play, or set aether_group."
-        )
-        return with_code(message, "bad_inventory")
+    for hosts in (*batches_of(inventory), inventory.here["ansible_play_batch"]):
+        if len(hosts) > 1 and not set(hosts).isdisjoint(batch.hosts):
+            message = f"This play would change {', '.join(hosts)} at once. Set serial: 1 in it."
+            return with_code(f"{message} Their nodes were not changed.", "not_serial")
+    if batch.lost:
+        return _lost(batch.lost)
     if batch.is_serial and batch.requested in NEVER_ROLLED:
         return _needs_playbook(batch.requested, "needs all hosts in one play", inventory)
-    return ""
+    return wrong_hosts(batch, inventory)
+
+
+def wrong_hosts(batch: Batch, inventory: Inventory) -> str:
+    """Check that the role runs only on hosts of the cluster."""
+    strangers = [host for host in batch.hosts if host not in inventory.hosts]
+    if not strangers:
+        return ""
+    message = (
+        f"{', '.join(strangers)} is in this play, and not in the group {inventory.group}."
+        " Correct the hosts of the play, or set aether_group."
+    )
+    return with_code(message, "bad_inventory")
 
 
 def wrong_plan(batch: Batch, inventory: Inventory) -> str:
@@ -66,14 +69,14 @@ def wrong_plan(batch: Batch, inventory: Inventory) -> str:
     run = RunState(inventory.hostvars, inventory.here.host)
     if run.plan.refusals or not (batch.is_serial or batch.requested == APPLY):
         return ""
-    lost = [host for host in inventory.play_hosts() if host not in run.plan.everyone]
+    lost = [host for host in batch.hosts if host not in run.plan.everyone]
     if lost and (batch.is_serial or run.plan.change != "remove"):
         return _lost(lost)
     refusal = _cannot_roll(run, inventory)
     if refusal or not batch.is_serial:
         return refusal
     # The members that leave, or that a hook must bring back, have work before the first step.
-    needs_all = run.plan.change == "remove" or _has_late_hook(run)
+    needs_all = run.plan.change == "remove" or _has_late_hook(batch.hosts, run)
     if run.plan.steps and needs_all:
         return _needs_two_plays(batch, run, inventory)
     return _wrong_order(batch, run, inventory)
@@ -123,11 +126,10 @@ def _needs_playbook(change: str, reason: str, inventory: Inventory) -> str:
     return with_code(message, "needs_playbook")
 
 
-def _has_late_hook(run: RunState) -> bool:
+def _has_late_hook(hosts: Sequence[str], run: RunState) -> bool:
     """Tell whether a member would stop while a later one still waits for its after-hook."""
     first = next((step for step in run.plan.steps if step.drain), None)
-    hosts = run.plan.everyone
-    later = hosts[hosts.index(first.host) + 1 :] if first else ()
+    later = hosts[hosts.index(first.host) + 1 :] if first and first.host in hosts else ()
     notes = (UnfinishedStep.from_line(run.of(host).state.unfinished_step) for host in later)
     return any(AFTER_HOOK in note.parts for note in notes)
 
@@ -138,15 +140,22 @@ def _wrong_order(batch: Batch, run: RunState, inventory: Inventory) -> str:
     if planned == [host for host in batch.hosts_left if host in planned]:
         return ""
     hosts = inventory.play_hosts()
-    passed = [host for host in planned if host in hosts and host not in batch.hosts_left]
-    return _lost(passed) if passed else _needs_two_plays(batch, run, inventory)
+    skipped = [host for host in planned if host in hosts and host not in batch.hosts_left]
+    if not skipped:
+        return _needs_two_plays(batch, run, inventory)
+    message = (
+        f"The plan has a step for {', '.join(skipped)}, but this play does not run aether_roll"
+        " there, so no further node is changed. Let the role run on each host of the plan."
+    )
+    return with_code(message, "unsafe_order")
 
 
 def _needs_two_plays(batch: Batch, run: RunState, inventory: Inventory) -> str:
     order = ", ".join(step.host for step in run.plan.steps)
     message = (
         f"No node was changed. This change must be planned in a play of its own, and is safe in the"
-        f" order {order}. Use these two plays."
+        f" order {order}. Use these two plays. Carry over the variables of your play to both, and"
+        " its other roles to the second: a restart removes each setting that they lack."
     )
     plays = TWO_PLAYS.format(group=inventory.group, planned_group=batch.planned_group)
     return f"{with_code(message, 'unsafe_order')}\n{plays}"

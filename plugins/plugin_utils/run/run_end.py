@@ -71,19 +71,21 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
     # A change is done although the product withholds an instance. The table names it.
     has_minimum = is_settled or (run.is_planned and bool(status.get("has_minimum")))
     gone = [] if is_dry_run else vanished_slices(run)
+    # The instances of a member that stays down may have no other place.
+    patience = 0 if left_down(run) and not run.plan.steps else SETTLE_TIMEOUT
     return RunEnd(
         is_planned=run.is_planned,
         members=members_at_end(run),
         retired=run.plan.retired or [],
         moved=run.plan.moved,
         require=requirement(run),
-        settle_timeout=SETTLE_TIMEOUT if run.is_planned else 0,
+        settle_timeout=patience if run.is_planned else 0,
         ends_drains=bool(run.plan.steps) and not is_dry_run,
         slice_instances=counts_to_set(run, is_dry_run),
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
         stuck=restart if run.is_planned else [],
         restarts_gracefully=is_complete and value_of("aether_graceful", variables),
-        status_timeout=0 if is_dry_run or health.get("settled") else SETTLE_TIMEOUT,
+        status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
         lost_routes=[] if is_dry_run and run.is_planned else problems,
         has_enough_instances=has_minimum and not gone,
@@ -111,7 +113,12 @@ def scaled_slices(run: RunState) -> list[str]:
 
 def requirement(run: RunState) -> str:
     """What the last quorum check requires. A cluster with steps left is not complete."""
-    return "majority" if run.steps_left else "complete"
+    return "majority" if run.steps_left or left_down(run) else "complete"
+
+
+def left_down(run: RunState) -> list[str]:
+    """Name the members that were down in the plan, and that the user has left out of the run."""
+    return [node for node in run.plan.left_down if node in run.plan.members]
 
 
 def unsettled(run: RunState) -> list[str]:
@@ -150,6 +157,9 @@ def changes_members(run: RunState) -> bool:
 def left_to_do(run: RunState, variables: Variables) -> list[str]:
     """Sentences about what the user has to run next."""
     sentences = [run.steps_left["msg"]] if run.steps_left else []
+    if left_down(run):
+        names = ", ".join(left_down(run))
+        sentences.append(f"Warning: this run has left out {names}, so the cluster is not complete.")
     if changes_members(run) and (variables.get("groups") or {}).get("aether_monitoring"):
         sentences.append(WATCH)
     return sentences

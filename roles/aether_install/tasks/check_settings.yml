@@ -22,6 +22,7 @@
 - name: Check the variables of the role
   pragmatica.aether._aether_role_check:
   register: aether__settings
+  ignore_errors: false  # whatever your play says
 
 - name: Set variables that have another name or form now
   ansible.builtin.set_fact:

@@ -5,12 +5,16 @@
 - name: Check the variables
   ansible.builtin.import_tasks: settings.yml
 
-- name: Verify the JAR and look at the host
-  ansible.builtin.import_tasks: look.yml
+- name: Install Aether
+  ignore_errors: false  # whatever your play says: no task may follow a check that has failed
+  ignore_unreachable: false
+  block:
+    - name: Verify the JAR and look at the host
+      ansible.builtin.import_tasks: look.yml
 
-- name: Install the release
-  ansible.builtin.import_tasks: install.yml
-  when: aether__brings_jar
+    - name: Install the release
+      ansible.builtin.import_tasks: install.yml
+      when: aether__brings_jar
 
-- name: Keep needrestart from restarting the node
-  ansible.builtin.import_tasks: needrestart.yml
+    - name: Keep needrestart from restarting the node
+      ansible.builtin.import_tasks: needrestart.yml

@@ -21,11 +21,12 @@
         file_type: directory
         patterns: *states
       vars:
-        aether__given_dir: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_dir', host=item, default='') }}"
-      delegate_to: "{{ item }}"
+        aether__given_dir: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_dir', host=aether__item, default='') }}"
+      delegate_to: "{{ aether__item }}"
       delegate_facts: true
       # Ansible renders delegate_to before it skips a task, so the list must exist.
       loop: "{{ aether__other_batches | default([inventory_hostname], true) }}"
+      loop_control: {loop_var: aether__item}
       become: true
       ignore_unreachable: true
       register: aether__keeper_visits
@@ -33,10 +34,10 @@
     - name: Note the states of the other hosts
       ansible.builtin.set_fact:
         aether__found: "{{ aether__visit }}"
-      delegate_to: "{{ aether__visit.item }}"
+      delegate_to: "{{ aether__visit.aether__item }}"
       delegate_facts: true
       loop: "{{ aether__keeper_visits.results }}"
-      loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+      loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Choose the newest saved state
   ansible.builtin.set_fact:

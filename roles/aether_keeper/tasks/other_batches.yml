@@ -6,9 +6,10 @@
 - name: Update the keepers of the other hosts
   pragmatica.aether._aether_keeper:
     before_change: "{{ aether__before_change }}"
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
   loop: "{{ aether__other_batches }}"
+  loop_control: {loop_var: aether__item}
   vars: {aether__stands_in: true}
   ignore_unreachable: true  # the quorum check decides
   register: aether__keeper_visits
@@ -16,7 +17,7 @@
 - name: Note what the other keepers have
   ansible.builtin.set_fact:
     aether__kept: "{{ aether__visit }}"
-  delegate_to: "{{ aether__visit.item }}"
+  delegate_to: "{{ aether__visit.aether__item }}"
   delegate_facts: true
   loop: "{{ aether__keeper_visits.results }}"
-  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}

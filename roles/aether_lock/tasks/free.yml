@@ -8,5 +8,6 @@
     path: "{{ aether_lock_path }}"
   become: true
   ignore_unreachable: true
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   loop: "{{ aether__lock_hosts if aether__lock_wanted else [] }}"
+  loop_control: {loop_var: aether__item}

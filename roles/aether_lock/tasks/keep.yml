@@ -7,9 +7,10 @@
   pragmatica.aether.aether_lock:
     state: kept
     seconds: "{{ aether_lock_seconds }}"
-    boot: "{{ aether__lock_verdict.hosts[item] | default('none') }}"
+    boot: "{{ aether__lock_verdict.hosts[aether__item] | default('none') }}"
     path: "{{ aether_lock_path }}"
   become: true
   ignore_unreachable: true
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   loop: "{{ aether__lock_hosts if aether__lock_wanted else [] }}"
+  loop_control: {loop_var: aether__item}

@@ -13,8 +13,9 @@
     path: "{{ aether__lock_request.path }}"
   become: true
   ignore_unreachable: true
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   loop: "{{ aether__lock_hosts }}"
+  loop_control: {loop_var: aether__item}
   register: aether__lock
   when: aether__lock_wanted and aether__lock_first.held | default(true)
 

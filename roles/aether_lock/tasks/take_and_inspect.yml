@@ -23,14 +23,15 @@
     path: "{{ aether__lock_request.path }}"
   become: true
   ignore_unreachable: true
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   loop: "{{ aether__left_out or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
+  loop_control: {loop_var: aether__item}
   ignore_errors: true  # as on the first host. A host that fails does not count towards the majority
   run_once: true
   register: aether__lock_left_out
   when:
     - aether__lock_wanted and aether__lock_first.held | default(true)
-    - item in aether__left_out
+    - aether__item in aether__left_out
 
 - name: Continue only with the cluster's lock
   ansible.builtin.import_tasks: verdict.yml

@@ -9,8 +9,10 @@ aether__cluster_hosts: "{{ groups[aether_group | default('aether_nodes')] }}"
 # Each host of the play does the work for itself, the first one also for those that are not in the play: --limit leaves them out,
 # or they come later in a play with "serial".
 aether__lock_hosts: "{{ [inventory_hostname] + (aether__left_out if aether__is_first else []) }}"
-aether__left_out: "{{ aether__cluster_hosts | difference(ansible_play_batch) }}"
-aether__is_first: "{{ inventory_hostname == (ansible_play_batch or [inventory_hostname])[0] }}"  # empty after a failure
+aether__lock_batch: "{{ ansible_play_batch | select('in', aether__with_role) | list }}"
+aether__with_role: "{{ aether__own_play.hosts | default(aether__cluster_hosts + [inventory_hostname]) }}"
+aether__left_out: "{{ aether__cluster_hosts | difference(aether__lock_batch) }}"
+aether__is_first: "{{ inventory_hostname == (aether__lock_batch or [inventory_hostname])[0] }}"  # empty after a failure
 # Hosts that are gone for good do not count.
 aether__dead: "{{ aether__leaving if aether_remove_dead | default(false) | bool else [] }}"
 aether__leaving: "{{ aether_remove | default('') | split(',') | map('trim') }}"
@@ -21,7 +23,7 @@ aether__lock_request:
   path: "{{ aether_lock_path }}"
 aether__lock_answers:
   - "{{ aether__cluster_hosts }}"
-  - "{{ ansible_play_batch }}"
+  - "{{ aether__lock_batch }}"
   - "{{ aether__lock_first }}"
   - "{{ aether__lock_left_out if aether__inspected | default(false) else {} }}"
   - "{{ aether__dead }}"

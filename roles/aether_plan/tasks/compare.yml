@@ -10,12 +10,13 @@
         cpu_seconds: "{{ aether__seconds_of_load }}"
         keeper: "{{ aether__keeper }}"
         paths: ["/etc/systemd/system/{{ aether__keeper }}.service"]
-      delegate_to: "{{ item }}"
+      delegate_to: "{{ aether__item }}"
       delegate_facts: true
       loop: "{{ aether__batch.others }}"
+      loop_control: {loop_var: aether__item}
       vars:
         aether__stands_in: true
-        aether__given_name: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_service_name', host=item, default='') }}"
+        aether__given_name: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_service_name', host=aether__item, default='') }}"
         aether__keeper: "{{ aether__given_name or 'aether-keeper' }}"
       ignore_unreachable: true  # the plan names the host
       register: aether__visits
@@ -23,10 +24,10 @@
     - name: Note what the other hosts have
       ansible.builtin.set_fact:
         aether__host: "{{ aether__visit }}"
-      delegate_to: "{{ aether__visit.item }}"
+      delegate_to: "{{ aether__visit.aether__item }}"
       delegate_facts: true
       loop: "{{ aether__visits.results }}"
-      loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+      loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Compare the hosts with their variables
   pragmatica.aether._aether_batch:

@@ -13,9 +13,10 @@
     aether__lock_verdict: "{{ aether__lock_verdict | default({}) }}"
     aether__due: "{{ {'at': aether__plan.plan.at, 'is_serial': aether__batch.is_serial} }}"
     aether__left: {}
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
   loop: "{{ aether__batch.hosts_left if aether__batch.is_serial else [inventory_hostname] }}"
+  loop_control: {loop_var: aether__item}
 
 - name: Publish the order of the plan as a group
   ansible.builtin.include_tasks: publish.yml

@@ -23,11 +23,12 @@
 # The plan refuses to remove a key that one of them uses.
 - name: Read the API keys of the exporters
   ansible.builtin.slurp:
-    src: "{{ lookup(aether__read, 'aether_monitoring_config_dir', host=item, default=aether__usual_dir) }}/secrets.env"
+    src: "{{ lookup(aether__read, 'aether_monitoring_config_dir', host=aether__item, default=aether__usual_dir) }}/secrets.env"
   vars: {aether__usual_dir: /etc/aether-monitoring}
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   loop: "{{ aether__host_plan.exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
-  when: item in aether__host_plan.exporters
+  loop_control: {loop_var: aether__item}
+  when: aether__item in aether__host_plan.exporters
   run_once: true
   register: aether__exporter_secrets
   no_log: true

@@ -11,8 +11,11 @@
     check: play
     rolls: "{{ aether__for_roll is defined }}"
   register: aether__batch
+  ignore_errors: false
 
 - name: Plan the change, and prepare the hosts
+  ignore_errors: false  # whatever your play says: no task may follow a check that has failed
+  ignore_unreachable: false
   block:
     - name: Check a host for which an earlier batch has planned
       ansible.builtin.include_tasks: later_host.yml
@@ -45,4 +48,6 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
         tasks_from: free.yml
+      vars:
+        aether__own_play: "{{ aether__batch }}"
       when: aether__for_roll is not defined and not aether__due.is_prepared | default(false)

@@ -87,6 +87,7 @@
     tasks_from: "{{ 'all_batches' if aether__own_play.others | default([]) else 'one_batch' }}.yml"
     rolespec_validate: false  # check_inventory.yml has done that
   vars:
+    aether__hosts_to_check: "{{ aether__own_play.hosts | default([]) }}"
     aether_preflight_stop: false
     aether_preflight_key_role: VIEWER  # the plan has checked the key already
     aether_leaving: "{{ [aether_replace] | select | difference(aether__plan.plan.members | default([])) }}"

@@ -5,7 +5,8 @@
 # Also hosts without a step: the next play must have one that ends the run.
 - name: Add the hosts to the group {{ aether__batch.planned_group }}
   ansible.builtin.add_host:
-    name: "{{ item }}"
+    name: "{{ aether__item }}"
     groups: "{{ aether__batch.planned_group }}"
   loop: "{{ aether__batch.planned_hosts }}"
+  loop_control: {loop_var: aether__item}
   changed_when: false

@@ -5,11 +5,12 @@
 # As one_batch.yml, for a serial play: its first host checks all of them, one after the other.
 - name: Look at the hosts
   pragmatica.aether.aether_preflight_info:
-    listen: "{{ aether_preflight_listen | float * ansible_play_hosts | length }}"
-    askers: "{{ ansible_play_hosts | length }}"
-  delegate_to: "{{ item }}"
+    listen: "{{ aether_preflight_listen | float * aether__hosts_to_check | length }}"
+    askers: "{{ aether__hosts_to_check | length }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
-  loop: "{{ ansible_play_hosts }}"
+  loop: "{{ aether__hosts_to_check }}"
+  loop_control: {loop_var: aether__item}
   vars: {aether__stands_in: true}
   register: aether__checks
   ignore_unreachable: true  # reported as a finding
@@ -17,48 +18,50 @@
 - name: Note what the hosts have
   ansible.builtin.set_fact:
     aether__look: "{{ aether__visit }}"
-  delegate_to: "{{ aether__visit.item }}"
+  delegate_to: "{{ aether__visit.aether__item }}"
   delegate_facts: true
   loop: "{{ aether__checks.results }}"
-  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Test the ports between the hosts
   pragmatica.aether.aether_reach_info:
     mode: probe
     seconds: "{{ aether_preflight_wait }}"
-    me: "{{ item }}"
-  delegate_to: "{{ item }}"
+    me: "{{ aether__item }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
-  loop: "{{ ansible_play_hosts }}"
+  loop: "{{ aether__hosts_to_check }}"
+  loop_control: {loop_var: aether__item}
   vars: {aether__stands_in: true}
   register: aether__checks
-  when: hostvars[item].aether__look.clock is defined
+  when: hostvars[aether__item].aether__look.clock is defined
 
 - name: Note which ports answer
   ansible.builtin.set_fact:
     aether__probed: "{{ aether__visit }}"
-  delegate_to: "{{ aether__visit.item }}"
+  delegate_to: "{{ aether__visit.aether__item }}"
   delegate_facts: true
   loop: "{{ aether__checks.results }}"
-  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Sign in to the databases of the nodes
   pragmatica.aether.aether_database_info:
     on_errors: report
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
-  loop: "{{ ansible_play_hosts }}"
+  loop: "{{ aether__hosts_to_check }}"
+  loop_control: {loop_var: aether__item}
   vars: {aether__stands_in: true}
   register: aether__checks
-  when: hostvars[item].aether__look.clock is defined
+  when: hostvars[aether__item].aether__look.clock is defined
 
 - name: Note which databases answer
   ansible.builtin.set_fact:
     aether__databases: "{{ aether__visit }}"
-  delegate_to: "{{ aether__visit.item }}"
+  delegate_to: "{{ aether__visit.aether__item }}"
   delegate_facts: true
   loop: "{{ aether__checks.results }}"
-  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.item }}"}
+  loop_control: {loop_var: aether__visit, label: "{{ aether__visit.aether__item }}"}
 
 - name: Judge the hosts
   ansible.builtin.import_tasks: verdict.yml

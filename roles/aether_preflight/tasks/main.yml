@@ -12,7 +12,9 @@
 
 - name: Check all hosts in the first batch of a serial play
   ansible.builtin.include_tasks: all_batches.yml
+  vars:
+    aether__hosts_to_check: "{{ aether__settings.members }}"
   when:
     - ansible_play_batch | length < ansible_play_hosts | length
     - inventory_hostname == ansible_play_batch[0]
-    - inventory_hostname == ansible_play_hosts[0] or aether__look is not defined
+    - inventory_hostname in aether__settings.members[:1] or aether__look is not defined

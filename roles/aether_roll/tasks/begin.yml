@@ -15,6 +15,12 @@
     rolls: true
   register: aether__batch
 
+- name: Check the members after your tasks on the previous host
+  ansible.builtin.import_tasks: healthy.yml
+  vars:
+    aether__demand: "{{ aether__batch.before }}"
+  when: aether__batch.before.healthy is truthy and not ansible_check_mode
+
 - name: Plan on the first host, and prepare each
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_plan

@@ -35,6 +35,7 @@
 - name: Note that the plan is carried out
   ansible.builtin.set_fact:
     aether__due: {}
-  delegate_to: "{{ item }}"
+  delegate_to: "{{ aether__item }}"
   delegate_facts: true
   loop: "{{ aether__plan.plan.everyone }}"
+  loop_control: {loop_var: aether__item}

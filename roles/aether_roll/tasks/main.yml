@@ -5,6 +5,8 @@
 # Brings the host's node to what the variables say. The collection's playbooks plan and verify in
 # plays of their own, and set aether__only_step.
 - name: Roll the member
+  ignore_errors: false  # whatever your play says: no task may follow a check that has failed
+  ignore_unreachable: false
   block:
     - name: Lock the cluster and plan, unless that is done
       ansible.builtin.include_tasks: begin.yml
@@ -45,5 +47,5 @@
     - name: Release the cluster's lock after a failure
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
-        tasks_from: free.yml
+        tasks_from: after_failure.yml
       when: aether__is_rolling | default(false)

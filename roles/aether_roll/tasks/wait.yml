@@ -2,9 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Pause between two members
-  ansible.builtin.pause:
-    seconds: "{{ omit if aether_pause == 'key' else aether_pause }}"
+- name: Wait for aether_pause
+  ansible.builtin.include_tasks: pause.yml
   when: hostvars | pragmatica.aether.pauses(inventory_hostname, aether__member_step.play)
 
 - name: Find out what is left

@@ -30,16 +30,16 @@
 # Hooks need the member's own batch. So a graceful run leaves these to the advice at its end.
 - name: Restart members of the other batches
   pragmatica.aether.aether_node:
-    name: "{{ item.id }}"
+    name: "{{ aether__item.id }}"
     state: restarted
-  delegate_to: "{{ item.host }}"
+  delegate_to: "{{ aether__item.host }}"
   become: true
   loop: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
-  loop_control: {label: "{{ item.id }}"}
+  loop_control: {loop_var: aether__item, label: "{{ aether__item.id }}"}
   vars: {aether__stands_in: true}
   when:
     - not aether__run_end.restarts_gracefully
-    - item.id in aether__run_end.stuck and item.host in aether__other_batches | default([])
+    - aether__item.id in aether__run_end.stuck and aether__item.host in aether__other_batches | default([])
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml

@@ -46,7 +46,14 @@ def _size_of_peer_list(host: Host) -> int:
 
 
 def in_order(steps: Sequence[Step], look: Look, order: Sequence[str]) -> tuple[Step, ...]:
-    """Put neighbouring restarts into ``order``, if each leaves the cluster as it finds it."""
+    """Put neighbouring restarts into ``order``, if each leaves the cluster as it finds it.
+
+    A new cluster forms in that order, as it would with such an inventory.
+    """
+    if not look.answering and all(step.action == "form" and step.node in order for step in steps):
+        starts = sorted(steps, key=lambda step: order.index(step.node))
+        nodes = tuple(step.node for step in starts)
+        return tuple(replace(step, earlier=nodes[:number]) for number, step in enumerate(starts))
 
     def is_free(step: Step) -> bool:
         keeps_peers = look.peer_lists.get(step.node) == set(step.peers)

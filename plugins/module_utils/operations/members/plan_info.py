@@ -267,6 +267,7 @@ def _as_data(
             "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],
             "everyone": [host.host for host in hosts if host.is_reached],
             "baseline": list(look.with_state),
+            "left_down": [i for i in want.limited if not look.members[i].answers],
             "ran": active_counts(look),
             "leader": look.leader,
             "refusals": [r.as_data() for r in plan.refusals],

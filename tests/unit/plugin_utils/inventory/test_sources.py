@@ -248,7 +248,7 @@ def test_no_import_hides_the_variables_of_the_next(project):
         }
 
     project.write("book/files/hook.yml", [])
-    of_other = "(hostvars | pragmatica.aether.members(['n2']))[0].cluster_port"
+    of_other = "hostvars.n2.aether_cluster_port | int"
     shown = "[aether_user, aether_cluster_port | int, aether_service_name]"
     plays = [
         imported(aether_instance="green", aether_user=OMIT, aether_before_member="hook.yml"),
@@ -259,6 +259,36 @@ def test_no_import_hides_the_variables_of_the_next(project):
     ]
     done = project.run(plays, "--limit", "n1")
     assert done.returncode == 2 and "aether_heap of n1 is 'much'" in done.stdout, done.stdout
+
+
+@pytest.mark.every_core
+@pytest.mark.processes
+def test_no_role_hides_the_variables_of_a_later_task(project):
+    def role(**variables):
+        settings = {"aether_lock": False, **variables}
+        return play(hosts="n1,n2", roles=[OURS + "aether_lock"], vars=settings)
+
+    def sees(port, user="aether", **variables):
+        read = "lookup('pragmatica.aether._variable', 'aether_%s', default=%r)"
+        tasks = [
+            equal("(hostvars | pragmatica.aether.members(['n2']))[0].cluster_port", port),
+            equal(read % ("cluster_port", 8090), port),
+            equal(read % ("user", "aether"), user),
+        ]
+        return play(vars=variables, tasks=tasks)
+
+    plays = [
+        role(aether_instance="green", aether_user=" shop"),
+        sees(8090, aether_instance="blue"),
+        sees(8090),
+        sees(9000, "web", aether_instance="green", aether_cluster_port=9000, aether_user="web"),
+        role(aether_instance="blue"),
+        sees(8290, aether_instance="green"),
+        play(tasks=[{"set_fact": {"aether_user": " own"}}]),
+        role(),
+        sees(8090, "own"),
+    ]
+    project.succeeds(plays)
 
 
 def calling(way, **roles):

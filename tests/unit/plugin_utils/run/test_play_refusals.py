@@ -55,10 +55,15 @@ def test_a_member_that_is_down_must_start_before_another_restarts():
     assert "[unsafe_order]" in refusal(wrong_plan, plan)
 
 
+def test_the_two_plays_need_what_the_refused_one_has():
+    message = refusal(wrong_plan, {"steps": steps("restart", "n3", "n1")})
+    assert "Carry over the variables of your play to both, and its other roles" in message
+
+
 def test_no_step_follows_one_that_a_rescue_or_a_condition_has_skipped():
     plan = {"steps": steps("restart", *THREE)}
     assert refusal(wrong_step, plan, "n2", due=["n2", "n3"]) == ""
-    assert refusal(wrong_step, plan, "n2", due=THREE).startswith("n1 failed")
+    assert refusal(wrong_step, plan, "n2", due=THREE).startswith("The plan has a step for n1")
 
 
 def test_no_step_follows_a_lost_host():

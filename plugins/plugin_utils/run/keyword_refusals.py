@@ -1,0 +1,72 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keywords and options with which a role cannot keep its promises. It refuses before the lock."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from ansible import context
+
+from ..ansible_compat.connections import LOCAL
+from ..ansible_compat.keywords import play_keywords
+from ..inventory.cluster import LOOPBACK, Inventory, members_of
+from .play_hosts import batches_of
+
+ROLLING_ROLES = ("aether_roll", "aether_step")
+CHANGING_ROLES = ("aether_plan", *ROLLING_ROLES)
+# One host judges what all hosts of the batch have found in the task before.
+LOCKSTEP_ROLES = ("aether_lock", "aether_plan", "aether_preflight")
+FREE_STRATEGIES = ("free", "host_pinned")
+
+
+def wrong_keywords(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
+    """Say what is wrong with the keywords that ``task``, the role's first one, has inherited."""
+    yield from _wrong_strategy(role, inventory)
+    is_shared = len(inventory.here["ansible_play_batch"]) > 1
+    if role in ("aether_lock", "aether_plan") and task.run_once and is_shared:
+        yield f"{role} must run on each host. Remove run_once."
+    if role in CHANGING_ROLES:
+        yield from _wrong_place(role, task, inventory)
+        yield from _wrong_course(role, task, inventory)
+
+
+def _wrong_strategy(role: str, inventory: Inventory) -> Iterator[str]:
+    strategy = play_keywords().strategy
+    if not strategy.endswith(FREE_STRATEGIES):
+        return
+    batches = list(batches_of(inventory))
+    needs_lockstep = role in LOCKSTEP_ROLES and any(len(batch) > 1 for batch in batches)
+    # These strategies abort at the modules add_host and pause.
+    publishes_group = role == "aether_plan" and len(batches) == 1
+    advice = f"does not work with strategy: {strategy}. Set strategy: linear in this play."
+    if needs_lockstep or publishes_group:
+        yield f"{role} {advice}"
+    if role in CHANGING_ROLES and inventory.variable("aether_pause") not in (None, "0"):
+        yield f"aether_pause {advice}"
+
+
+def _wrong_place(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
+    host = inventory.here.host
+    if task.delegate_to and task.delegate_to != host:
+        yield f"{role} must run on the member's own host. Remove delegate_to."
+    if task.connection in LOCAL and "ansible_connection" not in inventory.variables_of(host):
+        members = members_of(inventory.nodes)
+        addresses = {each["address"] for each in members if each["host"] in inventory.play_hosts()}
+        if len(addresses) > 1 and not any(map(LOOPBACK.fullmatch, addresses)):
+            yield f"{role} would take the controller for each host. Remove connection: local."
+
+
+def _wrong_course(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
+    if bool(task.check_mode) != bool(inventory.variable("ansible_check_mode")):
+        yield f"{role} does not work with check_mode. Remove it, and use --check for a dry run."
+    if context.CLIARGS.get("step"):
+        yield (
+            "With --step, an answer can leave out the cluster's lock or a quorum check. To confirm"
+            " each member, use -e aether_pause=key."
+        )
+    if play_keywords().order == "shuffle" and len(list(batches_of(inventory))) > 1:
+        yield f"{role} must know the order of the hosts in advance. Remove order: shuffle."
