@@ -17,11 +17,13 @@ from ...basics.options import options
 from ...basics.times import utc
 from ...basics.waiting import Polled
 from ...cluster.host import Host, read_hosts
+from ...cluster.load import Load
 from ...cluster.look import Look
 from ...cluster.model import View
 from ...cluster.placement import active_counts
 from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
+from ...cluster.serving_capacity import worst_moment
 from ...cluster.standby import standby_notes, standby_of, standby_refusals
 from ...host.config_rules import KEY_ROLES
 from ..applications.count_plan import RULE_SPEC, rule_of
@@ -125,6 +127,7 @@ def run(params: Options, session: Session) -> Data:
     refusals = with_certificate_problems(refusals, hosts, steps)
     warnings = [*later_releases(hosts, steps), *counts.ruled.warnings]
     more: Data = {"warnings": warnings} if warnings else {}
+    loads: Sequence[Load] = ()
     if want.change != "full_restart":
         if not (order.anew and want.phase):  # else this plan finishes it
             refusals += interrupted(session, look, hosts, params["state_dir"])
@@ -152,7 +155,7 @@ def run(params: Options, session: Session) -> Data:
         anew=order.anew,
     )
     data = {
-        **_as_data(session, want, plan, scaled, hosts, began or utc()),
+        **_as_data(session, want, plan, scaled, hosts, began or utc(), loads),
         "generation": generation.name,
         "remaining": remaining,
         "copies_jars": bool(drifted.copies),
@@ -244,10 +247,20 @@ def _is_down(view: View) -> bool:
 
 
 def _as_data(
-    session: Session, want: Want, plan: Plan, look: Look, hosts: Sequence[Host], began: str
+    session: Session,
+    want: Want,
+    plan: Plan,
+    look: Look,
+    hosts: Sequence[Host],
+    began: str,
+    loads: Sequence[Load] = (),
 ) -> Data:
     """The plan as roles and filters read it."""
     summary = plan.summary() + effect_on_clients(session, plan, hosts)
+    if not plan.anew:
+        is_graceful = all(host.graceful for host in hosts if host.is_reached)
+        cpus = [load.cpu for load in loads if load.cpu is not None]
+        summary += worst_moment(plan.steps, active_counts(look), is_graceful, cpus)
     if plan.steps and want.change == "restart" and not want.differing:
         text = (
             "This restart began at %s, and members that were done since then are left out. If"
