@@ -37,14 +37,17 @@
 
     - name: Write the data to aether_capacity_file
       ansible.builtin.copy:
-        content: >-
-          {{ {'advice': aether__capacity.advice, 'members': aether__capacity.members,
-              'slices': aether__capacity.slices} | to_nice_json }}
+        content: "{{ aether__measured | to_nice_json }}"
         dest: "{{ aether_capacity_file | expanduser | realpath }}"
         mode: "0644"
       delegate_to: localhost
       run_once: true
-      vars: {ansible_become: false}  # also if the inventory sets it
+      vars:
+        ansible_become: false  # also if the inventory sets it
+        aether__measured:
+          advice: "{{ aether__capacity.advice }}"
+          members: "{{ aether__capacity.members }}"
+          slices: "{{ aether__capacity.slices }}"
       when: aether_capacity_file | default('') | length > 0
 
     - name: Fail if findings reach aether_fail_on

@@ -21,6 +21,13 @@ SLICE = "org.example.rc1:echo-slice-echo-service:1.0.0"
 KEY = "admin-key-0001"
 ACTIVATE = "/api/node/activate/"
 DRAIN = "/api/node/drain/"
+# The recordings have no calls, and their Prometheus text is cut off before the JVM's values.
+COUNTERS = {
+    "/api/metrics/prometheus": "process_cpu_time_ns_total 1.321E10\nsystem_cpu_count 2.0\n",
+    "/api/invocation-metrics": {
+        "snapshots": [{"artifact": SLICE, "count": 70, "totalDurationNs": 7347942470}]
+    },
+}
 
 
 def _documents() -> Dict[Tuple[str, str], Tuple[int, Any]]:
@@ -36,6 +43,7 @@ def _documents() -> Dict[Tuple[str, str], Tuple[int, Any]]:
                 exchange["response"]["status"],
                 exchange["response"]["body"],
             )
+    found.update({("node1", path): (200, body) for path, body in COUNTERS.items()})
     for path in {path for _member, path in found}:
         for member in MEMBERS:
             same = path in (
