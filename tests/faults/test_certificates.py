@@ -202,7 +202,6 @@ def test_the_printed_advice_replaces_an_authority_that_has_expired(lab):
     for host in THREE:
         lab.pool.exec(host, "systemctl", "restart", "aether")
         lab.wait(lambda host=host: lab.at_one(host, THREE), f"{host} to be back")
-        print(lab.play("status").tail(30))
     assert lab.served() == renewed and lab.active("n1") == 5
 
 
@@ -214,10 +213,10 @@ def test_what_is_not_compared_or_not_written_is_said(lab):
     assert lab.state() == before and lab.play(lab.own(roles=[TLS])).changed == 3
     private_file(lab.folder / "n1.pem", vaulted((lab.folder / "n1.pem").read_bytes()))
     (lab.folder / "n2.pem").unlink()
-    for name in ("status", "site"):
-        result = lab.play(name)
-        assert "n2: the certificates were not compared" in result.text, result.tail()
-        assert "aether_tls_cert is encrypted" in result.text, result.tail()
+    status = lab.play("status")
+    assert "n2: the certificates were not compared" in status.text, status.tail()
+    assert "aether_tls_cert is encrypted" in status.text, status.tail()
+    lab.refuses("those of another host are refused", lab.own(roles=[TLS], ignore_errors=True))
 
 
 def test_a_new_authority_survives_an_interruption_in_each_step(lab):

@@ -27,7 +27,7 @@ CLIENT_FILES = ("ca_path", "client_cert", "client_key")
 EXPIRED_AUTHORITY = (
     "The node runs with an authority that has expired, so it lets no playbook in. Write the new"
     " files with a play that has only the role aether_tls. Then restart the service on one host at"
-    " a time, and wait until status shows that member as healthy."
+    " a time, and wait until that node's /health shows a quorum and counts all members."
 )
 
 

@@ -9,12 +9,14 @@
   pragmatica.aether._aether_credentials:
     state: proven
   register: aether__credentials
+  ignore_errors: false  # whatever your play says: no task may follow a check that has failed
 
 # With any_errors_fatal instead, a serial play would continue after an unreachable host.
 - name: Stop if the credentials of another host are refused
   ansible.builtin.fail:
     msg: "No credentials were written, because those of another host are refused. [configuration]"
   when: aether__proofs | selectattr('refused', 'defined') | length > 0
+  ignore_errors: false
 
 # Ansible does not tell a role whether a condition or a tag will skip a later one.
 - name: Leave the credentials of a running node to aether_roll
@@ -27,6 +29,7 @@
 
 - name: Write the credentials for the node's next start
   when: not (aether__credentials.runs and aether__rolls)
+  ignore_errors: false
   block:
     - name: Sign the certificate of the node
       ansible.builtin.include_tasks: certificates.yml

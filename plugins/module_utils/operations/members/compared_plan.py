@@ -18,7 +18,6 @@ from ...cluster.remedies import play_for
 from ...cluster.setting_changes import of_next_start
 from ..session import Session
 from .comparison import ENDED_BY_A_START, compare, merged
-from .unread_certificates import unread_certificates
 
 
 class Drift(NamedTuple):
@@ -74,7 +73,6 @@ def drift(
     notes = [_note(session, finding) for finding in merged(left)]
     untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
     notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]
-    notes += [_note(session, finding) for finding in merged(unread_certificates(untouched))]
     if at_stake:
         refusals += found.lost_jars
     else:

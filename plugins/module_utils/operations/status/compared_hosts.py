@@ -10,10 +10,10 @@ import math
 import shlex
 from collections.abc import Sequence
 
+from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ..members.comparison import Comparison, merged
-from ..members.unread_certificates import unread_certificates
 from .attention import ToFix
 
 # These cause other findings, or have other plays refused. They are told without a majority, too.
@@ -52,11 +52,20 @@ def _describe_lock(hosts: Sequence[Host]) -> str:
     )
 
 
+def _unread_certificates(hosts: Sequence[Host]) -> list[str]:
+    findings = [
+        Finding("certificate", f"the certificates were not compared. {reason}", node=host.id)
+        for host in hosts
+        if host.state.active and (reason := host.wanted.unread_certificates)
+    ]
+    return [finding.sentence for finding in merged(findings)]
+
+
 def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
     """Lines about what was left out."""
     members = [host for host in hosts if not host.retired]
     left = [host for host in members if not host.is_compared]
-    of_certificates = [finding.sentence for finding in merged(unread_certificates(members))]
+    of_certificates = _unread_certificates(members)
     if not left:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
         return of_certificates if has_disks else [text, *of_certificates]
