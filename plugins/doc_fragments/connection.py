@@ -33,7 +33,7 @@ options:
   api:
     description:
       - The dialect of the management API. V(auto) asks each member one small question and says in the result what it found.
-      - V(runbook) is the API of the scaling runbook. It tells no ids, so each of O(endpoints) needs its name there.
+      - V(runbook) is the API of the scaling runbook. It tells no ids, so one of O(endpoints) without an id gets the name of its host.
       - If not given, the environment variable E(AETHER_API) is used, then the variable C(aether_api).
     type: str
     choices: [auto, v1, runbook, rc4]

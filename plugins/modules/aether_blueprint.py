@@ -136,6 +136,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.runbook
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
@@ -247,8 +248,8 @@ failure:
   type: dict
   sample: {kind: refused, refusals: [{code: unplaceable, option: "allow_unplaceable: true", sentence: You need to increase slice capacity by 2 nodes.}]}
 blueprint:
-  description: C(id) (of a whole blueprint), its C(slices) as they are or in check mode would be, and C(changes) as sentences; C(state), V(ignore:present) or
-    V(ignore:absent).
+  description: C(id) (of a whole blueprint), its C(slices) as they are or in check mode would be, and C(changes) as sentences; C(state), C(present) or
+    C(absent).
   returned: when the members were compared
   type: dict
   sample:

@@ -15,6 +15,8 @@ description:
   - The hosts of a play take turns, and waiting for the turn uses up no timeout. With C(poll=0),
     a drain on several hosts or in a loop is refused.
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
+  - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request
+    each time, and the task reports no change.
   - A drain that is cancelled by something else, such as a restart of the node, is started again
     once.
   - A drain that cannot be finished is undone. The node is back on duty, the numbers of instances
@@ -100,6 +102,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.runbook
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -83,6 +83,7 @@ attributes:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.runbook
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -57,6 +57,7 @@ options:
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
+  - pragmatica.aether.runbook
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -34,6 +34,7 @@ class Layout(NamedTuple):
     ``on_duty``: ids that can take a slice. ``states``: id -> lifecycle state.
     ``hosts``: artifact -> node -> instance.
     ``targets``, ``minimums``: artifact -> instances; empty if the API does not show them.
+    ``instances``: all of them. With the runbook's API, a node may have several of one slice.
     """
 
     witness: str
@@ -42,6 +43,7 @@ class Layout(NamedTuple):
     hosts: Mapping[str, Mapping[str, Instance]]
     targets: Mapping[str, int]
     minimums: Mapping[str, int]
+    instances: Sequence[Instance] = ()
 
     def on(self, node: str) -> list[str]:
         """Slices with an instance on ``node``, whatever its state."""
@@ -385,7 +387,9 @@ class Look:
         on_duty = (view.peers | {view.id}) - silent
         if view.has_lifecycle:
             on_duty = frozenset(i for i in on_duty if view.lifecycle.get(i) == ON_DUTY)
-        return Layout(view.id, on_duty, view.lifecycle, hosts, view.targets, view.minimums)
+        return Layout(
+            view.id, on_duty, view.lifecycle, hosts, view.targets, view.minimums, view.instances
+        )
 
 
 def _wanted_slices(view: View) -> set[str]:

@@ -133,7 +133,9 @@ class Outcome:
 
 def as_shown(seen: Layout, artifact: str) -> Slice:
     """The wanted number and the minimum. The runbook's API shows only the instances."""
-    number = seen.targets.get(artifact, 0 if seen.states else len(seen.hosts.get(artifact, ())))
+    number = seen.targets.get(artifact, 0)
+    if artifact not in seen.targets and not seen.states:
+        number = sum(instance.artifact == artifact for instance in seen.instances)
     return Slice(artifact, number, seen.minimums.get(artifact, 0))
 
 
@@ -325,7 +327,9 @@ def lacking(look: Look, plan: SlicePlan) -> list[str]:
             bad.update(
                 {i.node: "is %s %s" % (i.state, i.reason) for i in here if i.state != ACTIVE}
             )
-            if bad or len(here) != count:
+            # The runbook does not limit a node to one instance.
+            most = count if view.has_lifecycle else plan.counts.get(artifact, count)
+            if bad or not count <= len(here) <= most:
                 why = ", ".join("%s %s" % (node, what.strip()) for node, what in bad.items())
                 counts = len(here) - len(bad), count
                 text = "%s has %d of %d active" % (artifact, *counts)
@@ -351,6 +355,10 @@ def running_on(look: Look, artifact: str) -> list[str]:
     """The members that have loaded a slice by their own word, and that a member shows as active."""
     entries = [entry for view in look.reliable for entry in view.placed.get(artifact, ())]
     active = {entry.node for entry in entries if entry.state == ACTIVE}
+    if not look.witness.has_lifecycle:  # a member comes once for each of its instances
+        nodes = [e.node for e in look.witness.placed.get(artifact, ()) if e.state == ACTIVE]
+        silent = {view.id for view in look.views if not view.answers}
+        return sorted(node for node in nodes if node not in silent)
     loaded = [v.id for v in look.answering if v.loaded is None or artifact in v.loaded]
     return sorted(active.intersection(loaded))
 
@@ -387,6 +395,8 @@ def progress(look: Look, plan: SlicePlan) -> str:
     if not look.reliable:
         return NO_VIEW
     wanted, late = sum(plan.wanted.values()), too_few(look, plan)
+    if not (late or look.witness.has_lifecycle):  # there may be more than one for each node
+        wanted = sum(min(count, len(running_on(look, a))) for a, count in plan.counts.items())
     shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
     leaving = sum(artifact in plan.gone for artifact, _node in shown)
     words = ["%d of %d instances run" % (wanted - sum(late.values()), wanted)] if wanted else []

@@ -22,7 +22,7 @@ from typing import Any, Callable
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.connection import CONNECTION_SPEC
 from ..api.deadlines import leave, within
-from ..api.endpoints import parse_endpoints
+from ..api.endpoints import named_by_hosts, parse_endpoints
 from ..api.management.api import Api
 from ..api.node_release import not_operated, refusal_of
 from ..api.routing import OUT_OF_REACH
@@ -141,11 +141,31 @@ class Session(ABC):
         except AetherError:
             _refuse(not_operated(self.client, self.endpoints))
             raise
-        unnamed = [e.url for e in self.endpoints if not e.name]
-        if unnamed and not generation.api.HAS_IDS:
-            text = "The API '%s' does not show node ids. Give each endpoint as ID=http://HOST:PORT."
-            raise AetherError("bad_input", text % generation.api.NAME)
+        if not (generation.api.HAS_IDS or all(endpoint.name for endpoint in self.endpoints)):
+            self._name_endpoints(generation.api)
         return generation
+
+    def _name_endpoints(self, api: Api) -> None:
+        """Take the ids from the names of the hosts, for an API in which no node tells its own."""
+
+        def listed_by(endpoint: Endpoint) -> frozenset[str]:
+            try:
+                return api.connected_peers(self.client, endpoint)
+            except EndpointTrouble:
+                return frozenset()
+
+        ids = set(self.members).union(*self.client.ask_all(listed_by))
+        endpoints = named_by_hosts(self.endpoints, ids)
+        if endpoints is None:
+            message = (
+                f"The API '{api.NAME}' does not show node ids, and the names of the hosts do not"
+                " tell them. Give each endpoint as ID=http://HOST:PORT."
+            )
+            raise AetherError("bad_input", message)
+        self.endpoints = self.client.endpoints = endpoints
+        if not self.params.get("members"):
+            self.members = tuple(str(endpoint.name) for endpoint in endpoints)
+        self.client.names.update(self.members)
 
     @property
     def dialect(self) -> Api:

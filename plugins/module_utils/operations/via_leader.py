@@ -33,6 +33,7 @@ class WriteFailed(AetherError):
     """A write has not taken effect. ``said``: the product's own words about it."""
 
     said = ""
+    status = 0  # of HTTP
 
     @property
     def lacks_artifact(self) -> bool:
@@ -187,6 +188,7 @@ def write_through(
         tried.append(through)
         is_final = bool(only) or len(tried) > 1
         said = ""
+        status = 0
         try:
             endpoint = session.endpoint_of(through)
             answer = session.client.write(endpoint, method, path, body, took_effect)
@@ -197,6 +199,7 @@ def write_through(
         except EndpointTrouble as error:
             trouble = error.trouble.text
             said = error.said
+            status = error.status
             is_final |= _is_final(error)
         if is_final or not set(session.last.reliable_ids) - set(tried):
             text = "%s %s on %s did not take effect: %s"
@@ -208,6 +211,7 @@ def write_through(
             )
             failure = WriteFailed("write_failed" if trouble else "not_stored", text, **action)
             failure.said = said
+            failure.status = status
             raise failure
 
 

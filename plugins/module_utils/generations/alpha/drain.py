@@ -15,6 +15,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
+from http import HTTPStatus
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options
@@ -30,8 +31,9 @@ from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import unsettled
+from ...cluster.unasked import lacking_endpoints
 from ...operations.session import Session, common_result
-from ...operations.via_leader import ask, key_refusals
+from ...operations.via_leader import WriteFailed, ask, key_refusals, refused
 from .autoscaling import minimums_for, own_minimum
 from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
@@ -94,6 +96,7 @@ class Drain:
         self.remarks: list[str] = []
         self.made_room: Counts = {}
         self.started_again = 0
+        self.may_be_repeated = False  # then the request counts as no change
         self.expected: Data = {}  # in check mode, what would differ in the picture
         self.before = self.picture()
 
@@ -116,6 +119,9 @@ class Drain:
                     raise
                 raise self._undone(error) from None
             text = "%s would be drained." if self.check_mode else "%s is drained."
+        elif not self.dialect.HAS_LIFECYCLE and self.node in self.look.survives_without:
+            self._drain_empty_node()
+            text = "%s runs no slices."
         if self.intent:
             self._note("drained", {})
         return text % self.node
@@ -148,6 +154,19 @@ class Drain:
             self.interrupted.append(text)
 
     # --- drain
+
+    def _drain_empty_node(self) -> None:
+        """Send the request although nothing will show it: the node might get slices otherwise."""
+        refusals = [refusal for refusal in self._planned().refusals if refusal.code == "majority"]
+        if refusals:
+            raise refused(refusals)
+        request = self.dialect.drain(self.node)
+        try:
+            self.moves.write(request, f"drain {self.node}", lambda: False, only=self.node)
+        except WriteFailed as error:
+            if error.status != HTTPStatus.CONFLICT:  # it drains already
+                raise
+        self.may_be_repeated = True
 
     def _follow_plan(self) -> None:
         """Look, decide, act, wait. A drain that is cancelled or stuck is started again once."""
@@ -189,6 +208,8 @@ class Drain:
         if refusals:
             nothing = "" if self.intent.get("phase") == "draining" else ", no changes were made"
             text = "The drain of %s is refused%s: %s" % (self.node, nothing, explain(refusals))
+            if not self.dialect.HAS_LISTS:
+                text = f"{text} {lacking_endpoints(self.look)}".rstrip()
             raise AetherError("refused", text, refusals=[r.as_data() for r in refusals])
         return plan.scale
 
@@ -453,6 +474,7 @@ class Drain:
             self.look,
             self.waited,
             msg=" ".join([*self.interrupted, text]).strip() or "There is no interrupted drain.",
+            changed=any(self.session.actions) and not self.may_be_repeated,
             drain=drain,
             abandoned=self.interrupted,
             intent=self.intent or None,

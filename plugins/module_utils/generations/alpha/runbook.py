@@ -20,12 +20,19 @@ from ...api.reading import (
     MOST_NODES,
     NODE,
     NUMBER,
+    Fields,
     read,
     read_list,
 )
 from ...basics.errors import Data
+from ...basics.names import is_artifact, is_node_id
 from ...cluster.counters import Counters
-from ...cluster.model import Instance, View
+from ...cluster.model import ACTIVE, Instance, View
+
+# Of an instance, the runbook promises only ``nodeId``.
+NAME_FIELDS = ("artifact", "slice", "name")
+ACTIVE_STATES = ("", ACTIVE, "RUNNING", "READY", "STARTED", "HEALTHY", "UP")
+UNNAMED = "an unnamed slice"
 
 
 class Runbook(Api):
@@ -47,12 +54,7 @@ class Runbook(Api):
 
     def _view(self, client: Client, endpoint: Endpoint) -> View:
         """The id comes from the name of the endpoint."""
-        instances = tuple(
-            Instance(
-                s.artifact("artifact"), s.node("nodeId"), s.text("state"), s.text("failureReason")
-            )
-            for s in read_list(client, endpoint, "/slices")
-        )
+        instances = tuple(map(_instance, read_list(client, endpoint, "/slices")))
         return View(
             endpoint=endpoint.url,
             name=endpoint.name,
@@ -66,14 +68,12 @@ class Runbook(Api):
         )
 
     def connected_peers(self, client: Client, endpoint: Endpoint) -> frozenset[str]:
-        """The others in the member's node list: strings, or objects with ``id`` or ``nodeId``."""
+        """The others in the member's node list: strings, or objects with an id."""
         status = read(client, endpoint, "/cluster/status")
         if all(isinstance(entry, str) for entry in status.entries("nodes")):
             return frozenset(status.entries("nodes", NODE, MOST_NODES)) - {endpoint.name}
         nodes = status.objects("nodes", MOST_NODES)
-        return frozenset(n.node("id" if "id" in n.plain else "nodeId") for n in nodes) - {
-            endpoint.name
-        }
+        return frozenset(map(_id_of, nodes)) - {endpoint.name}
 
     def drain(self, node: str) -> Write:
         """It goes to the node itself, which does not report the end (docs/product.md 10)."""
@@ -105,6 +105,26 @@ class Runbook(Api):
     def certificate(self, client: Client, endpoint: Endpoint) -> Data:
         """The times of the member's certificate, from its TLS connection (docs/product.md 10)."""
         return by_hand(client.read(endpoint, self.HEALTH, accept=(200, 503)).certificate)
+
+
+def _id_of(node: Fields) -> str:
+    present = [field for field in ("id", "nodeId", "name") if field in node.plain]
+    return node.node(present[0] if present else "nodeId")
+
+
+def _instance(entry: Fields) -> Instance:
+    state = (entry.sentence("state") or entry.sentence("status")).upper()
+    if state in ACTIVE_STATES:
+        state = ACTIVE
+    return Instance(_slice_of(entry), entry.node("nodeId"), state, entry.text("failureReason"))
+
+
+def _slice_of(entry: Fields) -> str:
+    """Find coordinates in any field, or else a plain name."""
+    strings = {field: value for field, value in entry.plain.items() if isinstance(value, str)}
+    names = [strings[field] for field in NAME_FIELDS if field in strings]
+    candidates = [*filter(is_artifact, [*names, *strings.values()]), *filter(is_node_id, names)]
+    return candidates[0] if candidates else UNNAMED
 
 
 runbook = Runbook()

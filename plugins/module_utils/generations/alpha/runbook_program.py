@@ -15,6 +15,7 @@ from urllib.parse import urlsplit
 from ...api.endpoints import EndpointTrouble
 from ...api.routing import Way
 from ...basics.errors import AetherError
+from ...basics.names import is_artifact
 from ...basics.waiting import SOON, Polled
 from ...cluster.slice_plan import SlicePlan
 from ...host.relay import CHUNK, in_background
@@ -49,6 +50,8 @@ def scale_with_program(session: Session, program: str, artifact: str, instances:
 
     It is never repeated: it may have been applied although it failed.
     """
+    lack = "shows no GROUP:NAME:VERSION in /slices, so a new count cannot be checked."
+    session.require(all(map(is_artifact, session.last.layout.hosts)), f"{lack} Nothing was sent.")
     member, line = able(session)[0], "blueprint update %s --instances=%d" % (artifact, instances)
     action = {"method": "CLI", "path": line, "node": member, "why": "scale " + artifact}
     session.actions.append(dict(action, sent=not session.check_mode))

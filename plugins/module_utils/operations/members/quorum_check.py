@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
@@ -16,6 +17,7 @@ from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
 from ...cluster.report import status_table
 from ...cluster.stale_entries import long_blocking, members_to_restart
+from ...cluster.unasked import lacking_endpoints, unasked_nodes
 from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from .hanging_writes import writes_hang
@@ -60,6 +62,11 @@ def run(params: Options, session: Session) -> Data:
         fail_if_removed(look, session.last)
         settled = not unsettled_line(session.last)
         restart = members.restarts_for_slices(session)
+    # Another API shows peer lists, which are compared with the members.
+    unasked = "" if session.dialect.HAS_LISTS else lacking_endpoints(look)
+    if unasked and requirement == "complete" and not params.get("members"):
+        raise AetherError("bad_input", unasked)
+    text = f"{text} {unasked}".rstrip()
     result = common_result(session, look, waited, msg=text, lists=look.lists, restart=restart)
     if waited.met:
         return {**result, "settled": settled}
@@ -79,7 +86,7 @@ def run(params: Options, session: Session) -> Data:
     oldest = next(filter(None, map(members.stuck, reversed(looks))), None)
     raise AetherError(
         "quorum",
-        "The cluster %s: %s" % (what, why),
+        f"The cluster {what}: {why} {unasked}".rstrip(),
         result=result,
         requirement=requirement,
         without=without,
@@ -152,8 +159,14 @@ def refuse_empty_name(name: str) -> None:
 
 def refuse_strangers(session: Session, *nodes: str) -> None:
     """Raise AetherError (``bad_input``) if an option of the task names a node that is no member."""
+    if nodes and not all(endpoint.name for endpoint in session.endpoints):
+        session.observe()  # the endpoints may get their names only with this
     strangers = [node for node in nodes if node not in session.members]
     if strangers and session.members:
+        with suppress(AetherError):
+            session.observe()
+        if set(strangers) <= set(unasked_nodes(session.last)):
+            raise AetherError("bad_input", lacking_endpoints(session.last))
         text = "'%s' is not a member of the cluster (%s)."
         members = ", ".join(session.members)
         raise AetherError("bad_input", text % (", ".join(strangers), members))
