@@ -136,6 +136,7 @@
         - name: Patch and reboot the host
           ansible.builtin.include_role:
             name: pragmatica.aether.aether_reboot
+          vars: {aether__node_is_stopped: true}
           when: aether__maintains
 
         - name: Take the cluster's lock again after the reboot

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from ..plugin_utils.operation_action import OperationAction
+from ..plugin_utils.turn_action import TurnAction
 
 
-class ActionModule(OperationAction):
+class ActionModule(TurnAction):
     pass

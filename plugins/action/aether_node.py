@@ -78,6 +78,18 @@ class ActionModule(OperationAction):
             else:
                 with started.starting(member):
                     yield
+            if state == "stopped" and not session.params["step"]:
+                _verify_stop(session, member)
+
+
+def _verify_stop(session: Session, member: str) -> None:
+    """On a host without the service, a stop succeeds."""
+    if session.observe().members[member].answers:
+        message = (
+            f"{member} still runs. Run the task on its host, without delegate_to or"
+            " connection: local, and check aether_service_name."
+        )
+        raise AetherError("not_changed", message, node=member)
 
 
 def _prepare_stop(session: Session, member: str, turn: Turn, started: StartedMembers) -> None:

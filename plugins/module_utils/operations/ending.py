@@ -26,6 +26,7 @@ from ..host.machine import read_text
 STDOUT = 1
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT)
 LOOK_EVERY = 0.05  # seconds
+GRACE = 180.0  # seconds for a stop, a new leader and a start
 
 _unfinished = threading.RLock()  # held while the process must not end
 # No Event: the handler of a second signal would wait for the lock that the first one holds.
@@ -34,11 +35,11 @@ _run = SimpleNamespace(has_ended=False)
 
 @contextmanager
 def finished_first() -> Iterator[None]:
-    """If the run ends during this block, the task ends right after it."""
+    """If the run or its time ends during this block, the task ends right after it."""
     # Programs inherit the mask, so Ctrl-C in a terminal does not reach ssh either.
     former = signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
     is_outermost = not set(SIGNALS) <= set(former)
-    with _unfinished:
+    with _unfinished, _task_timeout_deferred():
         if is_outermost and _run.has_ended:
             _end()
         try:
@@ -47,6 +48,22 @@ def finished_first() -> Iterator[None]:
             signal.pthread_sigmask(signal.SIG_SETMASK, former)
             if is_outermost and _run.has_ended:
                 _end()
+
+
+@contextmanager
+def _task_timeout_deferred() -> Iterator[None]:
+    """Let Ansible's keyword ``timeout``, an alarm clock, ring after the block unless that hangs."""
+    _move_alarm(GRACE)
+    try:
+        yield
+    finally:
+        _move_alarm(-GRACE)
+
+
+def _move_alarm(seconds: float) -> None:
+    left, _interval = signal.getitimer(signal.ITIMER_REAL)
+    if left:
+        signal.setitimer(signal.ITIMER_REAL, max(left + seconds, LOOK_EVERY))
 
 
 def end_with_parent(parent: int) -> None:

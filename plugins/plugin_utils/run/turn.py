@@ -57,8 +57,8 @@ class Turn:
             if all(map(_try_lock, self._places)):
                 return True
             _try_lock(sign)
-            if member and not is_announced:
-                self._say(f"{member} waits for its turn: another task is changing a member.")
+            if not is_announced:
+                self._say(f"{member or 'This task'} waits for its turn: the cluster is changing.")
                 is_announced = True
             return False
 

@@ -4,11 +4,11 @@
 ---
 argument_specs:
   main:
-    short_description: Patch and reboot a host whose node is stopped
+    short_description: Patch and reboot a host
     version_added: 0.6.0
     description:
       - Upgrades the packages and runs your own tasks, if you ask for that. Then it reboots the host.
-      - It does not check the quorum. The playbook C(rolling_reboot) does, and stops the node first.
+      - A node that runs is stopped for the reboot, if the cluster survives that. Several need C(serial=1).
     options:
       aether_reboot:
         type: str

@@ -5,4 +5,4 @@
 # Galaxy shows this, and warns of a role without it.
 galaxy_info:
   standalone: false
-  description: Patch and reboot a host whose node is stopped
+  description: Patch and reboot a host

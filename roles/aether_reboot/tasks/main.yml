@@ -9,6 +9,10 @@
   ansible.builtin.include_tasks: system.yml
   when: aether_upgrade_packages | bool or aether_reboot == 'if_required'
 
+- name: Check for running members before the patches
+  ansible.builtin.include_tasks: running.yml
+  when: aether__node_is_stopped is not defined and aether_reboot == 'always'
+
 - name: Patch the host
   when: aether_upgrade_packages | bool and not ansible_check_mode
   block:
@@ -39,6 +43,16 @@
   ansible.builtin.import_tasks: required.yml
   when: aether_reboot == 'if_required'
 
+- name: Check for running members whose hosts require a reboot
+  ansible.builtin.include_tasks: running.yml
+  when: aether__node_is_stopped is not defined and aether_reboot == 'if_required' and aether__reboot_is_due
+
+- name: Stop a running member, if the cluster survives that
+  pragmatica.aether.aether_node:
+    name: "{{ aether_node_id | default(inventory_hostname) }}"
+    state: stopped
+  when: aether__reboot_is_due and aether__reboots_in | default('') is truthy
+
 - name: Reboot the host
   ansible.builtin.reboot:
     reboot_command: systemctl reboot
@@ -51,3 +65,16 @@
 - name: Find Python and Java again
   ansible.builtin.include_tasks: runtimes.yml
   when: aether__reboot_is_due
+
+- name: Bring back the member that ran
+  when: aether__reboots_in | default('') is truthy
+  block:
+    - name: Start the member and wait for sync
+      pragmatica.aether.aether_node:
+        name: "{{ aether_node_id | default(inventory_hostname) }}"
+        state: started
+      when: not ansible_check_mode
+
+    - name: Note that the member is back
+      ansible.builtin.set_fact:
+        aether__reboots_in: ""

@@ -12,6 +12,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_reboot
         rolespec_validate: false  # check_inventory.yml has done that
+      vars: {aether__node_is_stopped: true}
   always:
     - name: Start the member, also if its maintenance has failed
       ansible.builtin.import_tasks: change.yml

@@ -13,6 +13,9 @@ import pytest
 from ansible import constants
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (
+    finished_first,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     drain,
     node,
@@ -127,6 +130,14 @@ def test_the_timeout_of_a_task_stands_still_while_it_waits():
     assert timers == [0] and left > 400
 
 
+def test_the_timeout_of_a_task_does_not_come_between_stop_and_start():
+    earlier = signal.setitimer(signal.ITIMER_REAL, 30)
+    with finished_first():
+        during, _interval = signal.getitimer(signal.ITIMER_REAL)
+    after, _interval = signal.setitimer(signal.ITIMER_REAL, *earlier)
+    assert 0 < after <= 31 and during > 120
+
+
 @pytest.fixture
 def five():
     with SimCluster(5) as cluster:
@@ -182,6 +193,10 @@ def test_a_member_that_is_down_may_always_start(five, change):
 def test_a_refusal_and_a_wanted_stop_hold_up_nobody(five, change):
     change("n4", error="refused")
     change("n5")
-    change("n5", "stopped")
     kill(five, "n5")
+    assert change("n5", "stopped") is None
     assert change("n2") is None
+
+
+def test_a_stop_on_the_wrong_host_is_no_success(change):
+    assert change("n5", "stopped") == "not_changed"
