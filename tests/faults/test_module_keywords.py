@@ -4,6 +4,7 @@
 
 """The four modules in plays without serial, with each keyword that changes how a task runs."""
 
+import getpass
 import json
 import os
 import subprocess
@@ -64,7 +65,7 @@ class Site:
                 **host(place.parent, cluster, systemd, node),
                 "aether_node_id": node,
                 "aether_data_dir": str(place / "data"),
-                "aether_keeper_dir": str(place / "state"),
+                "aether_user": getpass.getuser(),
                 "ansible_async_dir": str(place / "jobs"),
             }
         shared = {"aether_group": group, "ansible_become": False}
