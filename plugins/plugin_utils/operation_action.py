@@ -194,8 +194,8 @@ class OperationAction(ActionBase):
 
     def _members(self, inventory: Inventory, wanted: Any) -> Data:
         """``members`` and ``endpoints``. ``wanted``: ids of the members to use, from the task."""
-        hosts = inventory.play_hosts() if self._task.run_once else []
-        clusters = sorted({inventory.cluster_of(host) for host in hosts} - {""})
+        hosts = inventory.variable("ansible_play_batch") if self._task.run_once else None
+        clusters = sorted({inventory.cluster_of(host) for host in hosts or ()} - {""})
         if len(clusters) > 1:
             text = "This play covers %d clusters (%s). Choose one with -e aether_group=GROUP."
             text %= len(clusters), ", ".join(clusters)

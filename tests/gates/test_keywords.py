@@ -192,10 +192,30 @@ ROLE_CASES = {
     "--step": [refused("continue", roll(), "With --step", ["--step"])],
     "--tags": [HARMLESS],
 }
-MODULE_CASES = {}
+
+OWN = "{{ inventory_hostname }}"
+RESTART = {"pragmatica.aether.aether_node": {"name": OWN, "state": "restarted"}}
+DRAIN = {"pragmatica.aether.aether_drain": {"name": OWN}}
+IN_BACKGROUND = refused("restart", tasks({**RESTART, "async": 60}, serial=None), "Remove async")
+UNTIL = {"register": "done", "until": "done is success", "retries": 1, "delay": 1}
+RETRIED = Case(
+    "one restart",
+    tasks({**RESTART, **UNTIL, "run_once": True, "timeout": 600}, hosts="n2,n3", serial=None),
+    started=("n2",),
+)
+# Where members take turns, their order is open. Those cases: tests/faults/test_module_keywords.py.
+MODULE_CASES = {
+    "async": [IN_BACKGROUND],
+    "async_val": [IN_BACKGROUND],
+    "delay": [RETRIED],
+    "poll": [refused("drains", tasks({**DRAIN, "async": 60, "poll": 0}), "With poll: 0")],
+    "retries": [RETRIED],
+    "run_once": [RETRIED],
+    "timeout": [RETRIED],
+    "until": [RETRIED],
+}
 WITHOUT_CASES = {
     "Each case has it": "action args name roles tasks --inventory",
-    "Ansible gives it to no role": "async async_val delay poll retries until",
     "It is another form of a keyword with cases": """
         listen loop_control notify pre_tasks --connection --force-handlers""",
     "It says how to log in": """

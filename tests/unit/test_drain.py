@@ -894,7 +894,9 @@ def test_runbook_drains_on_the_node_itself_and_is_done_when_nothing_shows_on_it(
         and "n3 is drained" in result["msg"]
     )
     assert any("still runs" in line for line in lines) and not list(tmp_path.glob("*.json"))
-    assert not cluster.run(tmp_path, name="n3")["changed"] and len(cluster.posted) == 2  # nothing shows the first
+    assert (
+        not cluster.run(tmp_path, name="n3")["changed"] and len(cluster.posted) == 2
+    )  # nothing shows the first
 
 
 def test_runbook_refuses_what_it_cannot_do(tmp_path):
