@@ -139,8 +139,10 @@ def test_both_ways_answer_the_same(three):
     assert healthy["quorum"]["have"] == 3 and healthy["cluster"]["leader"] == "n1" and healthy["changed"] is False and healthy["api"] == "v1"
     member = same("aether_node", 0, name="n2")
     assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "sound": True, "in_sync": True, "has_state": True} and "n2 is a member in sync" in member["msg"]
+    for node in three.ids:
+        three.set(node, cpu=0.0)  # any other share differs a little between two measurements
     measured = same("aether_capacity_info", 0, window=0.2, profile="development")
-    assert [m["cpu"] for m in measured["members"]] == [0.12] * 3 and measured["table"]
+    assert [(m["cpu"], m["heap"]) for m in measured["members"]] == [(0.0, 0.25)] * 3 and measured["table"]
     assert measured["advice"]["action"] == "hold"  # a slice has three instances
     above = same("aether_threshold", 1, metric="cpu.usage", warning=0.9, critical=0.1)
     assert above["failure"]["kind"] == "bad_input" and "above the critical level" in above["msg"]
