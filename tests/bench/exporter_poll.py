@@ -2,78 +2,141 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A poll of the exporter with 15 members and 50 busy slices, as Debian's Prometheus scrapes it.
+"""A poll of the exporter with 15 members, which each run 50 slices of three methods.
 
-The simulated nodes share one process, so the seconds include the time of all their answers.
+The members have canned answers in the form of real ones. So only the exporter's work is measured.
 """
 
 from __future__ import annotations
 
+import contextlib
+import json
+import statistics
 import tempfile
+import threading
 import time
-from pathlib import Path
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from itertools import product
 
-from prometheus import monitored
-from routed import RoutedCluster, blueprint
+from builders import member
+from fakes import spoken
+from prometheus_client import generate_latest
+from watching import load
 
-MEMBERS = 15
-SLICES = 50
-INSTANCES = 15
+MEMBERS = [f"n{number}" for number in range(1, 16)]
+BLUEPRINT = "org.example:shop:1.0.0"
+SLICES = [f"org.example:slice-{number}:1.0.0" for number in range(50)]
+METHODS = list(product(SLICES, ("create", "read", "update")))
 ROUNDS = 5
-INTERVAL = 15  # seconds, the role's default
-TIME_FACTOR = 1.0
-STARTS_WITHIN = 600  # seconds
+# Seconds: the role's defaults.
+INTERVAL = 15
+TIMEOUT = 4
 
 
-def start(cluster: RoutedCluster) -> None:
-    def are_loaded() -> bool:
-        loaded = [cluster.get(node, "/api/node/slices").get("slices", []) for node in cluster.ids]
-        time.sleep(1)
-        return sum(map(len, loaded)) == SLICES * INSTANCES
+def placement() -> dict[str, object]:
+    instances = [{"nodeId": node, "state": "ACTIVE"} for node in MEMBERS]
+    wanted = {"targetInstances": len(MEMBERS), "version": "1.0.0", "instances": instances}
+    paths = {f"/{artifact.split(':')[1]}/{method}/": artifact for artifact, method in METHODS}
+    routes = [{"method": "GET", "path": path, "nodes": MEMBERS} for path in paths]
+    endpoints = [
+        {"type": "ENDPOINT", "label": f"GET {path}", "sliceArtifact": artifact}
+        for path, artifact in paths.items()
+    ]
+    return {
+        "/api/blueprints": {"blueprints": [{"id": BLUEPRINT, "sliceCount": len(SLICES)}]},
+        "/api/slices": {"slices": [{"artifact": artifact, **wanted} for artifact in SLICES]},
+        "/api/node/slices": {"slices": SLICES},
+        "/api/node/routes": {"routes": routes},
+        "/api/topology": {"nodes": endpoints},
+    }
 
-    cluster.start_all()
-    counts = {f"slice{number}": INSTANCES for number in range(SLICES)}
-    cluster.post("n1", "/api/blueprint", blueprint("shop", **counts))
-    cluster.wait(are_loaded, "all instances", seconds=STARTS_WITHIN)
-    for node in cluster.ids:
-        cluster.set(node, requests=10, request_latency=20)
+
+def metrics() -> dict[str, object]:
+    """Each member shows six values for every method of every member."""
+    gauges = {"cpu.usage": 0.5, "heap.usage": 0.5, "heap.max": 2.0**30}
+    names = ("count", "success", "failure", "totalNs", "p50ns", "p95ns")
+    for (artifact, method), name in product(METHODS, names):
+        gauges[f"inv|{artifact}|{method}|{name}"] = 6048000.0
+    counts = ("count", "successCount", "failureCount", "slowInvocations")
+    times = ("totalDurationNs", "p50DurationNs", "p95DurationNs", "avgDurationMs")
+    values = dict.fromkeys([*counts, *times], 6048000)
+    snapshots = [{"artifact": artifact, "method": method, **values} for artifact, method in METHODS]
+    return {
+        "/api/metrics": {"load": dict.fromkeys(MEMBERS, gauges)},
+        "/api/invocation-metrics": {"snapshots": snapshots},
+    }
+
+
+def answers_of(node: str) -> dict[str, bytes]:
+    documents = {path: answer[1] for path, answer in spoken(member(node, MEMBERS)).items()}
+    documents |= {"/api/certificate": {}, "/api/events": [], "/check": {}}
+    documents |= placement() | metrics()
+    bodies = {path: json.dumps(document).encode() for path, document in documents.items()}
+    bodies["/api/metrics/prometheus"] = b"process_cpu_time_ns_total 1.0E12\nsystem_cpu_count 2.0\n"
+    return bodies
+
+
+class CannedMember(BaseHTTPRequestHandler):
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
+
+    def do_GET(self) -> None:
+        body = self.server.answers[self.path.partition("?")[0]]
+        self.send_response_only(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+
+@contextlib.contextmanager
+def answering(node: str) -> Iterator[int]:
+    with ThreadingHTTPServer(("127.0.0.1", 0), CannedMember) as server:
+        server.answers = answers_of(node)
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield server.server_port
+        server.shutdown()
+
+
+def is_complete(scraped: str) -> bool:
+    """A poll always ends at its timeout, so it only fits if no metric is missing."""
+    expected = {
+        "aether_slice_calls_total{": len(MEMBERS) * len(SLICES),
+        "aether_slice_lost_routes{": len(MEMBERS) * len(SLICES),
+        "aether_heap_usage_ratio{": len(MEMBERS),
+        "aether_application_up{": len(MEMBERS),
+    }
+    return all(scraped.count(metric) == count for metric, count in expected.items())
 
 
 def measure(say) -> dict:
-    period = f"[{ROUNDS * INTERVAL}s]"
-    queries = {
-        "seconds": f"quantile_over_time(0.5, scrape_duration_seconds{period})",
-        "slowest_seconds": f"max_over_time(scrape_duration_seconds{period})",
-        "cpu_seconds": f"{INTERVAL} * rate(process_cpu_seconds_total{period})",
-        "fewest_healthy": f"min_over_time(aether_cluster_healthy_members{period})",
-        "counted_instances": "count(aether_slice_calls_total > 0)",
-        "heaps": "count(aether_heap_usage_ratio)",
-        "probes": "sum(aether_application_up)",
-    }
-    with (
-        RoutedCluster(MEMBERS, time_factor=TIME_FACTOR, routed="org.example") as cluster,
-        tempfile.TemporaryDirectory() as logs,
-    ):
-        say(f"starting {MEMBERS} members and {SLICES} slices")
-        start(cluster)
-        hostvars = {
-            name: {
-                "aether_address": "127.0.0.1",
-                "aether_management_port": node.settings.management_port,
-                "aether_app_http_port": node.settings.app_port,
-                "aether_keeper": False,
-                "aether_check_path": "/slice0",
-            }
-            for name, node in cluster.nodes.items()
+    with contextlib.ExitStack() as stack:
+        exporter = load(stack.enter_context(tempfile.TemporaryDirectory()))
+        ports = {node: stack.enter_context(answering(node)) for node in MEMBERS}
+        endpoints = [f"{node}=http://127.0.0.1:{port}" for node, port in ports.items()]
+        config = {
+            "cluster": "shop",
+            "timeout": TIMEOUT,
+            "keeper_port": 0,
+            "options": {"endpoints": endpoints, "api": "v1"},
+            "probe": {"path": "/check", "headers": {}},
+            "application_ports": ports,
         }
+        watcher = exporter.watcher.Watcher(config)
         say(f"{ROUNDS} scrapes")
-        with monitored(hostvars, {"keeper_port": 0}, Path(logs)) as prometheus:
-            time.sleep(ROUNDS * INTERVAL)
-            results = {name: prometheus.values(query) for name, query in queries.items()}
-    figures = {name: round(result.get("", 0), 2) for name, result in results.items()}
-    is_whole = figures["fewest_healthy"] == figures["heaps"] == MEMBERS
+        seconds = []
+        complete = 0
+        used_before = time.process_time()
+        for _round in range(ROUNDS):
+            began = time.monotonic()
+            complete += is_complete(generate_latest(watcher).decode())
+            seconds.append(time.monotonic() - began)
+        used = time.process_time() - used_before
     return {
-        **figures,
-        "within": is_whole and figures["slowest_seconds"] < INTERVAL,
-        "conditions": {"members": MEMBERS, "slices": SLICES, "instances": INSTANCES},
+        "seconds": round(statistics.median(seconds), 2),
+        "slowest_seconds": round(max(seconds), 2),
+        "cpu_seconds": round(used / ROUNDS, 2),
+        "complete_polls": complete,
+        "within": complete == ROUNDS and max(seconds) < INTERVAL,
+        "conditions": {"members": len(MEMBERS), "slices": len(SLICES), "rounds": ROUNDS},
     }

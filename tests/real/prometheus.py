@@ -13,7 +13,6 @@ import os
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,9 +36,9 @@ STARTS_WITHIN = 90  # seconds until the first scrape
 class Prometheus:
     address: str
 
-    def values(self, query: str, label: str = "", at: float | None = None) -> dict[str, float]:
-        """Return the result by one of its labels. ``at``: seconds since 1970, by default now."""
-        parameters = urlencode({"query": query, "time": at or time.time()})
+    def values(self, query: str, label: str = "") -> dict[str, float]:
+        """Return the result by one of its labels."""
+        parameters = urlencode({"query": query})
         answer = send(self.address, "GET", f"/api/v1/query?{parameters}")
         assert answer.is_success, f"Prometheus answers {query} with {answer}"
         results = json.loads(answer.text)["data"]["result"]

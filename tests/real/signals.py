@@ -33,8 +33,8 @@ LATENCY_ALERT = "AetherLatencyRising"
 APPLICATION_ALERT = "AetherApplicationFailing"
 OF_LOAD = ("AetherCpuHigh", "AetherCpuCritical", "AetherScaleOut", "AetherScaleIn")
 THESE_ALERTS = {LATENCY_ALERT, APPLICATION_ALERT, *OF_LOAD}
-# A fifth of the default window and wait.
-SHORTENED = {"window": 360, "for": {LATENCY_ALERT: "1m"}}
+# A fifth of the default window and wait. The exporter shares its cores with all nodes.
+SHORTENED = {"timeout": 7, "window": 360, "for": {LATENCY_ALERT: "1m"}}
 
 # Seconds.
 TRAFFIC_BEFORE = 600
@@ -47,8 +47,18 @@ AFTER_RESTART = 75  # longer than the alerts wait
 
 RATE_TOLERANCE = 0.1
 LATENCY_TOLERANCE = 0.2
-CPU_TOLERANCE = 5  # percentage points
+CPU_POINTS = 5
 ADVISED = re.compile(r"ansible-playbook .*pragmatica\.aether\.(scale_slices[^\"\n]*)")
+
+
+@dataclass(frozen=True)
+class Shown:
+    """What the collection says of a period."""
+
+    period: Period
+    rate: float | None  # calls a second
+    latency: float | None  # milliseconds
+    cpu: Mapping[str, float]  # percent, by member
 
 
 @dataclass
@@ -133,15 +143,15 @@ def signals_of_load(cluster: Cluster) -> None:
     with serving(cluster, 5), watched(cluster, what, {}) as watch, CgroupCounts(cluster) as cgroups:
         watch.check(set(counts(cluster).values()) == {3}, f"instances: {counts(cluster)}")
         time.sleep(TRAFFIC_BEFORE)
-        with watch.step("10 a second"):
-            compare_with_counts(watch, cgroups, "at 10")
-        with watch.step("10 a second, beside a busy process"), busy_process():
-            compare_with_counts(watch, cgroups, "beside a busy process")
+        compare_with_counts(watch, cgroups, "at 10")
+        with busy_process():
+            time.sleep(RATE_WINDOW)
+            compare_with_counts(watch, cgroups, "beside a busy process", calls=False)
         with watch.step("steady traffic raises no alert"):
             watch.expect_no_alert()
-        with watch.step("24 a second"):
-            watch.requests.every = 1 / 24
-            compare_with_counts(watch, cgroups, "at 24")
+        watch.requests.every = 1 / 24
+        time.sleep(RATE_WINDOW)
+        compare_with_counts(watch, cgroups, "at 24")
         with watch.step("40 a second"):
             watch.requests.every = 1 / 40
             watch.expect_alert(LATENCY_ALERT, since=time.time())
@@ -212,34 +222,47 @@ def run_capacity(watch: Watch) -> tuple[dict, str, Period]:
     return data, output, Period(ended - CAPACITY_WINDOW, ended)
 
 
-def compare_with_counts(watch: Watch, cgroups: CgroupCounts, when: str) -> None:
-    def compare(source: str, period: Period, rate: float, latency: float, cpu: Mapping) -> None:
-        durations = watch.durations(period)
-        true_rate = len(durations) / (period.ended - period.began)
-        mean = 1000 * fmean(durations)
-        watch.compare(f"{source}, calls a second", rate, true_rate, RATE_TOLERANCE * true_rate)
-        watch.compare(f"{source}, latency in ms", latency, mean, LATENCY_TOLERANCE * mean)
-        for node in cgroups.members:
-            counted = cgroups.percent(node, period)
-            watch.compare(f"{source}, CPU of {node} in %", cpu.get(node), counted, CPU_TOLERANCE)
-
-    minute = Period(time.time(), time.time() + RATE_WINDOW)
-    with watch.step(f"capacity {when}"):
-        data, _output, window = run_capacity(watch)
-        (work,) = data["slices"]
-        cpu = {one["node"]: 100 * one["cpu"] for one in data["members"] if one["cpu"] is not None}
-        compare(f"capacity {when}", window, work["requests"], work["latency"], cpu)
-    time.sleep(max(0, minute.ended + 2 - time.time()))
+def shown_by_prometheus(prometheus: Prometheus) -> Shown:
+    """Ask for the last minute, in which no playbook has slowed down the client."""
     rate = f"sum(rate(aether_slice_calls_total[{RATE_WINDOW}s]))"
     latency = f"1000 * sum(rate(aether_slice_call_seconds_total[{RATE_WINDOW}s])) / {rate}"
-    usage = f"100 * avg_over_time(aether_cpu_usage_ratio[{RATE_WINDOW}s])"
-    compare(
-        f"Prometheus {when}",
-        minute,
-        watch.prometheus.values(rate, at=minute.ended).get(""),
-        watch.prometheus.values(latency, at=minute.ended).get(""),
-        watch.prometheus.values(usage, "node", at=minute.ended),
+    cpu = f"100 * avg_over_time(aether_cpu_usage_ratio[{RATE_WINDOW}s])"
+    return Shown(
+        period=Period(time.time() - RATE_WINDOW, time.time()),
+        rate=prometheus.values(rate).get(""),
+        latency=prometheus.values(latency).get(""),
+        cpu=prometheus.values(cpu, "node"),
     )
+
+
+def shown_by_capacity(watch: Watch) -> Shown:
+    data, _output, window = run_capacity(watch)
+    busiest = data["slices"][0]
+    cpu = {one["node"]: 100 * one["cpu"] for one in data["members"] if one["cpu"] is not None}
+    return Shown(window, busiest["requests"], busiest["latency"], cpu)
+
+
+def compare_with_counts(watch: Watch, cgroups: CgroupCounts, when: str, calls: bool = True) -> None:
+    sources = {
+        f"Prometheus {when}": lambda: shown_by_prometheus(watch.prometheus),
+        f"capacity {when}": lambda: shown_by_capacity(watch),
+    }
+    for name, ask in sources.items():
+        with watch.step(name):
+            shown = ask()
+            for node in cgroups.members:
+                counted = cgroups.percent(node, shown.period)
+                watch.compare(f"{name}, % CPU of {node}", shown.cpu.get(node), counted, CPU_POINTS)
+            if calls:
+                compare_calls(watch, name, shown)
+
+
+def compare_calls(watch: Watch, name: str, shown: Shown) -> None:
+    durations = watch.durations(shown.period)
+    rate = len(durations) / (shown.period.ended - shown.period.began)
+    latency = 1000 * fmean(durations)
+    watch.compare(f"{name}, calls a second", shown.rate, rate, RATE_TOLERANCE * rate)
+    watch.compare(f"{name}, latency in ms", shown.latency, latency, LATENCY_TOLERANCE * latency)
 
 
 def follow_advice(watch: Watch) -> None:

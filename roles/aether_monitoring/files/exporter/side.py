@@ -107,6 +107,9 @@ class Side:
             view: View = dialect.read_view(client, endpoint)
             trouble = view.trouble
             if view.answers:
+                # First, because a busy member may not answer everything in time.
+                of_load, trouble = self._ask_load(endpoint, view)
+                samples.extend(of_load)
                 try:
                     samples.extend(of_certificate(dialect.certificate(client, endpoint), view.id))
                     if dialect.SHOWS_STATE and (view.leader == view.id or not dialect.HAS_ONE_LOG):
@@ -115,9 +118,6 @@ class Side:
                         routes[view.id] = dialect.member_routes(client, endpoint)
                 except EndpointTrouble as error:
                     trouble = error.trouble
-                of_load, trouble_with_load = self._ask_load(endpoint, view)
-                trouble = trouble or trouble_with_load
-                samples.extend(of_load)
                 samples.append(("aether_member_answer_seconds", time.monotonic() - start, view.id))
             troubles[view.name or view.endpoint] = trouble.text if trouble else ""
             return view
