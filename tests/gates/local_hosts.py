@@ -33,6 +33,8 @@ from node_jars import node_jar
 from simnode.testing import SimCluster, free_ports
 
 HERE = Path(__file__).resolve().parent
+# The unit tests run meanwhile, and would take the ports of a stopped node in the first spans.
+PORT_SPAN = 4 - int(os.environ.get("PYTEST_XDIST_WORKER", "gw0").removeprefix("gw")) % 5
 CONFIGURATION = f"""\
 [defaults]
 callback_plugins = {HERE}/plugins/callback
@@ -88,7 +90,9 @@ class LocalHosts:
 
     def __init__(self, folder, size=3):
         self.folder = folder
-        self.cluster = SimCluster(size, time_factor=0.1)
+        self.cluster = SimCluster(0, time_factor=0.1)
+        for number in range(1, size + 1):
+            self.cluster.ports[f"n{number}"] = free_ports(PORT_SPAN)
         self.variables = {
             **VARIABLES,
             "aether_jar": node_jar(folder / "aether-node.jar", pom="1.0.0-alpha"),
@@ -182,8 +186,8 @@ class LocalHosts:
         return {
             "aether_cluster_port": cluster_port,
             "aether_management_port": management_port,
-            "aether_app_http_port": free_ports()[1],
-            "aether_keeper_port": free_ports()[1],
+            "aether_app_http_port": free_ports(PORT_SPAN)[1],
+            "aether_keeper_port": free_ports(PORT_SPAN)[1],
         }
 
     def _environment(self):

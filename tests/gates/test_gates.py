@@ -6,12 +6,14 @@
 
 from __future__ import annotations
 
+import json
+import time
 from functools import partial
 
 from local_hosts import play
+from routed import blueprint
 
 OTHER_HEAP = {"aether_heap": "300m"}
-SECRET = "a-secret-of-thirty-two-characters"
 API_KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
 SECRETS = "/etc/aether/secrets.env"
 QUORUM_BEFORE = "Check the quorum before the change"
@@ -58,3 +60,56 @@ def test_no_hook_runs_without_a_quorum(hosts):
     run = hosts.run([play("aether_roll")])
     assert_stopped(run, "n1", QUORUM_BEFORE)
     assert not run.of_task("Run the hook")
+
+
+def test_no_member_stops_that_the_majority_needs(hosts):
+    hosts.before(CHANGE, "n1", partial(lose, hosts, "n3"))
+    run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
+    assert_stopped(run, "n1", CHANGE)
+    assert hosts["n1"].invocation
+
+
+def test_a_quorum_that_is_lost_after_a_change_ends_the_play(hosts):
+    hosts.before(QUORUM_AFTER, "n1", partial(lose, hosts, "n2", "n3"))
+    run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
+    assert_stopped(run, "n1", QUORUM_AFTER, started=["n1"])
+
+
+def test_the_lock_of_another_run_is_respected(hosts):
+    lock = {"run": "elsewhere", "until": time.time() + 900}
+    hosts["n3"].write("/run/aether.lock", json.dumps(lock))
+    run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
+    (failure,) = run.failures
+    assert "[locked]" in failure.message
+    assert not run.started
+    assert run.locked == ["n3"]
+
+
+def test_a_refused_plan_changes_no_member(hosts):
+    hosts["n3"].write("/etc/systemd/system/aether.service.d/own.conf", "[Service]\nUser=other\n")
+    run = hosts.run([play("aether_roll", vars={"aether_change": "restart"})])
+    assert_stopped(run, "n1", "Show or refuse the plan")
+
+
+def test_no_credentials_are_written_if_those_of_one_host_are_refused(empty_hosts):
+    hosts = empty_hosts
+    hosts.variables["aether_api_keys"] = [API_KEY]
+    hosts.host_variables["n3"]["aether_cluster_secret"] = "a-secret-that-needs-aether-tls-too"
+    run = hosts.run([play("aether_tls", serial=None)])
+    assert "No credentials were written on n3" in run.failures[0].message
+    assert "another host are refused" in run.failures[-1].message
+    assert not hosts["n1"].read(SECRETS)
+
+
+def test_a_slice_that_is_not_active_fails_the_run(hosts):
+    for name in hosts.cluster.ids:
+        hosts.cluster.set(name, slice_delay=10_000)
+    hosts.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=2))
+    hosts.before("Look at the members and the slices", "n1", hosts.stop_waiting)
+    assert_stopped(hosts.run([play("aether_verify", serial=None)]), "n1", SLICES)
+
+
+def test_an_incomplete_cluster_fails_the_run(hosts):
+    lose(hosts, "n3")
+    run = hosts.run([play("aether_verify", serial=None)])
+    assert_stopped(run, "n1", "Wait until the cluster is complete")

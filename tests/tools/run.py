@@ -114,7 +114,7 @@ PARTS = (
     Part(
         "gates",
         "each gate of the roles fails once, on hosts that need no root",
-        ("tests/gates", "-m", "not slow"),
+        ("tests/gates", "-m", "not slow", "-n", "2"),
     ),
     Part(
         "runbook",

@@ -6,14 +6,15 @@
 
 from __future__ import annotations
 
+import gc
 import importlib
 import time
 from pathlib import Path
 
 from ansible.plugins.action import ActionBase
 from ansible.plugins.callback import CallbackBase
+from ansible.plugins.loader import filter_loader, lookup_loader, test_loader
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
 from host_folder import ask_test, run_module
 
@@ -34,6 +35,17 @@ def execute_module(action, module_name=None, module_args=None, *more, **named):
         "_ansible_diff": bool(action._task.diff),
     }
     return run_module(action._connection.reached_host(), f"{package}.{name}", arguments)
+
+
+def load_once():
+    """Load what the process of each task would otherwise load again."""
+    for path in Path(waiting.__file__).parents[2].glob("modules/*aether_*.py"):
+        importlib.import_module(f"{MODULES}.{path.stem}")
+    filter_loader.get("ansible.builtin.bool")
+    filter_loader.get("pragmatica.aether.members")
+    test_loader.get("ansible.builtin.truthy")
+    lookup_loader.get("pragmatica.aether._variable", class_only=True)
+    gc.freeze()
 
 
 class Clock:
@@ -60,10 +72,7 @@ class CallbackModule(CallbackBase):
         super().__init__()
         ActionBase._execute_module = execute_module
         waiting.time = Clock()
-        # Else the process of each task would load these again.
-        options()
-        for path in Path(waiting.__file__).parents[2].glob("modules/*aether_*.py"):
-            importlib.import_module(f"{MODULES}.{path.stem}")
+        load_once()
 
     def v2_runner_on_start(self, host, task):
         ask_test("note_start", host.name, task.name)
@@ -81,4 +90,5 @@ class CallbackModule(CallbackBase):
 def _report(result, status):
     message = result._result.get("msg", "")
     lines = message if isinstance(message, list) else [message]
-    ask_test("note_result", result._host.name, result._task.name, status, "\n".join(map(str, lines)))
+    text = "\n".join(map(str, lines))
+    ask_test("note_result", result._host.name, result._task.name, status, text)
