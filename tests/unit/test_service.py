@@ -229,6 +229,13 @@ def test_an_archive_is_unpacked(machine):
     assert program["archive"] not in machine.read("journal")  # it is long
 
 
+def test_the_diff_of_an_archive_is_one_line(machine):
+    program = machine.file("keeper", None, archive=pack({"keeper.py": "pass", "a.py": "pass"}))
+    (diff,) = machine.run(files=[program], report=False)[0]["diff"]
+    assert diff["prepared"] == f"New or changed files in {program['path']}: 2\n"
+    assert machine.run(files=[program], report=False)[0]["diff"] == []
+
+
 def test_directories_are_made_and_removed(machine):
     releases, old = machine.file("srv/releases", None, directory=True, mode="0750"), machine.install_dir / "releases" / "old"
     answer, asked = machine.run(files=[releases], absent=[str(old)], report=False)

@@ -270,7 +270,12 @@ def test_keys_that_only_the_process_still_has_are_drift(monkeypatch):
 @pytest.mark.parametrize(
     ("name", "before", "after", "named"),
     [
-        ("extra_env", {"A": "hush", "B": "1"}, {"B": "2", "C": "3"}, "removes A; changes B; adds C"),
+        (
+            "extra_env",
+            {"A": "hush", "B": "1"},
+            {"B": "2", "C": "3"},
+            "removes A; changes B; adds C",
+        ),
         ("config", {"app": {"greet": {"text": "hush"}}}, {}, "removes app.greet.text"),
         ("java_options", ["-Ddb.password=hush"], [], "removes -Ddb.password"),
         ("java_options", ["-Ddb.password=hush"], ["-Ddb.password=1"], "changes -Ddb.password"),

@@ -34,6 +34,15 @@ def test_status_without_a_view_fails_the_run_and_calls_nothing_gone():
     assert end.unsettled == [f"No member shows whether {CART}, {TAX} still runs."]
 
 
+@pytest.mark.parametrize("action", ["form", "join"])
+def test_a_dry_run_raises_no_alarm_for_a_node_that_it_would_start(action):
+    plan = {"steps": [{"node": "n1", "action": action}], "at": 2.5, "everyone": ["n1"]}
+    status = {"table": ["NO MAJORITY"], "release": ""}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}}
+    end = build_run_end(RunState(hostvars, "n1"), {"ansible_check_mode": True})
+    assert end.closing_lines == ["This was a dry run. n1 would be started."]
+
+
 def test_another_version_is_the_same_slice():
     assert end_with(n1=[CART, "org.example:tax:1.1.0"], n2=[CART]).has_enough_instances
 
