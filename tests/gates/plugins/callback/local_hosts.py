@@ -33,6 +33,7 @@ def execute_module(action, module_name=None, module_args=None, *more, **named):
         **plain(action._task.args if module_args is None else module_args),
         "_ansible_check_mode": bool(action._task.check_mode),
         "_ansible_diff": bool(action._task.diff),
+        "_ansible_ignore_unknown_opts": named.get("ignore_unknown_opts", False),
     }
     return run_module(action._connection.reached_host(), f"{package}.{name}", arguments)
 
