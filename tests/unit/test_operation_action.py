@@ -141,9 +141,10 @@ def test_both_ways_answer_the_same(three):
     assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "sound": True, "in_sync": True, "has_state": True} and "n2 is a member in sync" in member["msg"]
     for node in three.ids:
         three.set(node, cpu=0.0)  # any other share differs a little between two measurements
+    three.wait(lambda: all(str(three.get(n, "/api/slices")).count("ACTIVE") == 2 for n in three.ids), "the instances")
     measured = same("aether_capacity_info", 0, window=0.2, profile="development")
     assert [(m["cpu"], m["heap"]) for m in measured["members"]] == [(0.0, 0.25)] * 3 and measured["table"]
-    assert measured["advice"]["action"] == "hold"  # a slice has three instances
+    assert measured["advice"]["action"] == "hold"  # a slice has two instances
     above = same("aether_threshold", 1, metric="cpu.usage", warning=0.9, critical=0.1)
     assert above["failure"]["kind"] == "bad_input" and "above the critical level" in above["msg"]
     assert same("aether_threshold", 0, metric="cpu.usage")["threshold"] == {"metric": "cpu.usage", "warning": 0.7, "critical": 0.9}
