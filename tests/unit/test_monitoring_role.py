@@ -28,6 +28,8 @@ NODES = {
     "hosts": {"n1": {"ansible_host": "198.51.100.11"}, "n2": {"aether_management_port": 9080}},
     "vars": {
         "aether_tls": True,
+        "aether_check_path": "/cart",
+        "aether_check_headers": {"A": "{{ 6 * 7 }}"},
         "aether_api_key": 'a "key" \\ of ours',
         "aether_cluster_secret": "{{ 'sesame-' ~ 'of-the-cluster' }}",
     },
@@ -163,6 +165,7 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
         "timeout": 4.0,
         "group": "aether_nodes",
         "secret_suffix": "",
+        "application_ports": {"n1": 8070, "n2": 8070},
         "other_sides": [],
         "watched_elsewhere": [],
         "options": {
@@ -178,6 +181,7 @@ def test_what_the_nodes_have_is_what_the_exporter_gets(run):
     assert secrets == [
         'AETHER_API_KEY="a \\"key\\" \\\\ of ours"',
         'AETHER_CLUSTER_SECRET="sesame-of-the-cluster"',
+        r'AETHER_PROBE="{\"headers\": {\"A\": \"42\"}, \"path\": \"/cart\"}"',
     ]
     assert "- 127.0.0.1:9185\n" in run[0]["ours"]["configuration"]
 
