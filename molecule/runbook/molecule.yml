@@ -24,6 +24,7 @@ provisioner:
         aether_config: {messaging: {orders: {topic_name: orders}}}
         aether_keeper: false  # their repairs would hide what a playbook leaves broken
         aether_min_healthy_time: 1
+        aether_slice_instances: 80%
         aether_yes: true
 scenario:
   test_sequence:
@@ -32,6 +33,7 @@ scenario:
     - prepare
     - converge
     - idempotence
+    - verify tests/added
     - side_effect scale_up.yml
     - verify tests/grown
     - side_effect scale_down.yml

@@ -13,6 +13,7 @@
     - name: Drain the member
       pragmatica.aether.aether_drain:
         name: "{{ inventory_hostname }}"
+        make_room: true
 
 - name: Shrink to three members
   ansible.builtin.import_playbook: ../../playbooks/remove_node.yml

@@ -21,10 +21,12 @@ from client import REQUESTS_PER_SECOND, Ask, Requests  # noqa: E402
 from example_shop import build_shop  # noqa: E402
 from hosts_rootfs import why_no_sandbox  # noqa: E402
 from quickstart_steps import FIVE, ROOT, THREE, Progress, play  # noqa: E402
+from request_shares import APRIL_COUNTERS, RC4_COUNTERS, measure_shares, share_lines  # noqa: E402
 
 HOME = ROOT / ".dev" / "quickstart"
 SHOP = HOME / "shop.toml"
 APPLICATION_PORT = 8070
+MANAGEMENT_PORT = 8080
 POOL = "quickstart"
 NEED_HOSTS = ("api", "release", "tls", "jar", "blueprint")  # options
 V1, RUNBOOK = "v1", "runbook"
@@ -37,7 +39,9 @@ def inventories(pool: sandbox.Pool, jar: Path, real: bool, api: str, secret: str
     # All hosts share the processors of this machine, so their load says nothing.
     variables = {"aether_jar": str(jar), "aether_heap": "256m", "aether_allow_overload": True}
     variables.update(aether_graceful=True)
-    if api != V1:
+    if api == V1:
+        variables["aether_slice_instances"] = "100%"
+    else:
         variables["aether_api"] = api
     if real:
         variables.update(aether_gc="g1", aether_java_options=["-XX:TieredStopAtLevel=1"])  # nodes start sooner
@@ -115,10 +119,14 @@ def grow_under_traffic(pool: sandbox.Pool, inventory: Path, paths: list[str], op
         return f"No requests were sent, because {reason}."
     print(f"  A client sends {REQUESTS_PER_SECOND} requests a second through HAProxy, without retries.")
     members = [f"{pool.ip(host)}:{APPLICATION_PORT}" for host in FIVE]
+    addresses = {host: f"{pool.ip(host)}:{MANAGEMENT_PORT}" for host in FIVE}
+    counters = RC4_COUNTERS if options.release == RC4 else APRIL_COUNTERS
     with Requests(members, asks=[Ask(path) for path in paths]) as requests:
+        before = measure_shares(addresses, counters)
         grow(inventory, options)
+        shares = share_lines(before, measure_shares(addresses, counters))
     nodes = "real" if options.jar else "simulated"
-    count = f"{requests.failed} of {requests.sent} requests failed during add_node, on {nodes} nodes."
+    count = f"{shares}\n{requests.failed} of {requests.sent} requests failed during add_node, on {nodes} nodes."
     if not requests.failed:
         return count
     if options.release == RC4:

@@ -25,6 +25,7 @@ from hosts_rootfs import SandboxError
 from local_node import ADDRESS
 from messages import Messages
 from quickstart_steps import FIVE, ROOT, THREE, Progress, play
+from request_shares import measure_shares, share_lines
 from sampler import Sampler
 from simnode.repository import path_of
 from simnode.testing import free_ports
@@ -153,18 +154,22 @@ def grow_under_traffic(hosts: Sequence[LocalHost], paths: Sequence[str]) -> None
     """Raises SandboxError if the majority or a message is lost."""
     print(f"  A client sends {REQUESTS_PER_SECOND} requests a second, without retries.")
     urls = {host.name: host.url for host in hosts}
+    addresses = {host.name: f"{ADDRESS}:{host.management_port}" for host in hosts}
     with (
         Sampler(urls, baseline=THREE, time_factor=TIME_FACTOR) as witness,
         BalancedRequests(hosts, paths) as requests,
         Messages(requests.members, "/checkout") as messages,
     ):
+        before = measure_shares(addresses)
         play(write_inventory("five", hosts), GROW)
+        after = measure_shares(addresses)
     if not witness.report["majority_kept"]:
         raise SandboxError(f"The cluster has lost its majority.\n{witness.table()}")
     if complaints := messages.ledger.complaints(["cart"]):
         raise SandboxError(" ".join(complaints))
     print(f"\nThe nodes end now. To see the tasks, read {GROW}.")
     print(f"The majority was kept, and all {len(messages.ledger.acknowledged)} messages arrived.")
+    print(share_lines(before, after))
     if requests.failures:
         print(f"The first failed request: {requests.failures[0][1]}")
     print(f"{requests.failed} of {requests.sent} requests failed, on simulated nodes.")

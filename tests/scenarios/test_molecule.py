@@ -71,7 +71,7 @@ def test_the_main_job(scenario, pool, tmp_path):
         urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts()}
         with Sampler(urls, baseline=["n1", "n2", "n3"], time_factor=TIME_FACTOR) as witness:
             text = "".join(output)
-    assert len(re.findall(r"\d+ passed", text)) == 3, "Molecule skips tests that it cannot find"
+    assert len(re.findall(r"\d+ passed", text)) == 4, "Molecule skips tests that it cannot find"
     assert witness.report["majority_kept"], witness.table()
 
 

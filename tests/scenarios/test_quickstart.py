@@ -51,6 +51,8 @@ def test_from_nothing_to_five_under_traffic_and_again():
     assert "Step 3 of 3" in first and "Step 5 of 5" in first, first
     counts = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1])
     assert int(counts[1]) <= MOST_FAILURES and int(counts[2]) > 100, first
+    shares = re.findall(r"^Requests served .*", first, re.M)
+    assert [len(re.findall(r"n\d [1-9]\d*%", line)) for line in shares] == [3, 5], shares
 
     stop, status, site = re.findall(r"^    (.*)", first.partition("Try next")[2], re.M)
     activate = ". .dev/venv/bin/activate; "

@@ -58,7 +58,7 @@
           {{ local_is_member | ternary('was drained and restarted', 'has joined') }}.
           {{ local_quorum.msg }}
 
-- name: Scale a slice to all five members
+- name: Scale the slices to all five members
   hosts: n1
   gather_facts: false
   module_defaults: *cluster
@@ -68,10 +68,9 @@
         require: complete
         timeout: 60
 
-    - name: Scale the slice
+    - name: Scale the slices
       pragmatica.aether.aether_blueprint:
-        artifact: org.example:checkout:1.0.0
-        instances: 5
+        slice_instances: 100%
 
     - name: Read the cluster's status
       pragmatica.aether.aether_info:

@@ -22,7 +22,7 @@ def test_no_drain_and_no_lock_is_left(member):
 def test_the_slices_have_their_instances(member):
     assert member.slices() == {
         "org.example:cart:1.0.0": ["ACTIVE"] * 5,
-        "org.example:checkout:1.0.0": ["ACTIVE"] * 3,
+        "org.example:checkout:1.0.0": ["ACTIVE"] * 4,
     }
 
 

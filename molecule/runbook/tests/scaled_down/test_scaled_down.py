@@ -10,7 +10,7 @@ from __future__ import annotations
 def test_the_slices_have_their_instances(member):
     assert member.slices() == {
         "org.example:cart:1.0.0": ["ACTIVE"] * 2,
-        "org.example:checkout:1.0.0": ["ACTIVE"] * 3,
+        "org.example:checkout:1.0.0": ["ACTIVE"] * 4,
     }
 
 

@@ -1,0 +1,23 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The new members, after add_node and no other command."""
+
+from __future__ import annotations
+
+testinfra_hosts = ["ansible://spare"]
+
+
+def test_the_counts_have_followed_the_members(member):
+    assert list(member.slices().values()) == [["ACTIVE"] * 4] * 2
+
+
+def test_its_own_instances_serve_requests(member):
+    def served():
+        snapshots = member.ask("/api/invocation-metrics").get("snapshots", [])
+        return sum(entry["count"] for entry in snapshots)
+
+    before = served()
+    assert [member.status_of("/cart"), member.status_of("/checkout")] == [200, 200]
+    assert served() > before
