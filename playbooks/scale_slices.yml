@@ -37,8 +37,9 @@
       vars:
         aether__scales: "{{ aether_artifact | default(artifact | default(''), true) }}"
         aether__count: "{{ aether_instances | default(instances | default(''), true) }}"
+        aether__arguments: "{{ aether__blueprint or aether__scales or aether__count }}"
       run_once: true
-      when: (aether__blueprint or aether__scales or aether__count) is truthy or aether_slice_instances | default('') is falsy
+      when: aether__arguments is truthy or aether_slice_instances | default('') is falsy
 
     # Before the lock, so that a typing error holds up nobody.
     - name: Check the slice or the blueprint

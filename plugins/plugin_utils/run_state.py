@@ -62,6 +62,7 @@ class RegisteredPlan:
     copies_jars: bool = True
     slice_instances: object = None
     counts_first: Mapping[str, int] = field(default_factory=dict)
+    counts_last: Mapping[str, int] = field(default_factory=dict)
 
     @cached_property
     def steps(self) -> tuple[Step, ...]:

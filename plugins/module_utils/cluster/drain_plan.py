@@ -118,19 +118,21 @@ def _without_room(seen: Layout, node: str, artifact: str) -> Finding | None:
         return None
     idle = {i for i, state in seen.states.items() if state != ON_DUTY and i not in placed}
     others = ", ".join(sorted(rivals | idle))
-    code = "others" if others else "no_room"
     places = ", ".join(sorted(placed))
     problem = f"No other node on duty is free for {artifact} (it runs on {places})."
     advice = f"Put drained ones back on duty ({others})" if others else "Add a node"
     minimum = max(1, seen.minimums.get(artifact, 1))
+    option = None
     if count is None:
-        return Finding(code, f"{problem} {advice}.", "allow: [no_room]")
-    if rivals:
-        return Finding(code, f"{problem} {advice}, or wait until their drains have ended.")
-    if count <= minimum:
-        limit = f"make_room never goes below minAvailable, which is {minimum}"
-        return Finding(code, f"{problem} {advice}: {limit}.")
-    return Finding(code, f"{problem} {advice}, or run one instance less.", MAKE_ROOM)
+        option = "allow: [no_room]"
+    elif rivals:
+        advice += ", or wait until their drains have ended"
+    elif count <= minimum:
+        advice += f": make_room never goes below minAvailable, which is {minimum}"
+    else:
+        advice += ", or run one instance less"
+        option = MAKE_ROOM
+    return Finding("others" if others else "no_room", f"{problem} {advice}.", option)
 
 
 def why_not_drained(look: Look, node: str) -> list[str]:

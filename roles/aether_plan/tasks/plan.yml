@@ -63,10 +63,10 @@
     allow_large: "{{ lookup('pragmatica.aether._variable', 'aether_allow_large') }}"
     allow_overload: "{{ lookup('pragmatica.aether._variable', 'aether_allow_overload') }}"
     repeated_replacements: "{{ lookup('pragmatica.aether._variable', 'aether_repeated_replacements') }}"
-    slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__sets_counts else omit }}"
+    slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__scales else omit }}"
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:
-    aether__sets_counts: "{{ aether_change in ['apply', 'start', 'add', 'remove'] and aether__stage is not defined }}"
+    aether__scales: "{{ aether_change in ['apply', 'start', 'add', 'remove'] and aether__stage is not defined }}"
     aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan
