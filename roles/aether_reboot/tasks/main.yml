@@ -51,7 +51,7 @@
   pragmatica.aether.aether_node:
     name: "{{ aether_node_id | default(inventory_hostname) }}"
     state: stopped
-  when: aether__reboot_is_due and aether__reboots_in | default('') is truthy
+  when: aether__reboot_is_due and aether__runs_in | default('') is truthy
 
 - name: Reboot the host
   ansible.builtin.reboot:
@@ -67,7 +67,7 @@
   when: aether__reboot_is_due
 
 - name: Bring back the member that ran
-  when: aether__reboots_in | default('') is truthy
+  when: aether__runs_in | default('') is truthy
   block:
     - name: Start the member and wait for sync
       pragmatica.aether.aether_node:
@@ -77,4 +77,4 @@
 
     - name: Note that the member is back
       ansible.builtin.set_fact:
-        aether__reboots_in: ""
+        aether__runs_in: ""

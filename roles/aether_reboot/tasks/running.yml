@@ -12,7 +12,7 @@
 
 - name: Note the cluster of a node that runs
   ansible.builtin.set_fact:
-    aether__reboots_in: "{{ aether_group | default('aether_nodes') if aether__unit_state.stdout == 'active' else '' }}"
+    aether__runs_in: "{{ aether_group | default('aether_nodes') if aether__unit_state.stdout == 'active' else '' }}"
 
 - name: Refuse to reboot several running members at once
   ansible.builtin.fail:
@@ -20,7 +20,7 @@
       {{ inventory_hostname }} does not reboot. This play would reboot several running members at once.
       Set serial: 1 in it, or run the playbook rolling_reboot. [not_serial]
   vars:
-    aether__clusters: "{{ ansible_play_batch | map('extract', hostvars) | map(attribute='aether__reboots_in', default='') }}"
+    aether__clusters: "{{ ansible_play_batch | map('extract', hostvars) | map(attribute='aether__runs_in', default='') }}"
   when:
-    - aether__reboots_in is truthy
-    - aether__clusters | select('eq', aether__reboots_in) | length > 1
+    - aether__runs_in is truthy
+    - aether__clusters | select('eq', aether__runs_in) | length > 1
