@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Asks every member before it sends anything, and refuses with all reasons at once, each with the
     option that overrides it.
-  - The hosts of a play take turns, and waiting for the turn uses up no timeout. With C(poll=0),
+  - The hosts of a play take turns, and that wait uses up no timeout. With C(poll=0),
     a drain on several hosts or in a loop is refused.
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
   - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request

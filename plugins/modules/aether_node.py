@@ -12,7 +12,7 @@ version_added: 0.1.0
 description:
   - Directly before a restart or a stop, the task checks with every member that the cluster survives it. If not, the task is refused.
   - The members of a cluster change one at a time, also without C(serial), so the task can be a handler. After a member that does not come back,
-    no other stops. Waiting for the turn counts neither for O(timeout) nor for the keyword C(timeout).
+    no other stops. Waiting for other members counts neither for O(timeout) nor for the keyword C(timeout).
   - After a start, the task waits until the node is in sync. A node can be ready and out of sync. Then it is restarted until it is in sync.
   - If a member does not get in sync with a new configuration or Aether version, it is rolled back. A new node is stopped again.
   - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,

@@ -58,7 +58,7 @@ class Turn:
                 return True
             _try_lock(sign)
             if not is_announced:
-                self._say(f"{member or 'This task'} waits for its turn: the cluster is changing.")
+                self._say(f"{member or 'This task'} waits: another task is changing the cluster.")
                 is_announced = True
             return False
 
