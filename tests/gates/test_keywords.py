@@ -96,6 +96,16 @@ NESTED = Case(
     [play(post_tasks=[BLOCK], hosts="n2,n3,n1", order="reverse_sorted", strategy="host_pinned")],
     started=("n3", "n2"),
 )
+LOOPED = Case(
+    "three roles in a free play",
+    tasks(
+        {**EACH_ROLE, "loop": THREE_ROLES, "when": IS_MEMBER},
+        hosts="n2,n3,web2",
+        strategy="free",
+        vars=OPEN,
+    ),
+    started=("n2", "n3"),
+)
 PLANNED = Case(
     "planned among others",
     two_plays({"when": IS_MEMBER}, hosts=WITH_STRANGERS, order="shuffle"),
@@ -133,7 +143,7 @@ ROLE_CASES = {
     "ignore_errors": [refused("refusal", roll(ignore_errors=True, serial=None), "[not_serial]")],
     "ignore_unreachable": [HARMLESS],
     "loop": [
-        Case("three roles", tasks({**EACH_ROLE, "loop": THREE_ROLES})),
+        LOOPED,
         Case("twice", tasks({**INCLUDE, "loop": [1, 2]})),
     ],
     "loop_with": [NESTED],
@@ -158,7 +168,7 @@ ROLE_CASES = {
         refused("growing", roll(serial=[1, 2]), "n2, n3 at once"),
     ],
     "strategy": [
-        Case("free", roll(strategy="free", vars=OPEN)),
+        LOOPED,
         NESTED,
         refused("no serial", roll(strategy="free", serial=None), "[not_serial]"),
         refused("pause", roll(strategy="free", vars={"aether_pause": "1"}), "strategy: linear"),
