@@ -60,7 +60,6 @@ class ActionModule(ActionBase):
         return {
             "changed": False,
             "kept_releases": scope.kept_releases(),
-            "members": self._members_in_play(),
             "new": translation.new_facts(),
             "parameters": scope.record(),
             "translated": translation.facts(),
@@ -74,7 +73,7 @@ class ActionModule(ActionBase):
         if wrong and self._role != "aether_preflight":  # it lists them among its findings
             yield _refusal("; ".join(wrong) + ".")
         for sentence in wrong_keywords(self._role, self._task, self._inventory):
-            yield _refusal(sentence, "bad_keyword")
+            yield with_code(f"No changes were made. {sentence}", "bad_keyword")
         yield from self._out_of_scope(scope)
         yield from self._missing()
         yield from translation.translate_names()

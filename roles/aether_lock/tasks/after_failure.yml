@@ -7,4 +7,4 @@
   ansible.builtin.include_tasks: free.yml
   when:
     - aether_group | default('aether_nodes') in groups
-    - aether__cluster_hosts | map('extract', hostvars) | selectattr('aether__lock_first', 'defined') | list | length > 0
+    - aether__cluster_hosts | map('extract', hostvars, 'aether__lock_first') | select('defined') is any

@@ -16,7 +16,7 @@
       loop_control: {loop_var: aether__item}
       vars:
         aether__stands_in: true
-        aether__given_name: "{{ lookup('pragmatica.aether._variable', 'aether_keeper_service_name', host=aether__item, default='') }}"
+        aether__given_name: "{{ lookup(aether__read, 'aether_keeper_service_name', host=aether__item, default='') }}"
         aether__keeper: "{{ aether__given_name or 'aether-keeper' }}"
       ignore_unreachable: true  # the plan names the host
       register: aether__visits

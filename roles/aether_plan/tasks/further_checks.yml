@@ -23,8 +23,8 @@
 # The plan refuses to remove a key that one of them uses.
 - name: Read the API keys of the exporters
   ansible.builtin.slurp:
-    src: "{{ lookup(aether__read, 'aether_monitoring_config_dir', host=aether__item, default=aether__usual_dir) }}/secrets.env"
-  vars: {aether__usual_dir: /etc/aether-monitoring}
+    src: "{{ lookup(aether__read, 'aether_monitoring_config_dir', host=aether__item, default=aether__usual) }}/secrets.env"
+  vars: {aether__usual: /etc/aether-monitoring}
   delegate_to: "{{ aether__item }}"
   loop: "{{ aether__host_plan.exporters or [inventory_hostname] }}"  # the result of an empty loop has a deprecated value
   loop_control: {loop_var: aether__item}

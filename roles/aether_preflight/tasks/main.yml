@@ -13,8 +13,8 @@
 - name: Check all hosts in the first batch of a serial play
   ansible.builtin.include_tasks: all_batches.yml
   vars:
-    aether__hosts_to_check: "{{ aether__settings.members }}"
+    aether__hosts_to_check: "{{ ansible_play_hosts | select('in', groups[aether_group | default('aether_nodes')]) | list }}"
   when:
     - ansible_play_batch | length < ansible_play_hosts | length
     - inventory_hostname == ansible_play_batch[0]
-    - inventory_hostname in aether__settings.members[:1] or aether__look is not defined
+    - inventory_hostname in aether__hosts_to_check[:1] or aether__look is not defined

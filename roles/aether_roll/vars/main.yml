@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # plugins/module_utils/cluster/member_step.py has the fields. Decide nothing here: add a field.
-aether__member_step: "{{ aether__built.step | default(undef('--start-at-task leaves out the plan. Run the same command without it. [no_tasks]')) }}"
+aether__member_step: "{{ aether__built.step | default(undef('Run this without --start-at-task. [no_tasks]')) }}"
 aether__node_state: "{{ aether__member_step.state }}"
 
 # What hooks know.

@@ -39,7 +39,8 @@
   vars: {aether__stands_in: true}
   when:
     - not aether__run_end.restarts_gracefully
-    - aether__item.id in aether__run_end.stuck and aether__item.host in aether__other_batches | default([])
+    - aether__item.id in aether__run_end.stuck
+    - aether__item.host in aether__other_batches | default([])
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
