@@ -163,6 +163,12 @@ def test_a_file_of_variables_may_serve_several_plays():
     assert "Use -e aether_check_path" in said("deploy", {"check_path": "/count"})[1]
 
 
+@pytest.mark.parametrize("play", ["status", "monitoring"])
+def test_the_check_path_is_also_for_watching(play):
+    assert said(f"{play} -e aether_check_path=/count") == ("", "")
+    assert said(play, n2={"aether_check_path": "/count"}) == ("", "")
+
+
 def test_a_larger_playbook_may_have_its_own_variables(tmp_path):
     (tmp_path / "all.yml").write_text("- import_playbook: pragmatica.aether.deploy\n- hosts: web")
     assert said("%s/all.yml -e check_path=/a -l n1 --become-user web" % tmp_path) == ("", "")

@@ -32,7 +32,7 @@ WISHES: Mapping[str, tuple[str, ...]] = {
         "release_file revert_after stand_in": ("deploy", "switchover"),
         "blueprint": ("deploy", "scale_slices", "undeploy", "switchover"),
         "capacity_file fail_on window_seconds": ("capacity",),
-        "check_path": ("deploy", *OF_MEMBERS, "switchover"),
+        "check_path": ("deploy", *OF_MEMBERS, "switchover", "status", "monitoring"),
         "from to keep_source observe_seconds rollback stop_before_switch": ("switchover",),
         "confirm_dead": ("replace_node", *OF_MEMBERS, "uninstall"),
         "keep_lists remove_dead": OF_MEMBERS,
