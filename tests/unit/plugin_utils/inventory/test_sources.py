@@ -269,7 +269,7 @@ def test_no_role_hides_the_variables_of_a_later_task(project):
         return play(hosts="n1,n2", roles=[OURS + "aether_lock"], vars=settings)
 
     def sees(port, user="aether", **variables):
-        read = "lookup('pragmatica.aether._variable', 'aether_%s', default=%r)"
+        read = "lookup('pragmatica.aether._variable', 'aether_%s', host='n1', default=%r)"
         tasks = [
             equal("(hostvars | pragmatica.aether.members(['n2']))[0].cluster_port", port),
             equal(read % ("cluster_port", 8090), port),
