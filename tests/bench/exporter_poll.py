@@ -93,7 +93,7 @@ class CannedMember(BaseHTTPRequestHandler):
 def answering(node: str) -> Iterator[int]:
     with ThreadingHTTPServer(("127.0.0.1", 0), CannedMember) as server:
         server.answers = answers_of(node)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=(0.1,), daemon=True).start()
         yield server.server_port
         server.shutdown()
 
