@@ -14,6 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.counters
     Calls,
     Counters,
     latency_rise,
+    usage_between,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import (
     Machine,
@@ -82,3 +83,9 @@ def test_a_member_that_is_silent_half_of_the_time_is_not_measured():
 def test_one_pause_or_a_few_calls_are_no_rise():
     assert latency_rise([*[Calls(10, 1.0)] * 6, Calls(10, 9.0)]) == 0
     assert latency_rise([Calls(1, 0.1), Calls(1, 5.0)]) is None
+
+
+def test_the_processor_time_shows_the_restart_of_a_member_without_calls():
+    before = Counters(at=1.0, calls={}, cpu_seconds=90.0, cores=2)
+    after = Counters(at=9.0, calls={}, cpu_seconds=3.0, cores=2)
+    assert usage_between(before, after) is None
