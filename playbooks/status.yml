@@ -32,7 +32,9 @@
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
         check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
-        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') if aether_check_path | default('') else omit }}"
+        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') if aether__probes_path else omit }}"
+      vars:
+        aether__probes_path: "{{ aether_check_path | default('') is truthy }}"
       run_once: true
       register: aether__status
 

@@ -25,6 +25,7 @@ from .basics.errors import AetherError, Data, Options, with_code
 from .generations.session import Session
 from .operations.ending import end_with_reader
 from .operations.legacy_results import of_failure
+from .operations.session import Session as BaseSession
 
 # Their messages have the code of each reason.
 WITH_REASONS = ("bad_start", "capacity", "preflight", "quorum", "refused")
@@ -71,7 +72,7 @@ def run_operation(
     params: Options,
     check_mode: bool = False,
     progress: Callable[[str], None] | None = None,
-    around: Callable[[Session], AbstractContextManager[object]] = nullcontext,
+    around: Callable[[BaseSession], AbstractContextManager[object]] = nullcontext,
     **more: Any,
 ) -> Data:
     """The result of ``operation``; a failure has ``failed``, ``msg`` and ``failure``.

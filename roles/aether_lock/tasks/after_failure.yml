@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # A refusal may come before the lock. Then no host is visited, because that could fail, too.
-- name: Release the cluster's lock if this run has asked for it
+- name: Release the cluster's lock unless the run was refused earlier
   ansible.builtin.include_tasks: free.yml
   when:
     - aether_group | default('aether_nodes') in groups
