@@ -296,16 +296,17 @@ def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
     assert happened == story
 
 
-def test_nothing_unloads_before_the_balancer_has_let_go(tmp_path, monkeypatch):
+def test_a_growing_step_unloads_late_and_loads_early(tmp_path, monkeypatch):
     meanwhile = []
     monkeypatch.setattr(
         trial.PlaceInBalancer, "finish_leaving", lambda _place: meanwhile.append(counts(made))
     )
     step = {"action": "restart", "peers": THREE, "drain": True, "count": 3}
     step.update(graceful={"mark": "/mark"}, prepares_while_leaving=True)
+    step["restores_counts_among"] = THREE
     with shop(tmp_path) as made:
         host = Host(made, "n2", toml=with_application)
         run(node, made, name="n2", state="restarted", step=step, on_host=host)
         assert meanwhile == [[(3, 3, 2)] * 3]
-        assert counts(made) == [(2, 2, 2)] * 3
+        assert [wanted for _active, wanted, _minimum in counts(made)] == [3, 2, 2]
         assert settled(made) == [(3, 3, 2)] * 3

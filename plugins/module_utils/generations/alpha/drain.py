@@ -43,6 +43,7 @@ from .unloading import keeping_subscriptions
 
 # How many looks in a row must show that a drain does not go on. Some states last only a moment.
 LOOKS = 6
+LOADS = ("LOAD", "LOADING")
 
 MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
 RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
@@ -358,6 +359,8 @@ class Drain:
                 if lowest <= now < before:  # else something has set another count since
                     wanted[artifact] = now = before
                 text += " %s has %d wanted instances." % (artifact, now)
+            if restore and not self.check_mode:
+                self._wait_for_starts(node, restore)
             for artifact, count in wanted.items():  # many starts at once leave stale entries
                 self._scale(artifact, count)
             extras = self.guard.extras()
@@ -379,6 +382,13 @@ class Drain:
         """List how other members, which stay drained on purpose, have lowered a slice."""
         notes = [note for note in self.intents.all() if note["hold"] and note["node"] != without]
         return [note["restore"][artifact] for note in notes if artifact in note["restore"]]
+
+    def _wait_for_starts(self, node: str, restore: Counts) -> None:
+        """The member's step may have raised the first count already."""
+        seen = self.look.layout
+        loading = [a for a in seen.on(node) if a in restore and seen.hosts[a][node].state in LOADS]
+        if loading:
+            self.moves.until(lambda: unsettled(self.look, loading), PATIENCE)
 
     def _put_on_duty(self, node: str) -> str:
         """Wait until every member in sync shows the node on duty, or that it has stopped."""

@@ -98,6 +98,18 @@ class Eviction:
             self.session.observe()
             align_blueprints(self.session, {})
 
+    def begin_restoring(self) -> None:
+        """Raise one lowered count, and leave the wait and the others to the task that follows.
+
+        The first load on a node can take 10 s while its new peers do not run (docs/product.md 5).
+        """
+        targets = self.session.last.layout.targets
+        for artifact, counts in sorted(self.lowered.items()):
+            if targets.get(artifact) == counts["to"] < counts["from"]:
+                with suppress(AetherError, EndpointTrouble):  # that task reports it
+                    self.moves.set_count(artifact, counts["from"])
+                return
+
     def keep_free(self) -> None:
         """While the member is stopped, lower counts unload nothing, and make room for the next."""
         with best_effort(self.session, LOWER_COUNT):

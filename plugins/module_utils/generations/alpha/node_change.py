@@ -143,6 +143,8 @@ class NodeChange:
         if numbers and not session.check_mode:
             self.keep_numbers(numbers)
             RouteGuard(session).repair()  # keepers leave that to a play that holds the lock
+        if starts and step.restores_counts_among and self.eviction:
+            self.eviction.begin_restoring()
         if step.count:
             session.say("Step %d of %d: %s" % (step.number, step.count, text))
         return common_result(
