@@ -78,6 +78,7 @@ class Session(ABC):
     transport: Any = None
     watches: bool = False
     sought: str = ""
+    demanded: frozenset[str] = frozenset()  # members that must be in sync when another one stops
     disk_lists: dict[str, list[str]] = field(default_factory=dict)
     history: History | None = None
     hanging: list[str] = field(default_factory=list)

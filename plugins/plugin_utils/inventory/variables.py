@@ -248,6 +248,7 @@ TYPES = {
     "float": "a number",
     "int": "a whole number",
     "list": "a list",
+    "raw": "a number, a text or a dictionary",
     "str": "a text",
 }
 EMPTY = (None, "")

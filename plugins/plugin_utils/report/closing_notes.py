@@ -77,7 +77,7 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     ``is_paused``: the maintenance window has left some steps for later.
     """
     status = run.own.status
-    starting = sorted({step.node for step in run.plan.steps if DONE[step.action] == "started"})
+    starting = sorted({step.node for step in run.plan.steps if step.action in ("join", "form")})
     if starting and variables.get("ansible_check_mode"):  # the table would raise an alarm for them
         return [f"This was a dry run. {', '.join(starting)} would be started."]
     if is_paused or not status.get("table"):

@@ -275,6 +275,9 @@ class NodeChange:
             refusals = check_step(look, replace(step, peers=step.peers or tuple(peers)))
             if step.action != "join":  # a member that is down may start at any time
                 refusals += migrating(session)
+            if left := sorted(i for i in session.demanded if not look.members[i].in_sync):
+                sentence = f"Down or out of sync since this task began: {', '.join(left)}."
+                refusals.append(Finding("not_back", sentence))
             if hanging and not refusals and (step.action, node) != ("restart", look.oldest):
                 refusals += found(writes_hang=look.oldest)
             last = only_on(look, node)

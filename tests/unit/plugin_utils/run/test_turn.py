@@ -13,6 +13,7 @@ import pytest
 from ansible import constants
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.ending import (
     finished_first,
 )
@@ -200,3 +201,13 @@ def test_a_refusal_and_a_wanted_stop_hold_up_nobody(five, change):
 
 def test_a_stop_on_the_wrong_host_is_no_success(change):
     assert change("n5", "stopped") == "not_changed"
+
+
+def test_a_member_that_stops_during_the_preparation_prevents_the_restart(monkeypatch):
+    """Five members would keep their majority without both."""
+    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 3.0)
+    with SimCluster(5, time_factor=0.04) as cluster:
+        cluster.start_all()
+        monkeypatch.setattr(node_change.NodeChange, "prepare", lambda _change: cluster.stop("n4"))
+        result = run("aether_node", name="n3", state="restarted", endpoints=cluster.endpoint_list())
+    assert [refusal["code"] for refusal in result["failure"]["refusals"]] == ["not_back"]

@@ -18,7 +18,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 
 THREE = ("n1", "n2", "n3")
-LOOK = SimpleNamespace(peer_lists=dict.fromkeys(THREE, frozenset(THREE)), healthy=THREE)
+LOOK = SimpleNamespace(
+    peer_lists=dict.fromkeys(THREE, frozenset(THREE)), healthy=THREE, answering=THREE
+)
 
 
 def host(peers=("n1:a:1", "n2:b:1", "n3:c:1"), **fields):
