@@ -75,6 +75,14 @@ def test_a_quorum_that_is_lost_after_a_change_ends_the_play(hosts):
     assert_stopped(run, "n1", QUORUM_AFTER, started=["n1"])
 
 
+def test_no_own_task_follows_the_loss_of_a_healthy_member(hosts):
+    hosts.before("Build the member's step", "n1", partial(lose, hosts, "n3"))
+    run = hosts.run([play("aether_roll", tasks=[{"name": "Own task", "debug": {}}])])
+    assert_stopped(run, "n1", "Stop after a member that has not come back")
+    assert run.failures[0].message.startswith("n3 was healthy")
+    assert not run.of_task("Own task")
+
+
 def test_the_lock_of_another_run_is_respected(hosts):
     lock = {"run": "elsewhere", "until": time.time() + 900}
     hosts["n3"].write("/run/aether.lock", json.dumps(lock))

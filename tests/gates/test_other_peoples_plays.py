@@ -42,13 +42,6 @@ def test_nothing_follows_a_handler_that_has_cost_a_member(hosts, keywords, lost)
     assert not run.locked
 
 
-def test_no_handler_runs_after_a_member_was_lost_during_the_role(hosts):
-    hosts.before("Build the member's step", "n1", lambda: lose(hosts, "n3"))
-    run = hosts.run([play(tasks=[NOTIFY, ROLL], handlers=HANDLERS)])
-    assert run.failures[0].message.startswith("n3 was healthy")
-    assert not run.of_task("Own handler")
-
-
 def test_no_step_follows_a_failure_that_was_rescued(hosts):
     hosts.host_variables["n1"]["aether_before_member"] = "missing.yml"
     run = hosts.run([play(tasks=[{"block": [ROLL], "rescue": [{"debug": {}}]}], vars=OTHER_HEAP)])
