@@ -66,7 +66,7 @@ def after_change_on(*hosts):
 OPEN = {"aether_window": "00:00-23:59"}
 EACH_ROLE = {"include_role": {"name": "pragmatica.aether.{{ item }}"}}
 THREE_ROLES = ["aether_install", "aether_tls", "aether_roll"]
-NOTIFY = {"debug": {}, "changed_when": True, "notify": "roll"}
+NOTIFY = {"debug": {}, "changed_when": True, "notify": "restart"}
 
 # A run takes seconds, so keywords that have to work share these.
 HARMLESS = Case(
@@ -125,16 +125,6 @@ ROLE_CASES = {
     "delegate_facts": [HARMLESS],
     "delegate_to": [refused("member", roll({"delegate_to": "n2"}), "Remove delegate_to")],
     "force_handlers": [HARMLESS],
-    "handlers": [
-        Case(
-            "role in a handler",
-            tasks(
-                {**NOTIFY, "changed_when": "inventory_hostname != 'n3'"},
-                handlers=[{"name": "roll", "include_tasks": "roll.yml"}],
-            ),
-            started=("n1", "n2"),
-        )
-    ],
     "hosts": [
         refused("stranger", roll(hosts="aether_nodes,web2"), "web2 is in this play"),
         refused("stranger plans", two_plays(hosts="aether_nodes,web2"), "web2 is in this play"),
@@ -213,11 +203,17 @@ RETRIED = Case(
     tasks({**RESTART, **UNTIL, "run_once": True, "timeout": 600}, hosts="n2,n3", serial=None),
     started=("n2",),
 )
+NOTIFIED = Case(
+    "restart",
+    tasks(NOTIFY, handlers=[{"name": "restart", **RESTART}], hosts="n2,n3"),
+    started=("n2", "n3"),
+)
 # Where members take turns, their order is open. Those cases: tests/faults/test_module_keywords.py.
 MODULE_CASES = {
     "async": [IN_BACKGROUND],
     "async_val": [IN_BACKGROUND],
     "delay": [RETRIED],
+    "handlers": [NOTIFIED],  # Ansible allows no role there
     "poll": [refused("drains", tasks({**DRAIN, "async": 60, "poll": 0}), "With poll: 0")],
     "retries": [RETRIED],
     "run_once": [RETRIED],
@@ -265,7 +261,6 @@ def test_the_table_has_each_keyword_and_option_of_ansible():
 def test_a_play_works_or_is_refused_before_the_lock(hosts, case):
     hosts.variables["aether_heap"] = "300m"
     (hosts.folder / "web.ini").write_text("[web]\nweb[1:2] ansible_connection=host_folder\n")
-    (hosts.folder / "roll.yml").write_text(f"- include_role: {{name: {ROLL}}}")
     program = hosts.folder / "playbook"  # it answers --step
     program.write_text('#!/bin/sh\necho continue | ansible-playbook "$@"\n')
     program.chmod(0o755)

@@ -12,7 +12,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.playbook.handler import Handler
 from ansible.template import Templar
 
 from .running_task import RunningTask, running_task
@@ -40,7 +39,7 @@ def play_keywords() -> PlayKeywords:
 def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     """Tell whether ``when`` lets the running role run on a host. ``variables``: those of the task.
 
-    None if that shows only in the host's own batch, because it depends on facts, results or notify.
+    None if that shows only in the host's own batch, because it depends on facts or results.
     """
     running = running_task()
     if running is None or host == variables["inventory_hostname"]:
@@ -48,8 +47,7 @@ def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     conditions = list(_conditions(running))
     if host not in variables["ansible_play_batch"]:
         results = running.facts_set_on(variables["inventory_hostname"])
-        is_handler = any(isinstance(task, Handler) for task in _with_includes(running.task))
-        if is_handler or results.keys() & re.findall(r"\w+", " ".join(conditions)):
+        if results.keys() & re.findall(r"\w+", " ".join(conditions)):
             return None
     if not conditions:
         return True
