@@ -42,7 +42,7 @@ CAPACITY_WINDOW = 30
 RATE_WINDOW = 60
 SETTLES_WITHIN = 10
 FIRES_WITHIN = 180
-BEFORE_RESTART = 90  # for a usual latency to compare with
+BEFORE_RESTART = 300  # for a usual latency to compare with
 AFTER_RESTART = 75  # longer than the alerts wait
 
 RATE_TOLERANCE = 0.1
@@ -176,6 +176,7 @@ def signals_of_failure(cluster: Cluster) -> None:
             restarted = watch.prometheus.values("resets(aether_cpu_seconds_total[1d]) > 0", "node")
             watch.check(len(restarted) == len(cluster.members), f"restarted: {sorted(restarted)}")
             watch.expect_no_alert()
+        time.sleep(max(0, TRAFFIC_BEFORE - watch.requests.elapsed))
         with watch.step("renamed tables"), renamed_tables(cluster):
             renamed = time.time()
             expect_status(watch, probe, "The application fails")
