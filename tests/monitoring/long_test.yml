@@ -61,8 +61,21 @@ tests:
     input_series:
       - {series: 'aether_slice_calls_total{cluster="shop",node="n1",slice="a:cart",artifact="a:cart:1"}', values: '6048000+600x40 stale 0+600x30'}
       - {series: 'aether_slice_call_seconds_total{cluster="shop",node="n1",slice="a:cart",artifact="a:cart:1"}', values: '604800+60x40 stale 0+600x30'}
+      - {series: 'aether_cpu_seconds_total{cluster="shop",node="n1"}', values: '9000+6x40 stale 0+6x30'}
     promql_expr_test:
-      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 50m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 50m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 62m, exp_samples: [{labels: '{}', value: 1}]}
+
+  - name: While n1 restarts, n2 is slow for three minutes
+    interval: 1m
+    input_series:
+      - {series: 'aether_slice_calls_total{cluster="shop",node="n2",slice="a:cart",artifact="a:cart:1"}', values: '0+600x70'}
+      - {series: 'aether_slice_call_seconds_total{cluster="shop",node="n2",slice="a:cart",artifact="a:cart:1"}', values: '0+60x40 3000+600x2 4260+60x26'}
+      - {series: 'aether_cpu_seconds_total{cluster="shop",node="n1"}', values: '9000+6x40 stale 0+6x30'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 48m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 52m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherLatencyRising",alertstate="firing"})', eval_time: 62m, exp_samples: []}
 
   - name: A new version is slower
     interval: 1m

@@ -33,6 +33,10 @@ LATENCY_RISES = (
     f"{LATENCY} > (1 + $aether_monitoring_latency_rise) * {PREVIOUS_LATENCY}"
     f" > $aether_monitoring_latency_floor and {HAS_TRAFFIC}"
 )
+# Meanwhile fewer instances serve, and afterwards the JVM is cold. A poll may miss the stop.
+HAS_RESTARTED = (
+    "changes(aether_member_up[${half}s]) > 0 or resets(aether_cpu_seconds_total[${half}s]) > 0"
+)
 
 CPU = "avg_over_time(aether_cpu_usage_ratio[${sixth}s])"
 MEAN_CPU = f"avg by (cluster) ({CPU})"
@@ -265,7 +269,7 @@ GROUPS = {
             "AetherLatencyRising",
             "warning",
             "5m",
-            LATENCY_RISES,
+            f"{LATENCY_RISES} unless on (cluster) ({HAS_RESTARTED})",
             "The mean response time of {{ $labels.slice }} on {{ $labels.node }} of"
             " {{ $labels.cluster }} has risen to {{ $value | humanizeDuration }}",
             "The playbook capacity says whether more instances or nodes help. If the nodes are"
@@ -381,6 +385,7 @@ def _periods(config: Variables) -> dict[str, int]:
         "four_polls": 4 * interval,
         "sixth": max(window // 6, 3 * interval),
         "third": max(window // 3, 3 * interval),
+        "half": max(window // 2, 4 * interval),
     }
 
 
