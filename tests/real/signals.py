@@ -144,9 +144,6 @@ def signals_of_load(cluster: Cluster) -> None:
         watch.check(set(counts(cluster).values()) == {3}, f"instances: {counts(cluster)}")
         time.sleep(TRAFFIC_BEFORE)
         compare_with_counts(watch, cgroups, "at 10")
-        with busy_process():
-            time.sleep(RATE_WINDOW)
-            compare_with_counts(watch, cgroups, "beside a busy process", calls=False)
         with watch.step("steady traffic raises no alert"):
             watch.expect_no_alert()
         watch.requests.every = 1 / 24
@@ -157,6 +154,10 @@ def signals_of_load(cluster: Cluster) -> None:
             watch.expect_alert(LATENCY_ALERT, since=time.time())
         with watch.step("the advice of capacity"):
             follow_advice(watch)
+        # Last, because a busy machine makes the autoscaler add instances.
+        with busy_process():
+            time.sleep(RATE_WINDOW)
+            compare_with_counts(watch, cgroups, "beside a busy process", calls=False)
 
 
 def signals_of_failure(cluster: Cluster) -> None:
