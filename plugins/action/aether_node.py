@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
+from typing import Any
 
 from ..module_utils.basics.errors import AetherError, Data
 from ..module_utils.cluster.member_step import MemberStep
@@ -19,6 +20,7 @@ from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.render.node_files import NodeFiles
+from ..plugin_utils.run.heartbeat import Heartbeat
 from ..plugin_utils.run.started_members import StartedMembers, in_sync
 from ..plugin_utils.run.turn import Turn
 from ..plugin_utils.run_state import HostResults
@@ -30,6 +32,13 @@ STEP_NUMBER = re.compile(r"^Step \d+ of \d+: ")
 
 class ActionModule(OperationAction):
     _is_in_switchover = False
+
+    def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
+        """Renew the maintenance mark that this task will set, until _aether_balancer removes it."""
+        step = self._task.args.get("step")
+        if isinstance(step, dict) and step.get("leaves_during_drain") and not self._task.check_mode:
+            Heartbeat(RemoteHost(self, task_vars), str(step["graceful"]["mark"])).start()
+        return super().run(tmp, task_vars)
 
     def as_shown(self, line: str) -> str:
         """The steps of a switchover have numbers of their own."""

@@ -28,7 +28,6 @@ options:
   wait:
     description:
       - With V(in), wait until the balancers that checked the member use it again.
-      - With V(out), wait until they have taken it out. Otherwise the step's C(aether_node) does.
     type: bool
     default: true
   new:

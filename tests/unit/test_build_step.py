@@ -151,5 +151,5 @@ def test_a_new_member_gets_its_keeper_and_traffic_in_its_step(change, is_new, va
 def test_only_a_member_that_is_out_runs_a_hook_or_a_drain(more, overlaps):
     restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
     step = build_step(run_with(restart, planned("n4", "join")), restart, {**GRACEFUL, **more})
-    assert step.prepares_while_leaving is overlaps
+    assert (step.leaves_during_drain, step.leaves_balancer) == (overlaps, not overlaps)
     assert set(step.restores_counts_among) == set(THREE)

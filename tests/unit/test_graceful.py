@@ -296,17 +296,42 @@ def test_a_canary_gets_traffic_and_leaves_before_its_rollback(
     assert happened == story
 
 
-def test_a_growing_step_unloads_late_and_loads_early(tmp_path, monkeypatch):
-    meanwhile = []
-    monkeypatch.setattr(
-        trial.PlaceInBalancer, "finish_leaving", lambda _place: meanwhile.append(counts(made))
-    )
-    step = {"action": "restart", "peers": THREE, "drain": True, "count": 3}
-    step.update(graceful={"mark": "/mark"}, prepares_while_leaving=True)
-    step["restores_counts_among"] = THREE
+GROWING = {
+    "action": "restart",
+    "peers": THREE,
+    "drain": True,
+    "count": 3,
+    "graceful": {"mark": "/mark"},
+    "leaves_during_drain": True,
+    "restores_counts_among": THREE,
+}
+
+
+def restart_while_growing(made):
+    """Return the wanted counts, and how often the host had been changed, at each new mark."""
+
+    def on_host(module, arguments):
+        if module.endswith("_aether_notes"):
+            marks.append(([wanted for _active, wanted, _minimum in counts(made)], len(changes)))
+            return {"changed": True}
+        if module == "aether_service":
+            changes.append(arguments)
+        return host(module, arguments)
+
+    marks, changes = [], []
+    host = Host(made, "n2", toml=with_application)
+    run(node, made, name="n2", state="restarted", step=GROWING, on_host=on_host)
+    return marks
+
+
+def test_a_growing_step_leaves_the_balancer_late_and_loads_early(tmp_path):
     with shop(tmp_path) as made:
-        host = Host(made, "n2", toml=with_application)
-        run(node, made, name="n2", state="restarted", step=step, on_host=host)
-        assert meanwhile == [[(3, 3, 2)] * 3]
+        assert restart_while_growing(made) == [([2, 2, 2], 0)]
         assert [wanted for _active, wanted, _minimum in counts(made)] == [3, 2, 2]
         assert settled(made) == [(3, 3, 2)] * 3
+
+
+def test_a_growing_step_leaves_the_balancer_also_without_a_drain(tmp_path, monkeypatch):
+    monkeypatch.setattr(eviction.RouteGuard, "can_lower_together", lambda *_arguments: False)
+    with shop(tmp_path) as made:
+        assert restart_while_growing(made) == [([3, 3, 3], 0)]

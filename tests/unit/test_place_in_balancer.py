@@ -168,13 +168,14 @@ def test_a_new_member_is_awaited_only_by_balancers_that_check_it(keepers, own, o
     assert line in " ".join(said)
 
 
-def test_a_later_task_waits_for_the_rest_of_the_delay(keepers):
+def test_the_time_of_a_drain_counts_towards_the_delay(keepers):
     began = time.monotonic()
-    assert keepers.outcome("out", wait=False, delay=10) == "ok"
+    settings = balancer.Graceful("/mark", keeper_port=9186, delay=10)
+    place = balancer.PlaceInBalancer(keepers.session, "n2", settings)
+    place.begin_leaving()
     assert time.monotonic() - began < 1
     time.sleep(4)
-    settings = balancer.Graceful("/mark", keeper_port=9186, delay=10)
-    balancer.PlaceInBalancer(keepers.session, "n2", settings).finish_leaving()
+    place.leave()
     assert time.monotonic() - began == pytest.approx(10, abs=1)
     assert keepers.marks == ["touch"]
     keepers.seen["n2"] = []

@@ -64,7 +64,7 @@ class MemberStep(Step):
     tries_scratch_node: bool = False
     graceful: Graceful | None = None
     leaves_balancer: bool = False
-    prepares_while_leaving: bool = False  # aether_node waits for the balancer, before its drain
+    leaves_during_drain: bool = False  # instead of that, aether_node takes it out
     before_hook: str = ""
     drains_first: bool = False  # in a task of its own; aether_node drains in a graceful step
     state: str = ""  # the option of aether_node

@@ -54,6 +54,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     starts_keeper = _starts_keeper(run, planned, variables)
     keeps_capacity = graceful is not None and restores_counts(planned, plan.steps)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
+    leaves_during_drain = leaves_balancer and keeps_capacity and drains_next
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
@@ -70,8 +71,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         renews_lock=lock is not None and (waits or tries_scratch_node or _is_old(lock, variables)),
         tries_scratch_node=tries_scratch_node,
         graceful=graceful,
-        leaves_balancer=leaves_balancer,
-        prepares_while_leaving=keeps_capacity and drains_next,
+        leaves_balancer=leaves_balancer and not leaves_during_drain,
+        leaves_during_drain=leaves_during_drain,
         before_hook=before_hook,
         drains_first=drains_first,
         state=STATES.get(planned.action, "restarted"),

@@ -34,7 +34,6 @@
         state: out
         graceful: "{{ aether__member_step.graceful }}"
         notes: "{{ aether__first_notes }}"
-        wait: "{{ not aether__member_step.prepares_while_leaving }}"
       when: aether__member_step.leaves_balancer
 
     - name: Run the tasks of aether_before_member

@@ -51,28 +51,24 @@ class Eviction:
         self.moves = Moves(session, node)
         leaving = set(session.members).difference(staying) if staying else ()
         self.guard = RouteGuard(session, self.moves, self.intents, spared=leaving)  # see leaving.py
-        self._on_hosts: Counts | None = None  # the counts in the note that this step has written
         self.lowered: Counts = {}
         for note in sorted(self.intents.all(), key=lambda intent: intent["since"]):
             if not note["hold"]:
                 self.lowered.update(note["restore"])
 
-    def run(self) -> str:
-        """Drain the member. Returns why it still runs slices; empty if it does not."""
+    def run(self, before_drain: Callable[[], object] = lambda: None) -> str:
+        """Drain the member. Returns why it still runs slices; empty if it does not.
+
+        ``before_drain``: called whenever room has been made.
+        """
         try:
-            self._evict()
+            self._evict(before_drain)
         except (AetherError, EndpointTrouble) as error:
             self._repair_after_failure()
             return str(error)
         with best_effort(self.session, LOWER_COUNT):
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
         return ""
-
-    def note_early(self) -> None:
-        """Write the drain's note to the hosts now, to keep that out of the time of low capacity."""
-        with suppress(AetherError, EndpointTrouble):  # the drain tries again, and reports it
-            self.session.observe()
-            self._note(without_room(self.moves.leaders_view(), self.node))
 
     def make_room_early(self) -> None:
         """While members leave, lower the counts that the last restart would have to lower.
@@ -143,7 +139,7 @@ class Eviction:
             self.moves.scale(artifact, count)
         align_blueprints(self.session, {})  # a leader that returns may go by them
 
-    def _evict(self) -> None:
+    def _evict(self, before_drain: Callable[[], object]) -> None:
         for _attempt in range(ATTEMPTS):
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
@@ -154,7 +150,8 @@ class Eviction:
                 self._announce(counts)
                 self.guard.lower(counts, keep_room=True)
             self.guard.before_drain(self.node, keep_room=True)
-            # The moves for that can leave a stale entry on the only free member.
+            before_drain()
+            # Those moves can leave a stale entry on the only free member.
             has_room = not without_room(self.moves.leaders_view(), self.node)
             if not (has_room and self.guard.empty(self.node, self.timeout)):
                 continue
@@ -194,10 +191,6 @@ class Eviction:
 
     def _allow(self, counts: Mapping[str, int]) -> None:
         """Note how to undo these counts, and lower the minimums that forbid them."""
-        self._note(counts)
-        self.moves.allow(counts)
-
-    def _note(self, counts: Mapping[str, int]) -> None:
         numbers = wanted_numbers(self.session.last)
         without_extras = wanted_counts(self.guard.extras())
         for artifact in counts.keys() & numbers.keys():
@@ -210,9 +203,8 @@ class Eviction:
         # Earlier steps have their own notes. One without counts needs a visit to one host only.
         noted = (self.intents.get(self.node) or {}).get("restore", {})
         own = {a: lowered for a, lowered in self.lowered.items() if a in counts or a in noted}
-        if own != self._on_hosts:
-            is_on_hosts = self.intents.store(self.intents.make(self.node, own, hold=False))
-            self._on_hosts = own if is_on_hosts else None
+        self.intents.store(self.intents.make(self.node, own, hold=False))
+        self.moves.allow(counts)
 
     def _announce(self, counts: Mapping[str, int]) -> None:
         names = some([f"{short(artifact)} to {count}" for artifact, count in counts.items()])

@@ -192,17 +192,15 @@ class NodeChange:
         # In check mode, a plan has checked the JARs.
         if step.action != "stop" and not (session.check_mode and step.count):
             self.prepare()
-        if step.graceful and step.prepares_while_leaving:
-            if self.eviction:
-                self.eviction.note_early()
-            PlaceInBalancer(session, self.name, step.graceful).finish_leaving()
         leads = self.check()
         if step.action in ("restart", "stop") and self.repairs_subscriptions():
             leads = self.check()
         is_unplanned = not step.count
-        if not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
+        if step.graceful and step.leaves_during_drain and not session.check_mode:
+            self.drain_while_leaving(PlaceInBalancer(session, self.name, step.graceful))
+        elif not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
-        if step.drain:
+        elif step.drain:
             if step.action == "restart" and leaving_during(session.last, step):
                 self.eviction.make_room_early()
             self.not_drained = self.eviction.run()
@@ -211,9 +209,16 @@ class NodeChange:
         if self.not_drained:
             session.say(NOT_DRAINED % (self.name, self.not_drained))
         # A node that starts proposes a leader from its own peer list.
-        if leads or session.last.leader in leaving_during(session.last, step):
+        if self.eviction and (leads or session.last.leader in leaving_during(session.last, step)):
             self.eviction.before_leader_changes()
         return self.check()
+
+    def drain_while_leaving(self, place: PlaceInBalancer) -> None:
+        """Keep the member's instances in use while room is made for them."""
+        place.wait_for_other_members()
+        if self.eviction:
+            self.not_drained = self.eviction.run(before_drain=place.begin_leaving)
+        place.leave()
 
     def repairs_subscriptions(self) -> bool:
         """Repair them before a stop, which erases the events that show the loss. True if needed."""

@@ -36,7 +36,7 @@ def run(params: Options, session: Session) -> Data:
         return {"changed": False}
     if params["state"] == "out":
         place.wait_for_other_members()
-        place.leave(params["notes"], params["wait"])
+        place.leave(params["notes"])
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"] and params["new"]:
@@ -50,7 +50,7 @@ def run(params: Options, session: Session) -> Data:
 class Departure:
     """What was known when the member's health check began to fail."""
 
-    delay_ends: float  # by the controller's monotonic clock, which its processes share
+    delay_ends: float  # by the monotonic clock
     has_keeper: bool
     balancers: list[str]
 
@@ -67,7 +67,7 @@ class PlaceInBalancer:
         # A later task of the run needs to know who has checked, also if the keeper is gone then.
         name = f"balancers-{quote(member, safe='')}.json"
         self._note = Path(session.folder, name) if session.folder else None
-        self._departure_note = Path(session.folder, f"leaving-{name}") if session.folder else None
+        self._departure: Departure | None = None
 
     def wait_for_other_members(self) -> None:
         """Wait for members that a balancer is about to use again.
@@ -89,33 +89,25 @@ class PlaceInBalancer:
                 )
                 raise AetherError("last_in_balancer", message, node=self._member)
 
-    def leave(self, notes: Sequence[Data] = (), waits: bool = True) -> None:
+    def begin_leaving(self, notes: Sequence[Data] = ()) -> Departure:
+        """Make the health check fail, unless that has begun. ``leave`` must follow."""
+        if self._departure is None:
+            before = self._read_own()
+            self._change_mark("", notes)
+            delay = 0 if self._has_left(before) else self._settings.delay
+            if delay > 0:
+                self._session.say(f"{self._member} leaves the load balancer.")
+            balancers = list(expected_on(before, self._member))
+            self._departure = Departure(time.monotonic() + delay, bool(before), balancers)
+        return self._departure
+
+    def leave(self, notes: Sequence[Data] = ()) -> None:
         """Make the health check fail, and wait until the balancers have acted on that.
 
         ``notes``: those of _aether_notes that the same visit writes first.
-        ``waits``: if not, a later task must call ``finish_leaving``.
         """
-        before = self._read_own()
-        self._change_mark("", notes)
-        delay = 0 if self._has_left(before) else self._settings.delay
-        if delay > 0:
-            self._session.say(f"{self._member} leaves the load balancer.")
-        balancers = list(expected_on(before, self._member))
-        departure = Departure(time.monotonic() + delay, bool(before), balancers)
-        if self._departure_note and not waits:
-            stored.write(self._departure_note, asdict(departure))
-        else:
-            self._wait_for(departure)
-
-    def finish_leaving(self) -> None:
-        """Do the wait that ``leave`` has left. Without its note, begin again."""
-        noted = read_json(str(self._departure_note)) if self._departure_note else {}
-        if noted:
-            self._wait_for(Departure(**noted))
-        else:
-            self.leave()
-
-    def _wait_for(self, departure: Departure) -> None:
+        departure = self.begin_leaving(notes)
+        self._departure = None
         remaining = departure.delay_ends - time.monotonic()
         if remaining > 0:
             time.sleep(remaining)
