@@ -148,15 +148,16 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
 
 
 @pytest.mark.parametrize("generation", ["april", "rc4"])
-def test_a_cluster_of_0_8_0_shows_no_drift_and_its_state_is_restored(tmp_path, generation):
-    with Rc4Lab("t-0-8-0", THREE, tmp_path, 0.2) as lab:
+@pytest.mark.parametrize("commit", ["986567a9", "e93678c7"], ids=["0.8.0", "0.9.0"])
+def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, commit, generation):
+    with Rc4Lab("t-recent", THREE, tmp_path, 0.2) as lab:
         if generation == "april":
             lab.jar = lab.april
             lab.variables["aether_cluster_secret"] = ""
         lab.variables["aether_extra_env"] = {"SHOP_MODE": "live"}
         lab.variables["aether_java_options"] = ["-Dmotto=100 % of $HOME", "-Dshop.password=4711"]
         state = {"aether_state_path": str(tmp_path / "saved")}
-        lab.more = former_release(tmp_path / "collections", "986567a9")
+        lab.more = former_release(tmp_path / "collections", commit)
         lab.play("site", THREE)
         lab.release_shop(THREE)
         lab.play("save_state", THREE, given=state)

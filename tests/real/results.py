@@ -17,32 +17,35 @@ from typing import NamedTuple
 HEAD = """# Results on real nodes
 
 `bin/test real` runs the playbooks on sandbox hosts with a real `aether-node.jar`, and writes this
-page. Each playbook has one row under each question: its latest series. All hosts share two cores,
-so the seconds are an upper limit.
-
-**No playbook has run on a real node of 1.0.0-rc4.** The playbook `rehearse` tries its JAR in
-minutes.
+page. A row is the latest series of a playbook under one condition, with its failed runs. All hosts
+share two cores, so the seconds are an upper limit. Nodes are of the April candidate, unless a row
+names another version. **No playbook has run on a real node of 1.0.0-rc4**; `rehearse` tries its JAR.
 
 * *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
   has the right peer list and the state from before, and runs the slices that it shows.
 * *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
 * *failed requests*: of all runs together. A client sends 10 requests a second through
-  [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. With `ecommerce`, it
-  asked four slices and went on for a minute after the playbook. A dash: not measured in this way.
-* *lost messages*: of those whose request succeeded, until at least a minute after the playbook.
-  Each has a number of its own, which is looked up in the subscriber's table. A dash: not counted.
-* *repeated*: messages that arrived more than once, because [a request ran
-  twice](site/known-problems.md).
-* *starts, unloads*: of instances in one run, the median.
+  [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
+  playbook: with topics or `ecommerce` for a minute or two, with `aether_slice_instances` for 30 s.
+* *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
+* *repeated*: messages that arrived more than once, as [a request ran twice](site/known-problems.md).
+* *starts, unloads*: of instances in one run, the median. A dash in any column: not measured.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
-* `ecommerce`, `pricing-engine` and `url-shortener` are examples of the product, with several slices
-  and PostgreSQL.
+  `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
 """
-COLUMNS = (
-    "| playbook | Aether version | conditions | succeeded | seconds | failed requests"
-    " | lost messages | repeated | starts, unloads | date |\n"
-    "|---|---|---|---|---|---|---|---|---|---|\n"
-)
+# A table leaves out a column in which every row has this value.
+COLUMNS = {
+    "playbook": "-",
+    "Aether version": "the April candidate",
+    "conditions": "-",
+    "succeeded": "-",
+    "seconds": "-",
+    "failed requests": "-",
+    "lost messages": "-",
+    "repeated": "-",
+    "starts, unloads": "-",
+    "date": "-",
+}
 WITH_TOPICS = "with topics"  # among the conditions
 
 
@@ -74,43 +77,29 @@ QUESTIONS = (
     Question(
         "Does the scaling runbook keep the application up?",
         "^runbook: ",
-        "With `aether_graceful`. The client goes on for two minutes after the playbook. All\n"
-        "instances must run then, and no slice may have gone below two. At most 2 requests may\n"
-        "fail for each member that stops, and at most 0.3 % of the messages may be lost.",
+        "With `aether_graceful`. All instances must run at the end, and no slice may go below\n"
+        "two. At most 2 requests may fail for each member that stops, and at most 0.3 % of the\n"
+        "messages may be lost.",
     ),
-    Question(
-        "Does a restart handler keep the majority?",
-        "as a restart handler",
-        "One member at a time must restart. A handler drains nothing, so requests may fail.",
-    ),
+    Question("What do clients see without a drain?", "aether_graceful=false|as a restart handler"),
     Question(
         "Does a longer `forward_timeout` prevent repeated requests?",
         "^the database stalls",
         "Five members, of which two forward each slice's requests. The tables are locked for 7 s.",
     ),
     Question(
-        "Do keepers take over from a killed playbook?",
-        "^a playbook is killed",
-        "`rolling_restart` of five is killed during a drain, and the fault follows 20 s later.\n"
-        "Every route and topic must work again within 4 minutes of the kill.",
-    ),
-    Question(
-        "Do nodes come back by themselves?",
-        "is frozen|run out of a heap|needs a second start",
-        "Five members with keepers. A JVM that SIGSTOP has frozen must serve again within 3\n"
-        "minutes. An upload fills the small heaps at once; `deploy` must have warned, and the\n"
-        "seconds count from the last exit. Writes force the second start, and `status` must then\n"
-        "be clean. Afterwards, every route must answer, and no request or message may be lost.",
+        "Do keepers repair a cluster without a playbook?",
+        "^a playbook is killed|is frozen|run out of a heap|needs a second start|an API call",
+        "Five members. Every route and topic must work again: 30 s after an API call, 3 minutes\n"
+        "after SIGSTOP, and 4 minutes after a playbook is killed in a drain. An upload fills the\n"
+        "small heaps. For erased routes, the keepers are held back until `status` has named them.",
     ),
     Question(
         "Does every message arrive?",
-        f"^(?!.*aether_graceful=false).*{WITH_TOPICS}",
-        "With `aether_graceful`, and 3 instances of each slice. Half of the requests publish a\n"
-        "message. None may be lost, and at most 2 requests may fail for each member that stops.\n"
-        "There are exceptions: the 30 s after a direct API call, a killed playbook and the\n"
-        "3 minutes after it, and a `deploy` that announces the loss. In random series, the 30 s\n"
-        "after the autoscaler unloads are one, too.\n"
-        "At the end, messages must flow through every member.",
+        WITH_TOPICS,
+        "With `aether_graceful`, and 3 instances of each slice. At most 2 requests may fail for\n"
+        "each member that stops. No message may be lost, except in a `deploy` that announces it,\n"
+        "or in random series for 30 s after the autoscaler unloads.",
     ),
     Question(
         "What do clients see of a switchover?",
@@ -120,30 +109,25 @@ QUESTIONS = (
     ),
     Question(
         "Does every route stay reachable?",
-        "two slices in turn|second application|of all slices|erases routes|random playbooks",
-        "Five members with keepers and `aether_graceful`, and 3 instances of each slice. No\n"
-        "request may fail after a playbook. Scaling must reach the exact counts, with at most 1\n"
-        "failed request for each removed instance and 2 for each restart. A second application\n"
-        "may disturb the first for 5 s. `status` must name lost routes, and the keepers must\n"
-        "repair them within 30 s. The keepers are held back until `status` has ended, and that\n"
-        "time is part of the seconds and of the failed requests.",
+        "two slices in turn|second application|of all slices|random playbooks",
+        "Five members with `aether_graceful`, and 3 instances of each slice. No request may fail\n"
+        "after a playbook. A second application may disturb the first for 5 s.",
     ),
     Question(
-        "What do clients see of a graceful change?",
-        "with keepers(?!.*aether_graceful=false)|`/ready`",
+        "What do clients see of other graceful changes?",
+        "with keepers|`/ready`",
         "With `aether_graceful: true`. At most 2 requests may fail for each member that stops.",
     ),
-    Question("What do they see without `aether_graceful`?", "aether_graceful=false"),
     Question("Do large clusters and large JARs work?", r"(: |-> )(9|1\d)\b| MB"),
     Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
     Question("Are bad versions rolled back?", "never|cannot start|undone|a release that"),
-    Question("Do the playbooks work through a bastion?", "bastion"),
     Question(
-        "Do they work on hardened hosts?",
-        "on hardened hosts",
-        "With keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.",
+        "Do the playbooks work through a bastion, on hardened hosts, and on 1.0.0-alpha?",
+        r"bastion|on hardened hosts|1\.0\.0-alpha",
+        "Hardened: with keepers, sudo, a strict umask, names on 127.0.1.1, and `strategy = free`.\n"
+        "`site` has succeeded in each case, `upgrade` and `deploy` through the bastion, and\n"
+        "`rolling_restart` and `remove_node` in the other two.",
     ),
-    Question("Do they work on 1.0.0-alpha?", r"1\.0\.0-alpha"),
     Question("Do the other playbooks work?", ""),
 )
 
@@ -179,31 +163,54 @@ def labels(record: Mapping[str, object]) -> list[str]:
     return [str(record["what"]), str(record["release"]), conditions]
 
 
-def key_of(cells: Sequence[str]) -> tuple[Question, str, str, bool]:
-    """Return what a row answers: the question, the playbook, the Aether version, and topics."""
+def key_of(cells: Sequence[str]) -> tuple[Question, str, str, tuple[str, ...]]:
+    """Return what a row answers: the question, the playbook, the Aether version, and choices."""
     question = next(q for q in QUESTIONS if re.search(q.pattern, " ".join(cells[:3])))
-    return question, cells[0], cells[1], WITH_TOPICS in cells[2]
+    choices = tuple(each for each in (WITH_TOPICS, "aether_slice_instances") if each in cells[2])
+    return question, cells[0], cells[1], choices
 
 
 def rows_of(table: Path) -> dict[tuple, list[str]]:
     """Read the rows of a page that was written before."""
     text = table.read_text(encoding="utf-8") if table.exists() else ""
-    lines = [line for line in text.replace(COLUMNS, "").splitlines() if line.startswith("| ")]
-    rows = [line[2:-2].split(" | ") for line in lines]
-    return {key_of(cells): cells for cells in rows}
+    rows = {}
+    heads: list[str] = []
+    for line in re.findall(r"^\| (.*) \|$", text, re.M):
+        cells = line.split(" | ")
+        if cells[0] == "playbook":
+            heads = cells
+            continue
+        shown = dict(zip(heads, cells, strict=True))
+        whole = [shown.get(name, usual) for name, usual in COLUMNS.items()]
+        rows[key_of(whole)] = whole
+    return rows
 
 
 def page(rows: Mapping[tuple, Sequence[str]]) -> str:
     parts = [HEAD]
     for question in QUESTIONS:
-        lines = [f"| {' | '.join(cells)} |\n" for key, cells in rows.items() if key[0] == question]
-        if not lines:
+        answers = [cells for key, cells in rows.items() if key[0] == question]
+        if not answers:
             continue
         parts.append(f"## {question.title}\n")
         if question.text:
             parts.append(f"{question.text}\n")
-        parts.append(COLUMNS + "".join(lines))
+        parts.append(markdown_table(answers))
     return "\n".join(parts)
+
+
+def markdown_table(rows: Sequence[Sequence[str]]) -> str:
+    shown = [
+        index
+        for index, usual in enumerate(COLUMNS.values())
+        if any(cells[index] != usual for cells in rows)
+    ]
+
+    def line(cells: Sequence[str]) -> str:
+        return f"| {' | '.join(cells[index] for index in shown)} |\n"
+
+    rule = "|---" * len(shown) + "|\n"
+    return line(list(COLUMNS)) + rule + "".join(map(line, rows))
 
 
 def row(records: Sequence[Mapping[str, object]]) -> list[str]:

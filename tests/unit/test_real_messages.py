@@ -113,7 +113,7 @@ def test_page_is_as_the_code_writes_it():
 @pytest.mark.parametrize("variable", ["", "aether_graceful=false, "])
 def test_rows_with_topics_replace_no_others(tmp_path, variable):
     page = Path(shutil.copy(PAGE, tmp_path))
-    older = [line for line in page.read_text().splitlines() if results.WITH_TOPICS not in line]
+    older = [row for row in results.rows_of(page).values() if results.WITH_TOPICS not in row[2]]
     series = results.Results(tmp_path / "results.jsonl", page)
     record = {
         "what": "`rolling_restart`: 5",
@@ -129,5 +129,6 @@ def test_rows_with_topics_replace_no_others(tmp_path, variable):
     }
     series.add({**record, "lost_messages": 0})
     series.add({**record, "lost_messages": 3})
-    assert "| 2 of 40 | 3 of 20 | - | - | 2026-12-30 |" in page.read_text()
-    assert set(older) <= set(page.read_text().splitlines())
+    assert "| 2 of 40 | 3 of 20 | - |" in page.read_text()
+    rows = results.rows_of(page).values()
+    assert [row for row in older if row not in rows] == []
