@@ -68,7 +68,7 @@ def test_every_module_role_filter_play_and_variable_is_there(site):
         assert (site / "reference" / (role.name + "_role.html")).exists(), role
         for entry in yaml.safe_load((role / "meta" / "argument_specs.yml").read_text(encoding="utf-8"))["argument_specs"].values():
             assert all(re.search(r"\b%s\b" % name, variables) for name in entry.get("options", {})), role
-    for options in yaml.safe_load((ROOT / "docs" / "variables.yml").read_text(encoding="utf-8")).values():
+    for options in yaml.safe_load((ROOT / "meta" / "variables.yml").read_text(encoding="utf-8")).values():
         assert all(re.search(r"\b%s\b" % name, variables) for name in options)
     listed = re.findall(r"`(\w+)[` ]", (ROOT / "docs" / "site" / "plays.md").read_text(encoding="utf-8"))
     for play in (ROOT / "playbooks").glob("*.yml"):

@@ -19,7 +19,7 @@ COLUMNS = ("variable", "meaning")
 BEGIN, END = "<!-- variables: made by bin/docs -->\n", "<!-- end of variables -->\n"
 VARIABLES_HEAD = """# Variables
 
-<!-- Made by bin/docs from the roles' argument specs and docs/variables.yml. -->
+<!-- Made by bin/docs from the roles' argument specs and meta/variables.yml. -->
 
 Set them wherever Ansible takes variables. Its precedence holds, with these limits:
 
@@ -101,7 +101,7 @@ def role_variables() -> list[tuple[str, str]]:
 def variables_page() -> str:
     """The variables of the roles, then those that only plays read."""
     sections = [VARIABLES_HEAD + table(COLUMNS, role_variables())]
-    of_plays = (ROLES.parent / "docs" / "variables.yml").read_text(encoding="utf-8")
+    of_plays = (ROLES.parent / "meta" / "variables.yml").read_text(encoding="utf-8")
     for play, options in yaml.safe_load(of_plays).items():
         title = "Every playbook" if play == "every play" else f"The playbook `{play}`"
         rows = [described(name, option) for name, option in options.items()]

@@ -71,7 +71,7 @@ def strings_of(path):
 
 
 def test_messages_descriptions_and_names_have_the_words_of_the_glossary():
-    paths = [path for path in CODE if path.suffix != ".j2"] + [ROOT / "docs" / "variables.yml", *ROOT.glob("molecule/**/*.yml")]
+    paths = [path for path in CODE if path.suffix != ".j2"] + [ROOT / "meta" / "variables.yml", *ROOT.glob("molecule/**/*.yml")]
     found = []
     for path in paths:
         texts = [NOT_PROSE.sub("", text) for text in strings_of(path)]

@@ -78,10 +78,10 @@ FOR_HOOKS = {"aether_action", "aether_hook", "aether_member"}
 
 
 def test_every_variable_is_described_and_every_description_is_of_one_that_is_read():
-    """Of roles in their argument specs, of plays and plugins in docs/variables.yml; where one is read: in tasks, templates, plays and plugins."""
+    """Of roles in their argument specs, of plays and plugins in meta/variables.yml; where one is read: in tasks, templates, plays and plugins."""
     specs = [yaml.safe_load(p.read_text(encoding="utf-8"))["argument_specs"] for p in (ROOT / "roles").glob("*/meta/argument_specs.yml")]
     of_roles = {name: option for spec in specs for entry in spec.values() for name, option in entry.get("options", {}).items()}
-    plays = yaml.safe_load((ROOT / "docs" / "variables.yml").read_text(encoding="utf-8"))
+    plays = yaml.safe_load((ROOT / "meta" / "variables.yml").read_text(encoding="utf-8"))
     assert set(plays) - {"every play"} <= {p.stem for p in (ROOT / "playbooks").glob("*.yml")}
     of_plays = {name: option for options in plays.values() for name, option in options.items()}
     assert len(of_plays) == sum(map(len, plays.values())) and not set(of_roles) & set(of_plays)

@@ -91,7 +91,7 @@ def of_role(role: str) -> Specs:
 
 @cache
 def options() -> Specs:
-    """Every variable with its entry in a role's argument spec or in docs/variables.yml.
+    """Every variable with its entry in a role's argument spec or in meta/variables.yml.
 
     An entry of the latter has the play as ``play``. Each of its ``aliases`` is a variable, too.
     """
@@ -100,7 +100,7 @@ def options() -> Specs:
         for name, option in of_role(path.parents[1].name).items():
             if option["type"] != "raw" or name not in found:  # else another role has its type
                 found[name] = option
-    of_plays = yaml_load((ROOT / "docs" / "variables.yml").read_text("utf-8"))
+    of_plays = yaml_load((ROOT / "meta" / "variables.yml").read_text("utf-8"))
     for play, entries in of_plays.items():
         for name, option in entries.items():
             found[name] = {**option, "play": play}

@@ -5,7 +5,7 @@
 """Options of modules and variables of the inventory as earlier releases had them.
 
 To drop one, remove its line. An option that only has another name is an alias in the argument spec.
-A variable that had no prefix is an alias in docs/variables.yml.
+A variable that had no prefix is an alias in meta/variables.yml.
 """
 
 from __future__ import annotations
