@@ -32,7 +32,7 @@ options:
     elements: str
   api:
     description:
-      - The dialect of the management API. V(auto) asks each member one small question and says in the result what it found.
+      - The dialect of the management API. V(auto) detects it. V(v1) is that of Aether 1.0.0-alpha and the April candidate, V(rc4) that of 1.0.0-rc4.
       - V(runbook) is the API of the scaling runbook. It tells no ids, so one of O(endpoints) without an id gets the name of its host.
       - If not given, the environment variable E(AETHER_API) is used, then the variable C(aether_api).
     type: str
@@ -79,8 +79,8 @@ options:
     type: str
   minted_certificates:
     description:
-      - The certificates that follow from O(cluster_secret), for a host without the Python library cryptography.
-      - Do not set it. A task does so when it sends the module to a host.
+      - B(Set by the collection) when it sends the module to a host, which may lack the Python
+        library cryptography. The certificates that follow from O(cluster_secret).
       - If not given, the environment variable E(AETHER_MINTED_CERTIFICATES) is used.
     type: str
     version_added: 0.8.0

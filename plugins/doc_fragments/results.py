@@ -12,7 +12,7 @@ class ModuleDocFragment:
 attributes:
   check_mode:
     support: full
-    description: Reads are done for real; writes become the plan in RV(ignore:actions), and a refusal reads as it would without check mode.
+    description: Asks the cluster and refuses as a real run does. Writes are only listed, in C(actions).
   diff_mode:
     support: none
     description: Has no differences to show.

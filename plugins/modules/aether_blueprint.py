@@ -3,6 +3,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The action plugin of this name runs the module's code on the controller. That code is in plugins/:
+#   ARGUMENT_SPEC and run()     module_utils/operations/applications/blueprint.py
+#   the plan and its refusals   module_utils/cluster/slice_plan.py
+#   sending and waiting         module_utils/operations/applications/executor.py
+#   the connection options      module_utils/api/connection.py
+
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -10,10 +16,17 @@ module: aether_blueprint
 short_description: Scale a slice, or apply or delete a blueprint, and wait until that is done
 version_added: 0.1.0
 description:
-  - Takes exactly one of O(artifact), O(id), O(src) and O(content).
-  - Checks coordinates, counts and minimums by the product's rules before anything is sent, and lists everything that is wrong at once.
-  - Reads first, and sends nothing without a difference. A refusal lists all reasons at once, each with the option that overrides it.
-  - Waits until every member in sync shows exactly the wanted active instances and none in another state.
+  - To scale a slice, give O(artifact) and O(instances). The task waits until exactly that many
+    instances are active. It changes nothing if they are already.
+  - A blueprint lists the slices of an application. To apply one, give O(src), O(content), or O(id)
+    with O(slices). To delete one, give O(id) and O(state=absent). To deploy JARs with a health
+    check, use M(pragmatica.aether.aether_deploy).
+  - An invalid or unsafe change is refused with all reasons, and the options that override them.
+  - The cluster and its credentials come from the inventory, so the task needs no connection
+    options.
+notes:
+  - O(artifact), O(id), O(src) and O(content) are mutually exclusive.
+  - The task waits until every member in sync shows exactly the wanted active instances and none in another state.
     An instance on a member that does not answer counts as none, whatever the others still show.
   - The cluster may answer "applied" and reject the blueprint later. The task recognises this, removes the rejected blueprint, and fails.
   - With O(api=runbook), the module scales slices with C(aether-cli), and refuses whole blueprints.
@@ -73,7 +86,7 @@ options:
   prune:
     description:
       - Remove slices that are not in the new version of the blueprint. Without this option such a blueprint is refused, because the slices would run on.
-      - The product can only remove a slice with its whole blueprint. So the blueprint is deleted and applied again, which needs O(allow_downtime), too.
+      - Aether can only remove a slice with its whole blueprint. So the blueprint is deleted and applied again, which needs O(allow_downtime), too.
     type: bool
     default: false
   allow_downtime:
@@ -282,8 +295,13 @@ rolled_back:
   type: bool
 """
 
-from ..module_utils.run_operation import run_module
 from ..module_utils.operations.applications import blueprint
+from ..module_utils.run_operation import run_module
+
+
+def main() -> None:
+    run_module(blueprint)
+
 
 if __name__ == "__main__":
-    run_module(blueprint)
+    main()

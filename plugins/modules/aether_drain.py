@@ -3,6 +3,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The action plugin of this name runs the module's code on the controller. That code is in plugins/:
+#   ARGUMENT_SPEC and run()     module_utils/operations/members/drain.py
+#   the drain and its rollback  module_utils/generations/*/drain.py
+#   one member at a time        action/aether_drain.py
+#   the connection options      module_utils/api/connection.py
+
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -10,8 +16,15 @@ module: aether_drain
 short_description: Drain a node, or put it back on duty
 version_added: 0.1.0
 description:
-  - Asks every member before it sends anything, and refuses with all reasons at once, each with the
-    option that overrides it.
+  - Before maintenance, give O(name). The task moves that member's slices to the others, and waits
+    until it has none. Add O(make_room=true) if a slice runs on every member. Afterwards,
+    O(state=active) puts the member back on duty.
+  - An unsafe drain is refused with all reasons, each with the option that overrides it. A drain
+    that cannot be finished is undone, and the task fails with the reason for each slice.
+  - The node keeps running. B(On Aether 1.0.0-rc4 a drain ends its process, and cannot be undone.)
+  - The cluster and its credentials come from the inventory, so the task needs no connection
+    options.
+notes:
   - The hosts of a play take turns, and that wait uses up no timeout. With C(poll=0),
     a drain on several hosts or in a loop is refused.
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
@@ -19,21 +32,19 @@ description:
     each time, and the task reports no change.
   - A drain that is cancelled by something else, such as a restart of the node, is started again
     once.
-  - A drain that cannot be finished is undone. The node is back on duty, the numbers of instances
-    are as before, and the task fails with the reason for each slice.
   - Before the first write, the task notes how to undo the drain, on the members' hosts and in
     O(intent_path). The next run finishes or undoes an interrupted drain, also on another
     controller, and reports that in RV(abandoned). For the hosts it needs the inventory, ssh and
     root, and must run on the controller.
-  - B(On Aether 1.0.0-rc4 a drain cannot be undone.) It ends the node's process, and does not wait
-    for its slices to run elsewhere. The play C(site) starts the member again, under a fresh id.
+  - On Aether 1.0.0-rc4 a drain does not wait for the slices to run elsewhere. The playbook C(site)
+    starts the member again, under a fresh id.
     The drain is refused while the cluster could not take the member back. V(active),
     O(hold=false) and O(make_room=true) are refused there, V(settled) does nothing, and O(allow)
     overrides only V(only_instance) and V(unhealthy). This is built from the sources of rc4, and not
     yet run on a real node.
 options:
   name:
-    description: The id of the node. Required unless O(state=settled).
+    description: The id of the node, usually its host's name. Required unless O(state=settled).
     type: str
   state:
     description:
@@ -240,5 +251,10 @@ intent:
 from ..module_utils.operations.members import drain
 from ..module_utils.run_operation import run_module
 
-if __name__ == "__main__":
+
+def main() -> None:
     run_module(drain)
+
+
+if __name__ == "__main__":
+    main()

@@ -3,6 +3,12 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The action plugin of this name runs the module's code on the controller. That code is in plugins/:
+#   ARGUMENT_SPEC and run()     module_utils/operations/members/node.py
+#   starts and stops            module_utils/generations/*/node_change.py
+#   one member at a time        action/aether_node.py
+#   the connection options      module_utils/api/connection.py
+
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -10,17 +16,26 @@ module: aether_node
 short_description: Restart, start or stop a node safely, or wait until it is a member
 version_added: 0.1.0
 description:
-  - Directly before a restart or a stop, the task checks with every member that the cluster survives it. If not, the task is refused.
-  - The members of a cluster change one at a time, also without C(serial), so the task can be a handler. After a member that does not come back,
-    no other stops. Waiting for other members counts neither for O(timeout) nor for the keyword C(timeout).
-  - After a start, the task waits until the node is in sync. A node can be ready and out of sync. Then it is restarted until it is in sync.
-  - If a member does not get in sync with a new configuration or Aether version, it is rolled back. A new node is stopped again.
+  - To restart a member, run the task on its host with O(name), O(state=restarted) and C(become). It
+    checks that the cluster survives the stop, restarts the service, and waits until the member is
+    in sync, which means that it has the cluster's state. Without O(state), it starts nothing and
+    waits for that.
+  - Members change one at a time, also without C(serial), so the task can be a handler. After a
+    member that does not come back, no other stops.
+  - To move the slices away first, use M(pragmatica.aether.aether_drain). To add or remove members,
+    use the playbooks C(add_node) and C(remove_node).
+  - The cluster and its credentials come from the inventory, so the task needs no connection
+    options.
+notes:
+  - A node can be ready and out of sync. Then it is restarted, up to O(attempts) times.
+  - If a member does not get in sync with a new configuration or Aether version, it is rolled back.
+    A new node is stopped again.
   - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,
     and waits until the cluster has closed the replacement. Nothing is undone there. If the replacement stays open, the last step of a plan warns,
     and any other fails. This is built from the sources of rc4, and not yet run on a real node.
 options:
   name:
-    description: The id of the node. On 1.0.0-rc4 its name in the inventory, without the number of its process.
+    description: The id of the node, usually C(inventory_hostname). On 1.0.0-rc4 its name in the inventory, without the number of its process.
     type: str
     required: true
   state:
@@ -34,7 +49,8 @@ options:
     default: present
   timeout:
     description:
-      - Seconds to wait after each start.
+      - Seconds to wait after each start, or for the state. The time in which other members change
+        counts neither here nor for the keyword C(timeout).
       - By default 60 for a member in sync, 30 for V(absent) and 20 for V(connected). On 1.0.0-rc4, a node that was started has 120 to get its seat.
     type: float
   earlier:
@@ -44,11 +60,13 @@ options:
     elements: str
     default: []
   service:
-    description: For V(restarted), V(started) and V(stopped), further options of M(pragmatica.aether.aether_service), such as C(service) and C(files).
+    description: B(Set by the collection's roles.) Further options of
+      M(pragmatica.aether.aether_service) for a start or a stop, such as C(service) and C(files).
     type: dict
     default: {}
   step:
-    description: The node's step of a plan, from M(pragmatica.aether.aether_plan_info). Without one the node keeps its peer list.
+    description: B(Set by the collection's roles.) The node's step of a plan, from
+      M(pragmatica.aether.aether_plan_info). Without one the node keeps its peer list.
     type: dict
     default: {}
   attempts:
@@ -56,7 +74,7 @@ options:
     type: int
     default: 8
   artifacts:
-    description: Has no effect. The JARs of slices are on the hosts' disks.
+    description: B(Has no effect.) It is accepted so that older plays keep working.
     type: dict
     default: {}
   trial_seconds:
@@ -88,10 +106,6 @@ author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 
 EXAMPLES = r"""
-- name: Wait until n4 is a member in sync
-  pragmatica.aether.aether_node:
-    name: n4
-
 # These three run on the node's own host. Several members take turns.
 - name: Restart n2 if the cluster survives that, and wait until it is in sync
   pragmatica.aether.aether_node:
@@ -113,6 +127,10 @@ EXAMPLES = r"""
     state: started
   become: true
   when: inventory_hostname == 'n3'
+
+- name: Wait until n4 is a member in sync
+  pragmatica.aether.aether_node:
+    name: n4
 
 - name: Wait until n4 is gone from every view
   pragmatica.aether.aether_node:
@@ -234,7 +252,7 @@ seconds:
   type: float
 unfinished:
   description: The member has stopped for a reboot, and a second task of its O(step) starts it.
-  returned: in the play C(rolling_reboot)
+  returned: in the playbook C(rolling_reboot)
   type: bool
   version_added: 0.6.0
 probes:
@@ -255,8 +273,13 @@ history:
     waits: [{at: 1767225602.1, seconds: 3.2, for: "n3: does not answer yet"}]
 """
 
-from ..module_utils.run_operation import run_module
 from ..module_utils.operations.members import node
+from ..module_utils.run_operation import run_module
+
+
+def main() -> None:
+    run_module(node)
+
 
 if __name__ == "__main__":
-    run_module(node)
+    main()

@@ -3,6 +3,11 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# The action plugin of this name runs the module's code on the controller. That code is in plugins/:
+#   ARGUMENT_SPEC and run()     module_utils/operations/members/quorum_check.py
+#   which members count         module_utils/cluster/look.py
+#   the connection options      module_utils/api/connection.py
+
 from __future__ import annotations
 
 DOCUMENTATION = r"""
@@ -10,11 +15,15 @@ module: aether_quorum_check
 short_description: Fail unless the cluster has a majority, or is complete
 version_added: 0.1.0
 description:
-  - Asks every member at the same time, and judges each by its own answers.
-  - The majority is computed from all answers. A member counts if it is healthy, that is ready, has a quorum by its own peer list, is in sync, and follows the
-    leader.
+  - Without options, the task fails unless more than half of the members are healthy. Before you
+    stop a member, name it in O(without). Afterwards, wait for all members with O(require=complete)
+    and O(timeout).
+  - Every member is asked. It is healthy if it is ready, has a quorum by its own peer list, is in
+    sync, and follows the leader. RV(quorum) has a code and a sentence for each finding.
   - The check only reads, except with O(settle_timeout).
-  - Every finding has its own code and sentence in RV(ignore:quorum.reasons).
+  - The cluster and its credentials come from the inventory, so the task needs no connection
+    options.
+notes:
   - On Aether 1.0.0-rc4 the majority is that of the members with a seat, dead ones included, and a process without a seat does not count.
     RV(restart) is empty there.
 options:
@@ -48,7 +57,7 @@ options:
   settle_timeout:
     description:
       - When the requirement is met, wait so many seconds until every slice has all its instances. The task does not fail if one is missing.
-      - B(With this option the task can write to the cluster), except in check mode. If the product does not start a missing instance any more,
+      - B(With this option the task can write to the cluster), except in check mode. If Aether does not start a missing instance any more,
         its blueprint is applied again. The task then reports a change, and lists the writes in RV(actions).
       - If an instance is still missing, the task tests whether writes hang. It deletes the threshold C(aether.none), which does not exist.
     type: float
@@ -166,8 +175,13 @@ failure:
   sample: {kind: quorum, codes: [down, lost_majority]}
 """
 
-from ..module_utils.run_operation import run_module
 from ..module_utils.operations.members import quorum_check
+from ..module_utils.run_operation import run_module
+
+
+def main() -> None:
+    run_module(quorum_check)
+
 
 if __name__ == "__main__":
-    run_module(quorum_check)
+    main()

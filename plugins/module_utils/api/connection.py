@@ -9,17 +9,22 @@ from __future__ import annotations
 import os
 
 from ..basics.errors import Data
-from ..basics.options import options
 
 CONNECTION_SPEC: Data = {
+    "endpoints": {"type": "list", "elements": "str"},
     "members": {"type": "list", "elements": "str", "aliases": ["voters"]},
+    "retired": {"type": "list", "elements": "str"},
+    "api": {"type": "str", "choices": ["auto", "v1", "runbook", "rc4"], "default": "auto"},
     "api_key": {"type": "str", "no_log": True},
+    "connect_timeout": {"type": "float", "default": 2.0},
+    "read_timeout": {"type": "float", "default": 5.0},
+    "ca_path": {"type": "path"},
+    "client_cert": {"type": "path"},
+    "client_key": {"type": "path", "no_log": False},
     "cluster_secret": {"type": "str", "no_log": True},
     "minted_certificates": {"type": "str", "no_log": True},
-    "client_key": {"type": "path", "no_log": False},
-    **options("path", ca_path=str, client_cert=str),
-    **options(endpoints=list, retired=list, api=("auto", "v1", "runbook", "rc4")),
-    **options(connect_timeout=2.0, read_timeout=5.0, validate_certs=True, use_proxy=False),
+    "validate_certs": {"type": "bool", "default": True},
+    "use_proxy": {"type": "bool", "default": False},
 }
 
 

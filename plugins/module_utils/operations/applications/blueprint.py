@@ -10,7 +10,6 @@ from dataclasses import replace
 
 from ...basics.errors import AetherError, Data, Options
 from ...basics.names import as_node_writes
-from ...basics.options import options, required
 from ...basics.text_files import read_text
 from ...cluster.blueprints import (
     Blueprint,
@@ -22,7 +21,7 @@ from ...cluster.blueprints import (
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..session import Session, common_result
 from ..via_leader import bad_input
-from .count_plan import RULE_SPEC, rule_of, with_ruled_counts
+from .count_plan import rule_of, with_ruled_counts
 from .counts import apply_exactly
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
@@ -34,26 +33,40 @@ from .planning import (
     validate,
     validate_with_jars,
 )
-from .predictions import ALLOW_SPEC, predict, read_manifests, refusals_and_warnings
+from .predictions import PREDICTIONS, predict, read_manifests, refusals_and_warnings
 from .released import read_documents
 from .results import blueprint_result
 from .rollback import carry_out_or_roll_back
 
-SLICE_SPEC = {
-    **required(artifact="str"),
-    **options(instances=1),
-    "min_available": {"type": "int", "aliases": ["minAvailable"]},
-}
-FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
-ARGUMENT_SPEC = {
-    "slices": {"type": "list", "elements": "dict", "options": SLICE_SPEC},
-    "allow": ALLOW_SPEC,
-    **RULE_SPEC,
-    **options("path", src=str),
-    **options(artifact=str, instances=int, id=str, content=str, state=("present", "absent")),
-    **options(validate_only=False, rollback_on_failure=False, prune=False, allow_downtime=False),
-    **options(allow_swap=False, allow_unplaceable=False, allow_starting=False),
-    **options(allow_lost_routes=False, timeout=60.0, stable_for=1.0, cli="aether-cli"),
+ARGUMENT_SPEC: Data = {
+    "artifact": {"type": "str"},
+    "instances": {"type": "int"},
+    "slice_instances": {"type": "raw"},
+    "id": {"type": "str"},
+    "slices": {
+        "type": "list",
+        "elements": "dict",
+        "options": {
+            "artifact": {"type": "str", "required": True},
+            "instances": {"type": "int", "default": 1},
+            "min_available": {"type": "int", "aliases": ["minAvailable"]},
+        },
+    },
+    "src": {"type": "path"},
+    "content": {"type": "str"},
+    "state": {"type": "str", "choices": ["present", "absent"], "default": "present"},
+    "validate_only": {"type": "bool", "default": False},
+    "prune": {"type": "bool", "default": False},
+    "allow": {"type": "list", "elements": "str", "choices": list(PREDICTIONS), "default": []},
+    "allow_downtime": {"type": "bool", "default": False},
+    "allow_lost_routes": {"type": "bool", "default": False},
+    "allow_swap": {"type": "bool", "default": False},
+    "allow_unplaceable": {"type": "bool", "default": False},
+    "allow_starting": {"type": "bool", "default": False},
+    "rollback_on_failure": {"type": "bool", "default": False},
+    "timeout": {"type": "float", "default": 60.0},
+    "stable_for": {"type": "float", "default": 1.0},
+    "cli": {"type": "str", "default": "aether-cli"},
 }
 OPTION_RULES = {
     "mutually_exclusive": [("artifact", "id", "src", "content")],
@@ -64,6 +77,7 @@ OPTION_RULES = {
         ("state", "absent", ("id", "src", "content"), True),
     ],
 }
+FILE_OPTIONS = ("src",)  # a relative path may lie beside the play
 USAGE = (
     "Give 'artifact' and 'instances' to scale one slice; a blueprint as 'src', 'content',"
     " or 'id' and 'slices'; 'slice_instances' alone; or the 'id' of a blueprint with state: absent."

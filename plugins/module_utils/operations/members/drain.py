@@ -7,17 +7,19 @@
 from __future__ import annotations
 
 from ...basics.errors import Data, Options
-from ...basics.options import options
 from ...cluster.drain_plan import ALLOWABLE
 from ..session import Session
 from .quorum_check import refuse_empty_name, refuse_strangers
 
-ARGUMENT_SPEC = {
+ARGUMENT_SPEC: Data = {
+    "name": {"type": "str"},
+    "state": {"type": "str", "choices": ["drained", "active", "settled"], "default": "drained"},
+    "make_room": {"type": "bool", "default": False},
     "allow": {"type": "list", "elements": "str", "choices": list(ALLOWABLE), "default": []},
-    **options(name=str, state=("drained", "active", "settled"), timeout=float),
-    **options(make_room=False, hold=True),
-    **options("path", intent_path=str),
-    **options("dict", intents=[]),
+    "hold": {"type": "bool", "default": True},
+    "timeout": {"type": "float"},
+    "intent_path": {"type": "path"},
+    "intents": {"type": "list", "elements": "dict", "default": []},
 }
 OPTION_RULES = {"required_if": [("state", "drained", ["name"]), ("state", "active", ["name"])]}
 

@@ -10,7 +10,6 @@ It may be a member in sync, connected to others, or gone.
 from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
-from ...basics.options import options, required
 from ..history import with_history
 from ..session import Session, common_result
 from .arrival import (
@@ -26,13 +25,22 @@ from .quorum_check import refuse_empty_name, refuse_strangers
 from .traffic import with_traffic
 from .trial import after_trial
 
-STATES = ("present", "absent", "connected", "started", "restarted", "stopped")
-ARGUMENT_SPEC = {
-    "check_headers": {"type": "dict", "no_log": True},
+ARGUMENT_SPEC: Data = {
+    "name": {"type": "str", "required": True},
+    "state": {
+        "type": "str",
+        "choices": ["present", "absent", "connected", "started", "restarted", "stopped"],
+        "default": "present",
+    },
+    "timeout": {"type": "float"},
     "earlier": {"type": "list", "elements": "str", "default": [], "aliases": ["peers"]},
-    **required(name="str"),
-    **options(state=STATES, timeout=float, check_path=str, attempts=8),
-    **options(step={}, service={}, artifacts={}, trial_seconds=0.0),
+    "service": {"type": "dict", "default": {}},
+    "step": {"type": "dict", "default": {}},
+    "attempts": {"type": "int", "default": 8},
+    "artifacts": {"type": "dict", "default": {}},
+    "trial_seconds": {"type": "float", "default": 0.0},
+    "check_path": {"type": "str"},
+    "check_headers": {"type": "dict", "no_log": True},
 }
 
 # Seconds to wait if the task does not say.

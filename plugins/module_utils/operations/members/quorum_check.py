@@ -11,7 +11,6 @@ from contextlib import suppress
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
-from ...basics.options import options
 from ...basics.waiting import Lasting, Polled
 from ...cluster.look import Look, reasons_as_data
 from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
@@ -22,14 +21,14 @@ from ..routes import confirmed_stale_calls
 from ..session import Session, common_result
 from .hanging_writes import writes_hang
 
-ARGUMENT_SPEC = options(
-    require=("majority", "complete"),
-    without=[],
-    baseline=[],
-    timeout=0.0,
-    stable_for=0.0,
-    settle_timeout=0.0,
-)
+ARGUMENT_SPEC: Data = {
+    "require": {"type": "str", "choices": ["majority", "complete"], "default": "majority"},
+    "without": {"type": "list", "elements": "str", "default": []},
+    "baseline": {"type": "list", "elements": "str", "default": []},
+    "timeout": {"type": "float", "default": 0.0},
+    "stable_for": {"type": "float", "default": 0.0},
+    "settle_timeout": {"type": "float", "default": 0.0},
+}
 
 
 def run(params: Options, session: Session) -> Data:
