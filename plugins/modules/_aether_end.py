@@ -10,13 +10,8 @@ short_description: Private - say how the play verify ends a run
 version_added: 0.8.0
 description:
   - The play C(verify) reads the result. It runs on the controller. Any version may change it.
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -19,13 +19,8 @@ options:
     suboptions:
       path: {description: The file., type: path, required: true}
       text: {description: "Its line. Without one, the file is removed.", type: str}
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

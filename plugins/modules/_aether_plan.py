@@ -15,13 +15,8 @@ options:
     description: Whether a later play of this run has the host of C(aether_old_host).
     type: bool
     default: false
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

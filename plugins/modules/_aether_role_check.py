@@ -10,13 +10,8 @@ short_description: Private - check the variables of the role that runs it
 version_added: 0.9.0
 description:
   - Each role begins with it. It runs on the controller. Any version may change it.
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -20,13 +20,8 @@ options:
     description: Build what an earlier run has left of the host's step, not a step of the plan.
     type: bool
     default: false
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

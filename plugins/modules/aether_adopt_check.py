@@ -15,13 +15,8 @@ description:
   - Fails if the inventory would give a member another configuration, environment or id than it
     runs with, or if something else of a node would be lost. C(aether_adopt_accept) overrides that.
   - Prints the variables if it fails, and in check mode. Secrets are named, not shown.
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
+extends_documentation_fragment:
+  - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """
 

@@ -14,14 +14,8 @@ description:
     configuration. Changes nothing. Run it as root.
   - The result has the node's secrets. Give the task C(no_log=true).
   - M(pragmatica.aether.aether_adopt_check) compares the result with the inventory.
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 extends_documentation_fragment:
+  - pragmatica.aether.read_only
   - pragmatica.aether.installed_node
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
 """

@@ -65,14 +65,8 @@ options:
       test.
     type: int
     default: 1
-attributes:
-  check_mode:
-    support: full
-    description: Changes nothing.
-  diff_mode:
-    support: none
-    description: Has no differences to show.
 extends_documentation_fragment:
+  - pragmatica.aether.read_only
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
@@ -111,15 +105,10 @@ disks:
   type: list
   elements: dict
 jar_releases:
-  description:
-    - Which Aether each installed build is, and the one that C(current) leads to. A JAR without a
-      version is left out.
-    - Each has a C(name), a C(generation) (V(alpha), V(rc4) or V(none)), and C(is_later), whether it
-      is later than 1.0.0-rc4.
+  description: As M(pragmatica.aether.aether_host_info) returns it.
   returned: always
   type: dict
   version_added: 0.5.0
-  sample: {current: {name: 1.0.0-alpha, generation: alpha, is_later: false}}
 releases:
   description: Names of the installed Aether versions, newest first.
   returned: always

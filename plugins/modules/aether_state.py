@@ -143,36 +143,13 @@ api:
   returned: when a member was asked
   type: str
 cluster:
-  description: RV(ignore:cluster.leader), RV(ignore:cluster.ids), and RV(ignore:cluster.members) with what each member says of itself
-    and which members see it.
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample:
-    leader: n1
-    ids: [n1, n2, n3]
-    members:
-      - id: n1
-        answers: true
-        ready: true
-        healthy: true
-        state: ON_DUTY
-        in_views_of: [n2, n3]
 quorum:
-  description:
-    - C(needed), the healthy members that make a majority; C(have), how many there are; C(can_lose), how many the cluster can lose, whichever they are;
-      C(survives_without), for each member.
-    - C(agreed), whether all healthy members name one leader and see each other; C(state_evidence), C(compared) or C(none).
-    - C(reasons), every finding with C(code), C(node), C(sentence), and in C(blocks) the requirements that it breaks.
+  description: As M(pragmatica.aether.aether_quorum_check) returns it.
   returned: when the members were asked
   type: dict
-  sample:
-    needed: 2
-    have: 3
-    can_lose: 1
-    agreed: true
-    state_evidence: compared
-    survives_without: {n1: true, n2: true, n3: true}
-    reasons: []
 actions:
   description: The writes that were sent, or in check mode would be, each with C(method), C(path), C(node), C(why) and C(sent).
   returned: when the members were asked
@@ -200,20 +177,9 @@ path:
   returned: always
   type: str
 state:
-  description:
-    - What counts. C(blueprints), each C(id) with C(slices) of C(artifact), C(instances), C(minimum); C(counts), artifact to the instances that are wanted now,
-      null if unknown; C(thresholds), metric to C(warning) and C(critical); C(levels), logger to level; C(overrides), keys alone;
-      C(artifacts), those of the blueprints that the repository has, with C(sha1) and C(size).
-    - Null if no member answers.
+  description: As M(pragmatica.aether.aether_state_info) returns it.
   returned: when the members were asked
   type: dict
-  sample:
-    blueprints: [{id: "org.example:shop:1.0.0", slices: [{artifact: "org.example:cart:1.0.0", instances: 2, minimum: 1}], dependencies: [], further: []}]
-    counts: {"org.example:cart:1.0.0": 3}
-    thresholds: {cpu.usage: {warning: 0.6, critical: 0.9}}
-    levels: {}
-    overrides: []
-    artifacts: {}
 members:
   description: The members that show this state, the largest group that agrees.
   returned: when the members were asked
@@ -232,14 +198,10 @@ tied:
   type: list
   elements: str
 losses:
-  description: What cannot be restored, each with C(code), C(sentence), and the C(option) that allows it.
+  description: As M(pragmatica.aether.aether_state_info) returns it.
   returned: when the members were asked
   type: list
   elements: dict
-  sample:
-    - code: override
-      sentence: "The API hides the value of the configuration override my.key. Give it in aether_overrides."
-      option: aether_state_allow=override
 troubles:
   description: Sentences about members that answer, but whose state cannot be read.
   returned: when the members were asked
