@@ -66,7 +66,7 @@ class Manifest(NamedTuple):
     ``only_answers``: it does nothing without a request, such as scheduled tasks.
     ``needs_values``: not all of its own values of the configuration are optional.
     ``libraries``: that it needs, and does not contain. ``sections``: of its resources.toml.
-    ``subscriptions``: to topics. ``consumers``: of streams. ``publishes``: sections of topics.
+    ``subscriptions``: to topics. ``consumers``: of streams.
     ``request_types``: how many different ones its methods take.
     """
 
@@ -81,7 +81,6 @@ class Manifest(NamedTuple):
     subscriptions: tuple[Handler, ...] = ()
     consumers: tuple[Handler, ...] = ()
     scheduled_tasks: tuple[Handler, ...] = ()
-    publishes: tuple[str, ...] = ()
     request_types: int = 0
 
     @property

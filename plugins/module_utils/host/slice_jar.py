@@ -138,7 +138,6 @@ def read_slice(jar: Jar) -> Manifest:
             subscriptions=_handlers(text, "topic.subscription", "subscription"),
             consumers=_handlers(text, "stream.subscription", "stream"),
             scheduled_tasks=_handlers(text, "scheduled.task", "scheduled"),
-            publishes=tuple(e["config"] for e in _entries(text, "publish.topic") if "config" in e),
             request_types=sum(len(line.split(",")) for line in REQUEST_TYPES.findall(text)),
         )
 
