@@ -34,6 +34,7 @@ options:
     description: The member has just joined, so no balancer may know it yet.
     type: bool
     default: false
+    version_added: 0.10.0
   notes:
     description: With V(out), what the same visit writes first, as C(_aether_notes) takes it.
     type: list

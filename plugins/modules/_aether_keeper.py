@@ -21,6 +21,7 @@ options:
     type: list
     elements: str
     default: []
+    version_added: 0.10.0
 attributes:
   check_mode:
     support: full
