@@ -21,7 +21,8 @@ from pathlib import Path
 import environments
 import pytest
 import watching
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import GROUPS, alert_rules
+import yaml
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import alert_rules
 from simnode.testing import SimCluster, free_ports
 
 SECRET = "sesame-of-the-cluster-4711"
@@ -30,7 +31,7 @@ SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 
 INTERVAL, TIMEOUT = 4, 2.0
 CHANGED = {
     "aether_monitoring_interval": INTERVAL, "aether_monitoring_leaderless": 5, "aether_monitoring_drain": 3, "aether_monitoring_window": 30,
-    "aether_monitoring_for": {name: "0s" for alerts in GROUPS.values() for name, *_texts in alerts},
+    "aether_monitoring_for": {rule["alert"]: "0s" for group in yaml.safe_load(watching.rules())["groups"] for rule in group["rules"]},
 }
 
 

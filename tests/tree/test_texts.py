@@ -64,6 +64,8 @@ def strings_of(path):
     """What a file may show: messages, descriptions and names. No comments."""
     if path.suffix == ".yml":
         return strings(yaml.safe_load(path.read_text(encoding="utf-8")))
+    if path.suffix == ".j2":
+        return [" ".join(re.sub(r"(?s:{#.*?#})|#.*", "", path.read_text(encoding="utf-8")).split())]
     tree = ast.parse(path.read_text(encoding="utf-8"))
     comments = {id(node.value) for node in ast.walk(tree) if isinstance(node, ast.Expr)}
     constants = [node for node in ast.walk(tree) if isinstance(node, ast.Constant) and id(node) not in comments]
@@ -71,7 +73,7 @@ def strings_of(path):
 
 
 def test_messages_descriptions_and_names_have_the_words_of_the_glossary():
-    paths = [path for path in CODE if path.suffix != ".j2"] + [ROOT / "meta" / "variables.yml", *ROOT.glob("molecule/**/*.yml")]
+    paths = [*CODE, ROOT / "meta" / "variables.yml", *ROOT.glob("molecule/**/*.yml")]
     found = []
     for path in paths:
         texts = [NOT_PROSE.sub("", text) for text in strings_of(path)]

@@ -86,7 +86,7 @@ def test_a_folder_elsewhere_is_made_before_the_start():
 )
 def test_folders_that_cannot_keep_a_state_are_refused(folder):
     with pytest.raises(ValueError, match="aether_keeper_dir is"):
-        state_folder.unit_lines(folder, "aether-keeper", "prepare")
+        state_folder.checked_folder(folder)
 
 
 def test_a_folder_is_made_and_never_taken_from_something_else(tmp_path, monkeypatch):

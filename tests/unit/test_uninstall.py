@@ -31,7 +31,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NO_STEP,
     NodeFiles,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.units import EXPORTER, unit
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.units import unit
 from test_stored_states import CART, GREETER, STORED
 
 STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"
@@ -182,7 +182,8 @@ def test_the_exporter_goes_with_its_files_of_prometheus_unless_another_needs_the
         given = host.given(name)
         folders = {"aether_monitoring_dir": given["install_dir"], "aether_monitoring_user": USER}
         folders["aether_monitoring_config_dir"] = given["config_dir"]
-        host.write("units/%s.service" % name, unit(EXPORTER, folders))
+        text = unit("aether_monitoring/templates/exporter.service.j2", folders)
+        host.write("units/%s.service" % name, text)
     for path in ("opt/exporter/aether/a.py", "opt/exporter/aether_exporter.py"):
         host.write(path)
     host.write("etc/exporter/exporter.json", '{"options": {"endpoints": ["n1=http://a:1"]}}')

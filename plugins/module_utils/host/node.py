@@ -48,7 +48,7 @@ class Membership(NamedTuple):
 
 
 class Node(Protocol):
-    """``UNIT``: its lines, with the fields that plugin_utils/render/node_files.py fills.
+    """``UNIT``: its template in roles/, which plugin_utils/render/node_files.py fills.
 
     ``SIZES``: what ``cluster.nodes`` may be. ``RETURNS``: whether a node comes back by itself, with
     its id, after a crash or a boot. ``HAS_CONFIG``: whether it reads ``aether_config``.
@@ -73,7 +73,7 @@ class Node(Protocol):
     def peers(self, step: Step) -> Sequence[str]:
         """Those ``entries`` of a plan's step that go into --peers."""
 
-    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, object]:
         """The values of the fields that only this generation has in its ``UNIT``."""
 
     def port_arguments(self, setup: Setup) -> list[str]:

@@ -29,7 +29,7 @@ from ...module_utils.api.redaction import is_secret_option
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.count_rule import read_rule
 from ...module_utils.host.configuration import values
-from ...module_utils.host.state_folder import unit_lines
+from ...module_utils.host.state_folder import checked_folder
 from ...module_utils.host.systemd import PLAIN, PLAIN_FORM
 from ..ansible_compat.variables import is_from_ansible, loader_of, raw_variables
 from ..plain import plain
@@ -275,7 +275,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_gc": str.lower,
     "aether_heap": str.lower,
     "aether_jar_sha256": checksum,
-    "aether_keeper_dir": lambda folder: unit_lines(folder, "", "") and folder,
+    "aether_keeper_dir": lambda folder: checked_folder(folder) and folder,
     "aether_pause": checked_pause,
     "aether_slice_instances": _checked_counts,
     "aether_state_copy": lambda command: shlex.split(command) and command,

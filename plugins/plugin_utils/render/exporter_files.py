@@ -24,9 +24,9 @@ from ..inventory.monitoring import secret_suffix, watched_elsewhere
 from ..inventory.variables import EMPTY, Variables, options, value_of
 from .node_files import secret_file, secrets
 from .program_files import EXPORTER, JSON, options_of, program_files
-from .units import EXPORTER as EXPORTER_UNIT
 from .units import UNIT, unit
 
+EXPORTER_UNIT = "aether_monitoring/templates/exporter.service.j2"
 CERTIFICATES = {"ca_path": "ca.pem", "client_cert": "client.pem", "client_key": "client.key"}
 # By default they follow from each cluster's own variables.
 ACCESS = ("api", "api_key", "cluster_secret", "keeper_port", *CERTIFICATES)

@@ -26,7 +26,7 @@ from ...module_utils.host.node import Membership
 from ...module_utils.host.running import SECRET_OPTIONS
 from ...module_utils.host.sections import Database
 from ...module_utils.host.shared_file import with_lines
-from ...module_utils.host.systemd import arguments, environment_lines, option_lines, plain_value
+from ...module_utils.host.systemd import environment_lines, option_lines, plain_value
 from ..credentials.node_tls import has_tls_files, tls_texts
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart
@@ -143,18 +143,16 @@ class NodeFiles:
         return unit(
             self.kind.UNIT,
             self.variables,
-            at_boot=self.kind.RETURNS,
             node_id=plain_value(node, "aether_node_id"),
             group=plain_value(self.group, "aether_user_group"),
             java=plain_value(java_of(self.variables), "aether_java"),
             python=python_of(self.variables),
-            gc="UseZGC" if self["gc"] == "zgc" else "UseG1GC",
-            java_options=arguments(self.options),
-            more=arguments(more),
-            members=arguments(members),
-            peers=",".join(self.kind.peers(self.step)),
+            java_options=self.options,
+            node_arguments=more,
+            members=members,
+            peers=self.kind.peers(self.step),
             # A node that is back within 12 s never joins again (docs/product.md 2).
-            restart_sec=str(max(self["restart_sec"], 30)),
+            restart_sec=max(self["restart_sec"], 30),
             **self.kind.unit_fields(self, self.step),
         )
 

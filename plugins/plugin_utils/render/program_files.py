@@ -17,7 +17,7 @@ from typing import Any
 from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
 from ...module_utils.basics.errors import Data
 from ...module_utils.host.maintenance import MARK
-from ...module_utils.host.state_folder import unit_lines
+from ...module_utils.host.state_folder import checked_folder
 from ...module_utils.host.systemd import plain_value
 from ...module_utils.host.written_files import pack
 from ..collection_version import collection_version
@@ -26,8 +26,7 @@ from ..inventory.cluster import Member
 from ..inventory.paths import ROOT
 from ..inventory.variables import Variables, value_of
 from .node_files import secret_file, secrets
-from .units import KEEPER as KEEPER_UNIT
-from .units import UNIT, restart_limit, unit
+from .units import UNIT, unit
 
 SHARED = ROOT / "plugins" / "module_utils"
 KEEPER = ROOT / "roles" / "aether_keeper" / "files" / "aether_keeper.py"
@@ -114,17 +113,16 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         AETHER_STATE_COPY=" ".join(copy_command.splitlines()),
         **{MINTED: for_a_host(secret, KEEPERS_LIFE) if secret and uses_tls else ""},
     )
-    prepare = "%s -I %s/keeper/make_folder.py" % (of("keeper_python"), program)
-    folders = unit_lines(folder, service, prepare)
-    if copy.startswith("/"):
-        folders += "\nReadWritePaths=-%s" % plain_value(copy.split()[0], "aether_state_copy")
-    if of("user_group"):  # to read the JARs
-        folders += "\nSupplementaryGroups=%s" % plain_value(of("user_group"), "aether_user_group")
+    copy_path = plain_value(copy.split()[0], "aether_state_copy") if copy.startswith("/") else ""
     needed = [config["jars"], of("install_dir"), folder, program, "/etc/" + service]
-    if not any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed):
-        folders += "\nInaccessiblePaths=-%s" % plain_value(of("config_dir"), "aether_config_dir")
+    needs_config_dir = any(PurePosixPath(path).is_relative_to(of("config_dir")) for path in needed)
     unit_text = unit(
-        KEEPER_UNIT, variables, folders=folders, restart_limit=restart_limit(variables)
+        "aether_keeper/templates/keeper.service.j2",
+        variables,
+        state_folder=checked_folder(folder),
+        copy_path=copy_path,
+        needs_config_dir=needs_config_dir,
+        node_stop_timeout=of("stop_timeout"),
     )
     return [
         {"path": program, "archive": pack(program_files(KEEPER))},

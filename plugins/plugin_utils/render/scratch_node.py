@@ -21,10 +21,10 @@ from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.host.startup import KEY_DEMANDED, placeholders
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
-from .units import HARDENED
+from .units import HARDENING, unit
 
 # Lines of the node's unit that count for a scratch node, too. Others restart it, or ask members.
-KEPT = ("WorkingDirectory=", "Environment=", "EnvironmentFile=", "LimitNOFILE=")
+KEPT = ("WorkingDirectory=", "Environment=", "EnvironmentFile=", "Limit")
 FIRST_PORT = 21000  # of the other members, which do not run
 
 
@@ -43,13 +43,15 @@ class ScratchNode:
 
     def options(self) -> Data:
         """Of aether_scratch."""
-        node, unit = self.node, self.node.unit().splitlines()
+        node = self.node
+        lines = node.unit().splitlines()
         runtime = "=-/run/%s/" % node["service_name"]  # belongs to the node that runs
-        kept = [line for line in unit if line.startswith(KEPT) and runtime not in line]
-        hardened = [line for line in HARDENED.splitlines() if not line.startswith("#")]
+        kept = [line for line in lines if line.startswith(KEPT) and runtime not in line]
+        hardening = unit(HARDENING, node.variables).splitlines()
+        hardened = [line for line in hardening if line and not line.startswith("#")]
         scratch = {
             "name": self.name,
-            "command": self._command(unit),
+            "command": self._command(lines),
             "port": node["management_port"],
             "probe_path": node.kind.GUARDED_PATH if node.has_keys else "",
             "tls": node["tls"],
@@ -63,9 +65,9 @@ class ScratchNode:
         timeout = node["ready_timeout"]
         return {"nodes": [scratch], "service": node["service_name"], "timeout": timeout}
 
-    def _command(self, unit: list[str]) -> list[str]:
+    def _command(self, lines: list[str]) -> list[str]:
         """That of the unit, with the release that the link ``current`` does not lead to yet."""
-        line = next(line for line in unit if line.startswith("ExecStart="))
+        line = next(line for line in lines if line.startswith("ExecStart="))
         words = shlex.split(re.sub(r"([%$])\1", r"\1", line.partition("=")[2]))
         folder = self.node["install_dir"]
         release = "%s/releases/%s/" % (folder, self.release)

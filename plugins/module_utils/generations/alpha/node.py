@@ -17,50 +17,10 @@ from ...cluster.plan import Step
 from ...cluster.rollback import RollbackStep
 from ...host.config_rules import authority_key, key_file_findings, port_findings, secret_findings
 from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
-from ...host.node import EXIT_WHEN_OUT_OF_HEAP, Membership, Setup, tls_files
+from ...host.node import Membership, Setup, tls_files
 from ...host.startup import Facts
 from .startup import check_start
 
-SERVICE = """\
-[Unit]
-Description=Aether node {node_id}
-Documentation=https://github.com/pragmaticalabs/pragmatica
-Wants=network-online.target
-After=network-online.target
-# RestartSec spaces the starts. A limit on their number would count those that get a node in sync.
-StartLimitIntervalSec=0
-
-[Service]
-Type=exec
-User={aether_user}
-Group={group}
-WorkingDirectory={aether_data_dir}
-ReadWritePaths={aether_data_dir}
-RuntimeDirectory={aether_service_name}
-Environment=SYNC_RETRY_INTERVAL_MS={aether_sync_interval_ms}
-EnvironmentFile=-{aether_config_dir}/aether.env
-EnvironmentFile=-{aether_config_dir}/secrets.env
-# Waits where a start now would fail or cost the cluster's state; start.env has a shorter interval
-# where one is needed. The file .running, which only a crash of the host leaves behind, tells that
-# the others may not have noticed it yet.
-ExecStartPre=-{python} -I {aether_install_dir}/booting.py {node_id} {aether_lock_path} \
-/run/{aether_service_name}.soon{members}
-EnvironmentFile=-/run/{aether_service_name}/start.env
-ExecStart={java} -Xmx{aether_heap} -XX:+{gc}{when_out_of_heap} \
--Dmaven.repo.local={aether_data_dir}/repository{java_options} \
--jar {aether_install_dir}/current/aether-node.jar{more} --peers={peers}
-ExecStartPost=-/bin/sh -c ': > .running'
-# Without an exit code the node had not started yet: what .running says is still true.
-ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
-TimeoutStartSec=infinity
-# The product ends with 143 after SIGTERM.
-SuccessExitStatus=143
-TimeoutStopSec={aether_stop_timeout}
-Restart=on-failure
-RestartSec={restart_sec}
-SyslogIdentifier={aether_service_name}
-LimitNOFILE=65536
-"""
 JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 CERTIFICATES = """\
 [tls]
@@ -73,7 +33,7 @@ key_path = "{0}/node.key"
 class Node:
     """See host/node.py."""
 
-    UNIT = SERVICE
+    UNIT = "aether_service/templates/node-alpha.service.j2"
     SIZES: Sequence[int] = SIZES
     RETURNS = True
     HAS_CONFIG = True
@@ -90,12 +50,12 @@ class Node:
     def peers(self, step: Step) -> Sequence[str]:
         return list(step.entries)
 
-    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, object]:
         """A JVM that is out of heap hangs, unless it exits. The user's own choice stays."""
         in_environment = [setup["extra_env"].get(name, "") for name in JAVA_VARIABLES]
         own_options = " ".join(map(str, [*setup["java_options"], *in_environment]))
         has_chosen = re.search(r"-XX:[+-]ExitOnOutOfMemoryError", own_options)
-        return {"when_out_of_heap": "" if has_chosen else f" {EXIT_WHEN_OUT_OF_HEAP}"}
+        return {"has_own_out_of_heap_option": bool(has_chosen)}
 
     def port_arguments(self, setup: Setup) -> list[str]:
         ports = setup["cluster_port"], setup["management_port"]

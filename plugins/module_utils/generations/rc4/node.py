@@ -27,39 +27,6 @@ from ...host.notes import USED_IDS
 from ...host.startup import Facts
 from .ids import fresh_number, id_of, name_in
 
-SERVICE = """\
-[Unit]
-Description=Aether node {node_id}
-Documentation=https://github.com/pragmaticalabs/pragmatica
-Wants=network-online.target
-After=network-online.target
-
-[Service]
-Type=exec
-User={aether_user}
-Group={group}
-WorkingDirectory={aether_data_dir}
-ReadWritePaths={aether_data_dir}
-Environment=AETHER_ROLE=core
-Environment=AETHER_ADVERTISE_HOST={address}
-Environment=CORE_MAX={seats}
-EnvironmentFile=-{aether_config_dir}/aether.env
-EnvironmentFile=-{aether_config_dir}/secrets.env
-# An id lives as long as one process. So only a play starts this service, with a fresh one.
-ExecStartPre=/bin/sh {aether_install_dir}/note-id.sh {node_id}
-ExecStart={java} -Xmx{aether_heap} -XX:+{gc} -XX:+ExitOnOutOfMemoryError \
--Dmaven.repo.local={aether_data_dir}/repository \
--Daether.state.dir={aether_data_dir}/storage/ids/{node_id}/state \
--Daether.storage.defaultRoot={aether_data_dir}/storage/ids/{node_id}/data{java_options} \
--jar {aether_install_dir}/current/aether-node.jar{more} --advertise-host={address} --peers={peers}
-ExecStartPost=-/bin/sh -c ': > .running'
-ExecStopPost=/bin/sh -c '[ -z "$$EXIT_CODE" ] || rm -f .running'
-SuccessExitStatus=143
-TimeoutStopSec={stop_timeout}
-Restart=no
-SyslogIdentifier={aether_service_name}
-LimitNOFILE=65536
-"""
 NOTE_ID = rf"""# Runs in the node's folder before it starts. $1: its id.
 set -e
 touch {USED_IDS}
@@ -118,7 +85,7 @@ EXIT_CODES = {
 class Node:
     """See host/node.py."""
 
-    UNIT = SERVICE
+    UNIT = "aether_service/templates/node-rc4.service.j2"
     SIZES: Sequence[int] = (3, 5, 7, 9)
     RETURNS = False
     HAS_CONFIG = True
@@ -148,7 +115,7 @@ class Node:
         is_replacement = step.action in ("join", "restart")
         return [e for e in step.entries if not (is_replacement and e.startswith(own))]
 
-    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, str]:
+    def unit_fields(self, setup: Setup, step: Step) -> Mapping[str, object]:
         addresses = dict(entry.split(":")[:2] for entry in step.entries)
         return {
             "address": addresses.get(step.node_id or step.node, ""),
