@@ -17,7 +17,7 @@ from pathlib import Path
 
 import environments
 from environments import ROOT
-from generated import LINK_TARGET, SITE, contents, update_pages
+from generated import LINK_TARGET, SITE, contents, update_files
 
 PLACE = ROOT / ".dev" / "docs"
 SETTINGS = {
@@ -135,10 +135,10 @@ def build_site() -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="bin/docs", description=__doc__)
-    only = "only renew the examples, variables and contents in the repository's pages"
+    only = "only renew the generated parts of pages, argument specs and defaults"
     parser.add_argument("--update", action="store_true", help=only)
     options = parser.parse_args()
-    update_pages()
+    update_files()
     return 0 if options.update else build_site()
 
 

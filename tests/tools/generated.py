@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Renews what pages repeat from other files: examples, variables and the table of contents."""
+"""Renews what pages and roles repeat: examples, variables, defaults and the table of contents."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ import posixpath
 import re
 from pathlib import Path
 
+from role_specs import role_files
 from tables import ROLES, readme, variables_page
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -48,14 +49,23 @@ def outdated_pages() -> dict[Path, str]:
     pages.update({page: readme(page.parent) for page in ROLES.glob("*/README.md")})
     pages[SITE / "variables.md"] = variables_page()
     pages[ROOT / "README.md"] = main_readme()
+    return outdated(pages)
+
+
+def outdated(texts: dict[Path, str]) -> dict[Path, str]:
     return {
-        page: text
-        for page, text in pages.items()
-        if not page.exists() or page.read_text(encoding="utf-8") != text
+        path: text
+        for path, text in texts.items()
+        if not path.exists() or path.read_text(encoding="utf-8") != text
     }
 
 
-def update_pages() -> None:
-    for page, text in outdated_pages().items():
-        page.write_text(text, encoding="utf-8")
-        print(f"Updated {page.relative_to(ROOT)}")
+def write(texts: dict[Path, str]) -> None:
+    for path, text in texts.items():
+        path.write_text(text, encoding="utf-8")
+        print(f"Updated {path.relative_to(ROOT)}")
+
+
+def update_files() -> None:
+    write(outdated(role_files(ROLES)))  # first, because the pages read them
+    write(outdated_pages())

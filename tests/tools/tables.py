@@ -7,12 +7,12 @@
 from __future__ import annotations
 
 import re
-from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
 import yaml
+from role_specs import by_hand
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 COLUMNS = ("variable", "meaning")
@@ -38,6 +38,7 @@ role, and then directly beside it.
 ## Nodes and clusters
 
 All roles share these variables. Playbooks and roles check them before they change anything.
+Each role's README lists its own.
 
 """
 
@@ -82,20 +83,13 @@ def readme(role: Path) -> str:
 
 
 def role_variables() -> list[tuple[str, str]]:
-    """A row for every variable of the roles' argument specs, with links to its roles."""
+    """A row for every variable that a role declares."""
     options: dict[str, Mapping[str, Any]] = {}
-    roles: dict[str, set[str]] = defaultdict(set)
-    for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
-        for entry in yaml.safe_load(path.read_text(encoding="utf-8"))["argument_specs"].values():
-            for name, option in entry.get("options", {}).items():
-                options.setdefault(name, option)
-                roles[name].add(path.parts[-3])
-    rows = []
-    for name, option in sorted(options.items()):
-        variable, meaning = described(name, option)
-        links = [f"[`{role}`](../../roles/{role}/README.md)" for role in sorted(roles[name])]
-        rows.append((variable, f"{meaning} <br>Used by {', '.join(links)}."))
-    return rows
+    for path in ROLES.glob("*/meta/argument_specs.yml"):
+        spec = yaml.safe_load(by_hand(path.read_text(encoding="utf-8")))
+        for entry in spec["argument_specs"].values():
+            options.update(entry.get("options") or {})
+    return [described(name, option) for name, option in sorted(options.items())]
 
 
 def variables_page() -> str:

@@ -38,16 +38,6 @@ OF_ONE_ROLE = (
     "aether_keep_releases",
     "aether_package_timeout",
 )
-OF_FILES = (
-    *("aether_app_access", "aether_app_http_port", "aether_config", "aether_environment"),
-    *("aether_extra_env", "aether_gc", "aether_heap", "aether_host_config", "aether_java_options"),
-    *(
-        "aether_repositories",
-        "aether_restart_sec",
-        "aether_stop_timeout",
-        "aether_sync_interval_ms",
-    ),
-)
 
 
 @cache
@@ -64,8 +54,9 @@ def read_by(role: str) -> frozenset[str]:
 @cache
 def node_settings() -> frozenset[str]:
     """Name the variables that describe a node. All roles must agree about them."""
-    of_roles = {*of_role("aether_install"), *of_role("aether_tls"), *of_role("aether_keeper")}
-    names = {*of_roles, *OF_FILES, *MEMBER_VARIABLES} - {*OF_ONE_ROLE, *WISHES}
+    roles = ("aether_install", "aether_keeper", "aether_service", "aether_tls")
+    of_roles = {name for role in roles for name in of_role(role)}
+    names = {*of_roles, *MEMBER_VARIABLES} - {*OF_ONE_ROLE, *WISHES}
     return frozenset(name for name in names if name.startswith("aether_"))
 
 

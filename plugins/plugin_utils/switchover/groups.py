@@ -23,16 +23,24 @@ from ..inventory.cluster import Inventory, member_of
 from ..inventory.cluster_group import GROUP, cluster_group, given_by_command
 from ..inventory.controller_files import HOOKS
 from ..inventory.instance import GREEN
-from ..inventory.variables import HostVariables, value_of
+from ..inventory.variables import HostVariables, of_role, value_of
 from ..legacy.names import name_in_use
 
-# If one of them changes while the target waits in standby, it is built again.
+# If one of them changes while the target waits in standby, it is built again. The hosts have a
+# checksum of each, so the list is fixed: a newer setting counts once it differs from its default.
 BUILT_WITH = (
     *GREEN,
     *("aether_api_keys", "aether_app_access", "aether_cluster_secret", "aether_config"),
     *("aether_environment", "aether_extra_env", "aether_gc", "aether_heap", "aether_host_config"),
     *("aether_jar_sha256", "aether_java", "aether_java_options", "aether_keeper"),
     *("aether_overrides", "aether_release", "aether_repositories", "aether_tls", "aether_user"),
+)
+NO_REASON_TO_REBUILD = (
+    "aether_node_id",  # the peers have it
+    "aether_restart_sec",
+    "aether_stop_timeout",
+    "aether_sync_interval_ms",
+    "aether_user_group",
 )
 # With -e they would reach the plays that a switchover composes, for both clusters.
 NOT_FOR_SWITCHOVER = ("aether_group", "aether_instance", "aether_state_path", "aether_state_host")
@@ -127,6 +135,10 @@ class Groups:
     def _settings(self) -> dict[str, str]:
         nodes = self.nodes(self.target)
         values = {name: [value_of(name, node) for node in nodes] for name in BUILT_WITH}
+        for name in of_role("aether_service").keys() - {*BUILT_WITH, *NO_REASON_TO_REBUILD}:
+            of_nodes = [value_of(name, node) for node in nodes]
+            if any(value != value_of(name, {}) for value in of_nodes):
+                values[name] = of_nodes
         if counts := value_of("aether_slice_instances", nodes[0]):  # older proofs lack this part
             values["aether_slice_instances"] = [counts]
         values["hosts"] = [member_of(node)["peer"] for node in nodes]

@@ -9,33 +9,26 @@ argument_specs:
       - A running node is not affected. After a crash it starts the same version again.
       - Role C(aether_roll) moves the link C(current) when it starts or restarts the node.
     options:
-      aether_jar:
+      aether_jar: &jar
         type: str
         default: ""
         description: Path of C(aether-node.jar) on the controller.
-      aether_jar_url:
+      aether_jar_url: &jar_url
         type: str
         default: ""
         description: Where the controller downloads the JAR, instead of O(aether_jar). The hosts need no internet access.
-      aether_jar_sha256:
+      aether_jar_sha256: &jar_sha256
         type: str
         default: ""
         description: Checksum of the JAR. Required with O(aether_jar_url).
-      aether_download_dir:
+      aether_download_dir: &download_dir
         type: str
         default: "~/.cache/pragmatica.aether"
         description: Where the controller keeps downloads.
-
       aether_keep_releases:
         type: int
         default: 3
         description: How many Aether versions stay on a host. The current and the wanted one always stay.
-      aether_java:
-        type: str
-        default: java
-        description: >-
-          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in C(/usr/lib/jvm), C(/opt) or another usual
-          folder is used.
       aether_java_version:
         type: int
         default: 25
@@ -53,10 +46,17 @@ argument_specs:
         default: 600
         version_added: 0.8.0
         description: Seconds for which a playbook waits for the installation of a package, such as Java or Prometheus.
+      # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
+      aether_java:
+        type: str
+        default: java
+        description: >-
+          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in C(/usr/lib/jvm), C(/opt) or another usual
+          folder is used.
       aether_user:
         type: str
         default: aether
-        description: The user that nodes run as.
+        description: The user that the node runs as.
       aether_user_group:
         type: str
         description: >-
@@ -77,24 +77,13 @@ argument_specs:
         type: str
         default: aether
         description: Name of the systemd service.
+      # End of the generated part.
   verify:
     short_description: Verify the JAR on the controller
     description:
       - For playbooks that refuse a wrong JAR before they begin. No host is changed. Sets C(aether__wanted_release) to the name of its folder in C(releases/).
     options:
-      aether_jar:
-        type: str
-        default: ""
-        description: Path of C(aether-node.jar) on the controller.
-      aether_jar_url:
-        type: str
-        default: ""
-        description: Where the controller downloads the JAR, instead of O(aether_jar). The hosts need no internet access.
-      aether_jar_sha256:
-        type: str
-        default: ""
-        description: Checksum of the JAR. Required with O(aether_jar_url).
-      aether_download_dir:
-        type: str
-        default: "~/.cache/pragmatica.aether"
-        description: Where the controller keeps downloads.
+      aether_jar: *jar
+      aether_jar_url: *jar_url
+      aether_jar_sha256: *jar_sha256
+      aether_download_dir: *download_dir

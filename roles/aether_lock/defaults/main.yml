@@ -3,9 +3,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
-aether_lock: true
 aether_doing: "{{ ansible_play_name }}"
-aether_break_lock: ""
+
+# Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
+aether_lock: true
+aether_break_lock: ''
 aether_lock_planning_seconds: 120
 aether_lock_seconds: 3600
 aether_lock_path: /run/aether.lock
+# End of the generated part.

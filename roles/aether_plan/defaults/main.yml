@@ -3,18 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
+
+# Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_change: start
 aether_adopt_accept: []
-aether_remove: ""
+aether_remove: ''
 aether_remove_dead: false
 aether_keep_lists: false
-aether_replace: ""
+aether_replace: ''
 aether_yes: false
 aether_allow_even: false
 aether_allow_small: false
 aether_allow_large: false
 aether_allow_overload: false
 aether_repeated_replacements: false
-aether_release: ""
-aether_since: ""
+aether_release: ''
+aether_since: ''
 aether_recover: false
+# End of the generated part.

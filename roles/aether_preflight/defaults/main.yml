@@ -3,19 +3,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
+aether_user_group: aether
+aether_node_id: "{{ inventory_hostname }}"
+
+# Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
+aether_profile: ''
+aether_disk_mb: 1024
+aether_cluster_protocol: quic
 aether_preflight_accept: []
 aether_preflight_wait: 3
 aether_preflight_listen: 60
 aether_preflight_stop: true
 aether_preflight_key_role: OPERATOR
-aether_allow_even: false
-aether_leaving: []
-aether_user_group: aether
-aether_profile: ""
-aether_disk_mb: 1024
-aether_cluster_protocol: quic
-aether_node_id: "{{ inventory_hostname }}"
 aether_api: auto
+aether_leaving: []
+aether_allow_even: false
 aether_cluster_port: 8090
 aether_management_port: 8080
 aether_app_http_port: 8070
@@ -26,11 +28,12 @@ aether_java: java
 aether_java_version: 25
 aether_java_install: true
 aether_java_package: openjdk-25-jre-headless
-aether_jar: ""
-aether_jar_url: ""
-aether_jar_sha256: ""
+aether_jar: ''
+aether_jar_url: ''
+aether_jar_sha256: ''
+aether_user: aether
 aether_install_dir: /opt/aether
 aether_config_dir: /etc/aether
 aether_data_dir: /var/lib/aether
-aether_user: aether
 aether_service_name: aether
+# End of the generated part.

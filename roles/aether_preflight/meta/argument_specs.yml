@@ -48,15 +48,24 @@ argument_specs:
         description: >-
           The role that C(aether_api_key) needs: V(OPERATOR) to change members and to scale, V(ADMIN) to apply blueprints. The running nodes are asked
           whether the key has this role. V(VIEWER) checks no key.
-      aether_allow_even:
-        type: bool
-        default: false
-        description: Accept an even number of members.
       aether_api:
         type: str
         default: auto
         choices: [auto, v1, runbook, rc4]
         description: The dialect of the management API.
+      aether_leaving:
+        type: list
+        elements: str
+        default: []
+        description: Ids of members that leave the cluster, and are not counted.
+      # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
+      aether_allow_even:
+        type: bool
+        default: false
+        description: Allow peer lists with an even number of nodes.
+      aether_node_id:
+        type: raw
+        description: The id of the node, by default the inventory name.
       aether_cluster_port:
         type: raw
         default: 8090
@@ -69,14 +78,24 @@ argument_specs:
         type: raw
         default: 8070
         description: TCP port of the slices.
+      aether_environment:
+        type: raw
+        default: local
+        description: The environment named in C(aether.toml).
       aether_heap:
         type: raw
         default: 512m
         description: Heap of the JVM.
+      aether_gc:
+        type: raw
+        default: zgc
+        description: Garbage collector.
       aether_java:
         type: str
         default: java
-        description: The Java command on the host, or its absolute path.
+        description: >-
+          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in C(/usr/lib/jvm), C(/opt) or another usual
+          folder is used.
       aether_java_version:
         type: int
         default: 25
@@ -84,7 +103,7 @@ argument_specs:
       aether_java_install:
         type: bool
         default: true
-        description: Whether O(aether_java_package) is installed if Java is missing or too old.
+        description: Whether to install O(aether_java_package) if Java is missing or too old.
       aether_java_package:
         type: str
         default: openjdk-25-jre-headless
@@ -93,51 +112,36 @@ argument_specs:
         type: str
         default: ""
         description: Path of C(aether-node.jar) on the controller.
+      aether_jar_url:
+        type: str
+        default: ""
+        description: Where the controller downloads the JAR, instead of O(aether_jar). The hosts need no internet access.
       aether_jar_sha256:
         type: str
         default: ""
-        description: Checksum of the JAR.
-      aether_install_dir:
-        type: path
-        default: /opt/aether
-        description: Where C(releases/) and the link C(current) are.
-      aether_data_dir:
-        type: path
-        default: /var/lib/aether
-        description: The node's working directory.
-      aether_config_dir:
-        type: path
-        default: /etc/aether
-        description: Where the configuration is.
+        description: Checksum of the JAR. Required with O(aether_jar_url).
       aether_user:
         type: str
         default: aether
         description: The user that the node runs as.
       aether_user_group:
         type: str
-        default: aether
-        description: The group that the node runs as.
+        description: >-
+          The group that the node runs as. By default V(aether), or the own group of an existing user on a host without a group of that name.
+      aether_install_dir:
+        type: path
+        default: /opt/aether
+        description: Where C(releases/) and the link C(current) are.
+      aether_config_dir:
+        type: path
+        default: /etc/aether
+        description: Where the configuration is.
+      aether_data_dir:
+        type: path
+        default: /var/lib/aether
+        description: The node's working directory.
       aether_service_name:
         type: str
         default: aether
         description: Name of the systemd service.
-      aether_node_id:
-        type: raw
-        description: The id of the node, by default the inventory name.
-      aether_environment:
-        type: raw
-        default: local
-        description: The environment named in C(aether.toml).
-      aether_gc:
-        type: raw
-        default: zgc
-        description: Garbage collector.
-      aether_jar_url:
-        type: str
-        default: ""
-        description: Where the controller downloads the JAR, instead of O(aether_jar).
-      aether_leaving:
-        type: list
-        elements: str
-        default: []
-        description: Ids of members that leave the cluster, and are not counted.
+      # End of the generated part.

@@ -3,18 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
-aether_config_dir: /etc/aether
-aether_graceful: false
-aether_balancer_delay: 4
-aether_balancer_checks: 5
-aether_before_member: ""
-aether_after_member: ""
-aether_drain: never
-aether_make_room: false
-aether_drain_allow: []
-aether_sync_attempts: 8
 aether_ready_timeout: "{{ 120 if aether__built.step.api | default('') == 'rc4' else 60 }}"
 aether_node_id: "{{ inventory_hostname }}"
+aether_user_group: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).group }}"
+
+# Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_cluster_port: 8090
 aether_management_port: 8080
 aether_app_http_port: 8070
@@ -22,18 +15,28 @@ aether_environment: local
 aether_heap: 512m
 aether_gc: zgc
 aether_repositories: []
+aether_java: java
+aether_java_options: []
 aether_config: {}
 aether_host_config: {}
 aether_app_access: api_key
-aether_java: java
-aether_java_options: []
 aether_extra_env: {}
 aether_sync_interval_ms: 300
 aether_user: aether
-aether_user_group: "{{ (hostvars | pragmatica.aether.results_of(inventory_hostname)).group }}"
 aether_install_dir: /opt/aether
+aether_config_dir: /etc/aether
 aether_data_dir: /var/lib/aether
 aether_service_name: aether
 aether_restart_sec: 30
 aether_stop_timeout: 15
+aether_graceful: false
+aether_balancer_delay: 4
+aether_balancer_checks: 5
+aether_before_member: ''
+aether_after_member: ''
+aether_drain: never
+aether_make_room: false
+aether_drain_allow: []
+aether_sync_attempts: 8
 aether_purge: false
+# End of the generated part.

@@ -9,6 +9,7 @@ argument_specs:
       - Starts the node, restarts it if it differs, or does nothing. The play needs C(serial=1).
       - The first host locks the cluster and plans for all. The last one installs the keepers, verifies and unlocks.
     options:
+      # The settings of a node. After a change in this file, run bin/docs --update.
       aether_node_id:
         type: str
         description: The id of the node, by default the inventory name.
@@ -50,7 +51,9 @@ argument_specs:
       aether_java:
         type: str
         default: java
-        description: The Java command on the host, or its absolute path.
+        description: >-
+          The Java command on the host, or its absolute path. If V(java) is missing or too old, a newer one in C(/usr/lib/jvm), C(/opt) or another usual
+          folder is used.
       aether_java_options:
         type: list
         elements: str
@@ -118,6 +121,8 @@ argument_specs:
         type: int
         default: 15
         description: Seconds that a node may take to stop.
+
+      # How a step is done. These do not change the node's files.
       aether_graceful:
         version_added: 0.6.0
         type: bool

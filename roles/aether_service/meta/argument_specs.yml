@@ -8,6 +8,7 @@ argument_specs:
     description:
       - Starts and stops nothing. A node keeps its peer list and its Aether version.
     options:
+      # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_node_id: &as_in_roll
         type: raw
         description: See role C(aether_roll).
@@ -33,3 +34,4 @@ argument_specs:
       aether_service_name: *as_in_roll
       aether_restart_sec: *as_in_roll
       aether_stop_timeout: *as_in_roll
+      # End of the generated part.

@@ -8,6 +8,7 @@ argument_specs:
     description:
       - Role C(aether_roll) for playbooks that import C(keeper) and C(verify) themselves. Needs the plan of role C(aether_plan).
     options:
+      # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_node_id: &as_in_roll
         type: raw
         description: See role C(aether_roll).
@@ -45,3 +46,4 @@ argument_specs:
       aether_sync_attempts: *as_in_roll
       aether_ready_timeout: *as_in_roll
       aether_purge: *as_in_roll
+      # End of the generated part.

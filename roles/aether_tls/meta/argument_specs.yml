@@ -93,6 +93,7 @@ argument_specs:
         type: str
         default: python3-cryptography
         description: The package that a host needs to create its key. Empty if you install it yourself.
+      # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_node_id:
         type: str
         description: The id of the node, by default the inventory name.
@@ -108,6 +109,7 @@ argument_specs:
         type: path
         default: /etc/aether
         description: Where the configuration is.
+      # End of the generated part.
   authority:
     short_description: Create the private authority on the controller, and the certificate of the playbooks
     description: Needs the collection C(community.crypto). Run it again to renew the certificate of the playbooks.
