@@ -19,7 +19,7 @@ HEAD = """# Results on real nodes
 `bin/test real` runs the playbooks on sandbox hosts with a real `aether-node.jar`, and writes this
 page. A row is the latest series of a playbook under one condition, with its failed runs. All hosts
 share two cores, so the seconds are an upper limit. Nodes are of the April candidate, unless a row
-names another version. **No playbook has run on a real node of 1.0.0-rc4**; `rehearse` tries its JAR.
+names another version. **No playbook has run on a real node of 1.0.0-rc4.**
 
 * *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
   has the right peer list and the state from before, and runs the slices that it shows.
@@ -28,7 +28,7 @@ names another version. **No playbook has run on a real node of 1.0.0-rc4**; `reh
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
   playbook: with topics or `ecommerce` for a minute or two, with `aether_slice_instances` for 30 s.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
-* *repeated*: messages that arrived more than once, as [a request ran twice](site/known-problems.md).
+* *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash in any column: not measured.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
   `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.

@@ -220,6 +220,7 @@ class _DrainProgress:
         self._member = member
         self._empty = Lasting()
         self._moved_at = time.monotonic()
+        self._entries: set[tuple[str, str]] = set()  # only these show that a stale one moves
         self.left: frozenset[str] = frozenset()
 
     def begin(self) -> None:
@@ -228,10 +229,12 @@ class _DrainProgress:
     def poll(self) -> Polled:
         """Say whether the drain is over: finished, or stuck."""
         loaded = self._loaded()
-        if loaded != self.left:
-            self.left = loaded
-            self._moved_at = time.monotonic()
         view = self._moves.leaders_view()
+        entries = {(entry.artifact, entry.node) for entry in view.instances}
+        if loaded != self.left or entries != self._entries:
+            self.left = loaded
+            self._entries = entries
+            self._moved_at = time.monotonic()
         state = view.lifecycle.get(self._member)
         stays_empty = self._empty.has_lasted(not loaded, EMPTY_AFTER)
         if not loaded:
@@ -239,7 +242,7 @@ class _DrainProgress:
         crowded = without_room(view, self._member).keys()
         is_stuck = bool(crowded) or state not in OFF_DUTY
         # The leader takes a stale entry for an instance, and moves nothing else before it.
-        patience = EMPTY_AFTER if crowded - loaded else STUCK_AFTER
+        patience = PER_SLICE if crowded - loaded else STUCK_AFTER
         is_over = is_stuck and time.monotonic() - self._moved_at > patience
         return is_over, f"{self._member} still runs {some(sorted(map(short, loaded)))}."
 
