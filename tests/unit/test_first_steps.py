@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import shutil
 import subprocess
@@ -60,6 +61,20 @@ def test_an_unfinished_environment_is_rebuilt(clone, missing):
     (clone / ".dev/venv" / missing).unlink()
     assert last_words(clone).startswith("docs: the Python packages of tests/requirements.txt")
     assert not (clone / ".dev/venv/old").exists()
+
+
+@pytest.mark.skipif(not shutil.which("flock"), reason="needs the program flock")
+def test_a_second_command_waits_for_the_environment_of_the_first(clone):
+    stamp = clone / ".dev/venv/.requirements"
+    unfinished = stamp.rename(clone / "stamp")
+    settings = {"PATH": f"{clone}:/usr/bin:/bin"}
+    with (clone / ".dev/lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        second = subprocess.Popen([clone / "bin/docs"], env=settings, stderr=subprocess.PIPE)
+        assert b"waiting for another command" in second.stderr.readline()
+        unfinished.rename(stamp)
+    assert b"the Python package ansible" in second.communicate()[1]
+    assert (clone / ".dev/venv/old").exists()
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to act for another user")
