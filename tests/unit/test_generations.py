@@ -29,6 +29,9 @@ from node_jars import node_jar
         ("", "1.0.0-rc10", ("1.0.0-rc10", "rc4", True)),
         ("", "1.0.0", ("1.0.0", "rc4", True)),
         ("", "1.1.0-alpha", ("1.1.0-alpha", "rc4", True)),
+        ("", "2.0.0", ("2.0.0", "none", True)),
+        ("", "2.0.0-alpha", ("2.0.0-alpha", "none", True)),
+        ("10.1.0-SNAPSHOT", "", ("10.1.0-SNAPSHOT", "none", True)),
         ("", "", None),
     ],
 )

@@ -85,6 +85,7 @@ def run(task, *nodes, **given):
         (published("1.0.0-rc1", FORMER), "1.0.0-rc1"),
         (published("unknown", FORMER), "1.0.0-rc1 or 1.0.0-rc2"),
         (published("1.0.0-rc3", text="No such route"), "1.0.0-rc3"),
+        (published("2.0.0"), "2.0.0"),
         (published("1.0.0-rc3 \x1b[2J"), "1.0.0-rc3 or later"),
     ],
 )

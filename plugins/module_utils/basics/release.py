@@ -18,7 +18,7 @@ ALPHA, RC4, NONE = "alpha", "rc4", "none"
 OPERATED = {
     (ALPHA, False): "1.0.0-alpha and the April candidate",
     (RC4, False): "1.0.0-rc4",
-    (RC4, True): "later versions",
+    (RC4, True): "later versions before 2.0",
 }
 
 VERSION = re.compile(r"[0-9]{1,9}\.[0-9]{1,9}\.[0-9]{1,9}[A-Za-z0-9.+_-]{0,40}")
@@ -26,7 +26,7 @@ BUILD = re.compile(r"(-SNAPSHOT)?(\+.*)?$")  # says nothing about the release
 
 
 class Release(NamedTuple):
-    """``name``: for people. ``is_later``: later than 1.0.0-rc4, and taken for its generation."""
+    """``name``: for people. ``is_later``: later than 1.0.0-rc4."""
 
     name: str
     generation: str
@@ -47,7 +47,8 @@ def of_version(version: str) -> Release | None:
     place, rc4 = version_of(BUILD.sub("", version)), version_of("1.0.0-rc4")
     if place <= version_of("1.0.0-alpha"):
         return Release(version, ALPHA)
-    return Release(version, NONE if place < rc4 else RC4, place > rc4)
+    is_like_rc4 = place >= rc4 and version.startswith("1.")  # a new major version may break the API
+    return Release(version, RC4 if is_like_rc4 else NONE, place > rc4)
 
 
 def refusal(subject: str, release: Release | None) -> str:
@@ -60,5 +61,5 @@ def refusal(subject: str, release: Release | None) -> str:
         return ""
     return (
         "%s Aether %s, which this collection cannot operate. It operates %s. Use one of these, or"
-        " the product's own tools." % (subject, release.name, ", and ".join(OPERATED.values()))
+        " Aether's own tools." % (subject, release.name, ", and ".join(OPERATED.values()))
     )

@@ -23,8 +23,8 @@ LATER = (
 def later_releases(hosts: Sequence[Host], steps: Sequence[Step]) -> list[str]:
     """One warning, if a node runs such a release or would start with it."""
     running, starting = _releases(hosts, steps)
-    found = [data for data in (*running.values(), *starting.values()) if data]
-    names = sorted({data["name"] for data in found if data.get("is_later")})
+    found = [Release(**data) for data in (*running.values(), *starting.values()) if data]
+    names = sorted({release.name for release in found if release.is_later and release.is_operated})
     return [LATER % ", ".join(names)] if names else []
 
 
