@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import ast
+import re
 from pathlib import Path
 
 import pytest
@@ -32,7 +33,8 @@ PUBLIC_IMPORTS = (
 # What the base classes of plugins have for their subclasses.
 INHERITED = {"_connection", "_display", "_execute_module", "_find_needle", "_task", "_templar"}
 INHERITED |= {"_verbosity"}  # of AnsibleModule
-OF_PYTHON = {"_asdict", "_exit", "_fields", "_replace"}
+OF_PYTHON = {"_asdict", "_current_frames", "_exit", "_fields", "_replace"}
+ONLY_IN_SOME_CORES = {"_host", "_result", "_workers"}
 WITHOUT_UNDERSCORE = {"raw_get", "exec_command", "dump_attrs", "get_variable_manager", "get_vars"}
 
 
@@ -72,6 +74,15 @@ def test_no_other_file_uses_private_parts():
     own = {name for source in sources.values() for name in defined_in(source)}
     found = [(file.name, name) for file in outside for name in private_uses(sources[file], own)]
     assert outside and found == []
+
+
+def test_a_run_checks_each_private_name_before_it_is_used():
+    folder = ROOT / "plugins/plugin_utils/ansible_compat"
+    sources = {file.name: file.read_text(encoding="utf-8") for file in folder.glob("*.py")}
+    checked = re.findall(r"\w+", sources.pop("support.py"))
+    used = {name for text in sources.values() for name in private_uses(text, {*defined_in(text)})}
+    attributes = {name for name in used if not name.startswith("ansible.")}
+    assert attributes.difference(checked, INHERITED) == ONLY_IN_SOME_CORES
 
 
 @pytest.mark.parametrize(

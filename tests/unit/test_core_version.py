@@ -18,6 +18,18 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.core_version imp
 )
 
 ROOT = Path(__file__).resolve().parents[2]
+CHANGED_CORES = {
+    "_make_tmp_path": """
+from ansible.plugins.action import ActionBase
+del ActionBase._make_tmp_path
+""",
+    "_play._uuid": """
+from ansible.executor.task_queue_manager import TaskQueueManager
+from ansible.plugins.strategy.linear import StrategyModule
+for run in (TaskQueueManager.run, StrategyModule.run):
+    run.__code__ = run.__code__.replace(co_name="renamed")
+""",
+}
 
 
 def test_an_old_core_is_refused_with_the_version_that_is_needed():
@@ -31,15 +43,13 @@ def test_the_version_is_the_one_that_the_collection_declares():
 
 
 @pytest.mark.processes
-def test_a_play_stops_at_once_on_a_core_that_lacks_a_private_part(tmp_path):
+@pytest.mark.parametrize("name", CHANGED_CORES)
+def test_a_play_stops_at_once_on_a_core_that_lacks_a_private_part(tmp_path, name):
     (tmp_path / "hosts").write_text(
         "[aether_nodes]\nn1 ansible_host=127.0.0.1 ansible_connection=local\n"
     )
-    program = (
-        "from ansible.cli.playbook import main; from ansible.plugins.action import ActionBase;"
-        " del ActionBase._make_tmp_path; main()"
-    )
+    program = f"from ansible.cli.playbook import main\n{CHANGED_CORES[name]}\nmain()"
     words = [sys.executable, "-c", program, "-i", tmp_path / "hosts", "pragmatica.aether.status"]
     done = subprocess.run(words, input="", capture_output=True, text=True, check=False)
     shown = done.stdout + done.stderr
-    assert done.returncode and "(_make_tmp_path)" in shown and "[new_ansible]" in shown, shown
+    assert done.returncode and f"({name})" in shown and "[new_ansible]" in shown, shown

@@ -10,13 +10,18 @@ filter no task, but each task has a process of its own, which knows it.
 
 from __future__ import annotations
 
+import sys
+import threading
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, cached_property
 from pkgutil import resolve_name
 from traceback import walk_stack
 from typing import Any
 
+from ansible.errors import AnsibleError
 from ansible.executor.process import worker
+
+from .support import TASK_CONTEXT, lacking_in_worker
 
 COLLECTION = "pragmatica.aether"
 
@@ -25,8 +30,11 @@ class RunningTask:
     """It keeps what Ansible has merged: variables do not change within a task's process."""
 
     def __init__(self, process: Any):
+        iterator = _play_iterator()
+        if refusal := lacking_in_worker(process, iterator):
+            raise AnsibleError(refusal)
         self.task = process._task
-        self.play = _running_play() or self.task.play
+        self.play = iterator._play
         self._manager = process._variable_manager
         self._task_vars = process._task_vars
         self._is_current = True
@@ -101,7 +109,7 @@ class RunningTask:
         if not self.task.loop:
             return {}
         try:
-            known = resolve_name("ansible._internal._task:TaskContext").current().task_vars
+            known = resolve_name(TASK_CONTEXT).current().task_vars
         except (ImportError, AttributeError):
             known = self._task_vars
         names = (known.get("ansible_loop_var"), known.get("ansible_index_var"), "ansible_loop")
@@ -123,14 +131,15 @@ class RunningTask:
         return [*self.task.get_search_path(), self._task_vars["playbook_dir"]]
 
 
-def _running_play() -> Any:
+def _play_iterator() -> Any:
     """Find it in the stack of the strategy, from which this process was forked.
 
-    Ansible runs a copy of ``task.play``. Only that has the variables of a public include_role.
+    It runs a copy of ``task.play``. Only that has the variables of a public include_role.
     """
-    for frame, _line in walk_stack(None):
+    innermost = sys._current_frames()[threading.main_thread().ident or 0]
+    for frame, _line in walk_stack(innermost):
         if frame.f_code.co_name == "run" and "iterator" in frame.f_code.co_varnames:
-            return getattr(frame.f_locals.get("iterator"), "_play", None)
+            return frame.f_locals.get("iterator")
     return None
 
 

@@ -6,16 +6,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from operator import attrgetter
 from pkgutil import resolve_name
 from typing import Any
 
 from ansible.module_utils.common.arg_spec import ArgumentSpecValidator
+from ansible.playbook.role import Role
+from ansible.playbook.role_include import IncludeRole
 from ansible.release import __version__
 
 from ...module_utils.basics.errors import with_code
+from ...module_utils.basics.names import version_of
 
 NEWEST_TESTED = "2.22"
+TASK_CONTEXT = "ansible._internal._task:TaskContext"
 IN_CLASSES = {
     "ansible.plugins.action:ActionBase": (
         "_compute_environment_string",
@@ -25,16 +30,21 @@ IN_CLASSES = {
         "_make_tmp_path",
         "_remove_tmp_path",
     ),
-    "ansible.plugins.connection.ssh:Connection": ("_build_command", "set_become_plugin"),
+    "ansible.plugins.connection.ssh:Connection": (
+        "_build_command",
+        "exec_command",
+        "set_become_plugin",
+    ),
     "ansible.executor.process.worker": ("current_worker",),
     "ansible.playbook.task:Task": (
         "dump_attrs",
         "get_dep_chain",
         "get_first_parent_include",
+        "get_include_params",
         "get_search_path",
         "play",
     ),
-    "ansible.playbook.play:Play": ("get_loader", "get_variable_manager"),
+    "ansible.playbook.play:Play": ("compile", "get_loader", "get_variable_manager"),
     "ansible.vars.manager:VariableManager": ("get_vars",),
     "ansible.vars.hostvars:HostVars": ("raw_get",),
     "ansible.utils.vars": ("load_extra_vars",),
@@ -50,10 +60,14 @@ IN_ACTION = (
     "_task._parent",
     "_task._uuid",
 )
-IN_HOSTVARS = (
-    "_inventory.get_host",
-    "_loader",
+IN_HOSTVARS = ("_inventory.get_host", "_loader", "_variable_manager")
+IN_ROLE = ("_default_vars", "_role_collection", "get_role_params")
+IN_WORKER = (
+    "_task._role",
+    "_task.implicit",
+    "_task_vars",
     "_variable_manager._extra_vars",
+    "_variable_manager._inventory",
     "_variable_manager._nonpersistent_fact_cache",
     "_variable_manager._vars_cache",
 )
@@ -63,8 +77,21 @@ def lacking(action: Any = None, hostvars: Any = None) -> str:
     """The refusal for the user, or empty. ``action``, ``hostvars``: those of a running task."""
     owners = [(_imported(path), names) for path, names in IN_CLASSES.items()]
     owners.append((ArgumentSpecValidator({}).validate({}), ("_no_log_values",)))
+    owners += [(Role(), IN_ROLE), (IncludeRole(), ("_role_name",))]
     if hostvars is not None and not isinstance(hostvars, dict):
         owners += [(action, IN_ACTION), (hostvars, IN_HOSTVARS)]
+    return _refusal(owners)
+
+
+def lacking_in_worker(process: Any, iterator: Any) -> str:
+    """As ``lacking``, for the process of a task and the iterator of its strategy."""
+    owners = [(process, IN_WORKER), (iterator, ("_play._uuid",))]
+    if version_of(__version__) >= version_of("2.22"):
+        owners.append((_imported(TASK_CONTEXT), ("current", "task_vars")))
+    return _refusal(owners)
+
+
+def _refusal(owners: Iterable[tuple[Any, Iterable[str]]]) -> str:
     missing = [name for owner, names in owners for name in names if not _has(owner, name)]
     if not missing:
         return ""
