@@ -249,6 +249,9 @@ class OperationAction(ActionBase):
                 )
         except Exception as error:
             outcome = unexpected(self._task.action, error)
+            # An operation reads some variables only when it visits a host.
+            if isinstance(error, AnsibleError) and str(error).endswith("[bad_inventory]"):
+                outcome = {"failed": True, "msg": str(error), "failure": {"kind": "bad_inventory"}}
         return dict(scrubbed(outcome, secrets))
 
     def _request_printer(self, secrets: set[str]) -> Callable[[str], None] | None:

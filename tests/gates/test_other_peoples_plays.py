@@ -96,3 +96,14 @@ def test_a_module_asks_its_own_instance_after_a_role_for_the_other(hosts):
     check = {OURS + "aether_quorum_check": {"require": "complete"}}
     plays = [play("aether_lock", serial=None, vars=green), play(tasks=[check], vars=blue)]
     assert hosts.run(plays).code == 0
+
+
+def test_a_module_names_an_unusable_variable_of_the_hosts(hosts):
+    wrong = {"aether_keeper_dir": "/tmp/state", "aether_data_dir": "/a b", "aether_user": "{{ x }}"}
+    drain = {"pragmatica.aether.aether_drain": {"name": "n2"}, "ignore_errors": True}
+    tasks = [{**drain, "vars": {name: value}} for name, value in wrong.items()]
+    run = hosts.run([play(hosts="n1", tasks=tasks)])
+    assert [result.message.partition(" of n1 ")[0] for result in run.results] == list(wrong)
+    assert "unexpected" not in run.output
+    lifecycle = hosts.cluster.get("n1", "/api/nodes/lifecycle")
+    assert {entry["state"] for entry in lifecycle} == {"ON_DUTY"}

@@ -85,7 +85,7 @@ def test_a_folder_elsewhere_is_made_before_the_start():
     + ["/home/x", "/root/x", "/var/lib/../../dev/shm/x"],
 )
 def test_folders_that_cannot_keep_a_state_are_refused(folder):
-    with pytest.raises(ValueError, match="aether_keeper_dir is"):
+    with pytest.raises(ValueError, match="Use .* folder"):
         state_folder.checked_folder(folder)
 
 

@@ -18,11 +18,10 @@ def checked_folder(folder: str) -> str:
     """Return the normalized path. Raises ValueError if the keeper cannot use the folder."""
     path = posixpath.normpath(folder)
     if not re.match("/[^/]+/.", path) or path + "/" == SYSTEM:
-        text = "aether_keeper_dir is %r. Use the absolute path of a folder of its own."
-        raise ValueError(text % folder)
+        raise ValueError("Use the absolute path of a folder of its own.")
     if (path + "/").startswith(UNFIT):
         raise ValueError(
-            "aether_keeper_dir is %r, which is lost with a power cut or hidden from services."
-            " Use another folder, such as /var/lib/aether-state." % folder
+            "That is lost with a power cut or hidden from services."
+            " Use another folder, such as /var/lib/aether-state."
         )
     return path
