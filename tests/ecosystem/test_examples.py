@@ -60,7 +60,7 @@ SCENES = {
 }
 SYSTEMCTL = """#!/bin/sh
 # What systemd says of a node that runs: the process is the one that the simulated cluster is in.
-printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 ExecMainStatus=0 InvocationID=0123 ControlGroup= WorkingDirectory=/
+printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 ExecMainStatus=0 InvocationID= ControlGroup= WorkingDirectory=/
 """
 JOURNALCTL = "#!/bin/sh\necho 'the node says nothing that matters'\n"
 

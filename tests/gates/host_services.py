@@ -17,7 +17,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd imp
 from fakes import start_of
 
 UNIT = "/etc/systemd/system/aether.service"
-INVOCATION = "/run/systemd/units/invocation:aether.service"
 PID = 5_000_000  # above those of Linux
 NO_UNIT = {"LoadState": "not-found", "ActiveState": "inactive", "NeedDaemonReload": "no"}
 
@@ -34,7 +33,7 @@ class Host:
         self.is_reachable = True
         self.is_enabled = False
         self.invocation = ""
-        for folder in ("etc/systemd/system", "opt", "proc/net", "run/systemd/units", "var/lib"):
+        for folder in ("etc/systemd/system", "opt", "proc/net", "run/systemd/system", "var/lib"):
             (root / folder).mkdir(parents=True)
 
     def path(self, path):
@@ -70,7 +69,6 @@ class Host:
         if self.invocation:
             self.cluster.stop(self.name)
             self.invocation = ""
-            self.path(INVOCATION).unlink()
             shutil.rmtree(self.path(f"/proc/{PID}"))
             self.write("/proc/net/tcp", "")
             self.write("/proc/net/udp", "")
@@ -78,7 +76,6 @@ class Host:
     def show_process(self):
         """Write what Linux and systemd show of a node that has started now."""
         self.invocation = uuid.uuid4().hex
-        self.path(INVOCATION).symlink_to(self.invocation)
         self.write(f"/var/lib/aether/{RUNNING}", self.invocation)
         files = re.findall(r"^EnvironmentFile=-?(.*)", self.read(UNIT), re.M)
         environment = read_environment("\n".join(map(self.read, files)))
@@ -116,6 +113,7 @@ class Host:
             "Id": "aether.service",
             "LoadState": "loaded",
             "ActiveState": "active" if self.invocation else "inactive",
+            "SubState": "running" if self.invocation else "dead",
             "MainPID": str(PID if self.invocation else 0),
             "InvocationID": self.invocation,
             "ExecStart": f"{{ argv[]={' '.join(self._command())} ; ignore_errors=no }}",

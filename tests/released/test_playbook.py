@@ -34,7 +34,7 @@ FORMER_ORDER, NEW_ORDER = '"builtin", "local"', '"local", "builtin"'
 ON_EACH_HOST = {"pragmatica.aether.aether_host_info", "pragmatica.aether.aether_preflight_info"}
 SYSTEMCTL = """#!/bin/sh
 printf '%%s\\n' LoadState=loaded ActiveState=active SubState=running MainPID=%d ExecMainCode=0 \\
-  ExecMainStatus=0 Result=success NRestarts=0 InvocationID=0123 ControlGroup= WorkingDirectory=/
+  ExecMainStatus=0 Result=success NRestarts=0 InvocationID= ControlGroup= WorkingDirectory=/
 """
 
 

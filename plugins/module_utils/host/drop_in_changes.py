@@ -43,7 +43,7 @@ def note_start(service: str) -> None:
 def changed_since_note(service: str, paths: Sequence[str]) -> list[str] | None:
     """List those that were added, changed or removed. None if no playbook has noted this start."""
     note = read_json(DROP_INS % service)
-    if note.get("invocation") != invocation_of(service):
+    if not note or note.get("invocation") != invocation_of(service):
         return None
     before = note["files"]
     now = _described(paths)

@@ -33,13 +33,14 @@ from .maintenance import MARK
 from .node_jar import installed
 from .obstacles import NEEDS, OF_NODE, obstacles_of
 from .ownership import RELEASE, known, name_of, shared_folders
+from .pending_files import invocation_of
 from .relocation import configured_ports, left_behind
 from .running import what_runs
 from .runtimes import find_java, find_python
 from .sections import repositories_in
 from .standby import read_note
 from .state_history import survey
-from .unit import FENCE, UNIT, named_in, properties
+from .unit import FENCE, UNIT, main_process, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)
@@ -83,9 +84,9 @@ def _drains_on(disk: Disk) -> list[str]:
 
 def other_nodes(service: str) -> list[str]:
     """List the services of other clusters' nodes that run on this host."""
-    starts = glob("/run/systemd/units/invocation:*.service")
-    running = {path.partition(":")[2].removesuffix(".service") for path in starts} - {service}
-    return sorted(name for name in running if "Description=Aether node " in read_text(UNIT % name))
+    units = [path for path in glob(UNIT % "*") if "Description=Aether node " in read_text(path)]
+    others = {os.path.basename(path).removesuffix(".service") for path in units} - {service}
+    return sorted(filter(invocation_of, others))
 
 
 def running_keeper(module: Any, service: str) -> dict[str, str]:
@@ -94,8 +95,8 @@ def running_keeper(module: Any, service: str) -> dict[str, str]:
     Empty for any other, and while a maintenance mark is left to remove.
     """
     try:
-        started = os.lstat(f"/run/systemd/units/invocation:{service}.service").st_mtime
-    except OSError:
+        started = main_process(properties(module, service)).started
+    except IndexError:  # it has no process
         return {}
     is_enabled = os.path.exists(f"/etc/systemd/system/multi-user.target.wants/{service}.service")
     is_marked = os.path.exists(f"{module.params['install_dir']}/{MARK}")

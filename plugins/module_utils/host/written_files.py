@@ -154,8 +154,8 @@ class WrittenFiles:
         service = self.given["service"]
         state = self.given["state"]
         originals = pending_files.originals(service)
-        keeps_running = state != "restarted" and pending_files.invocation_of(service)
-        if originals and (keeps_running or state == "stopped"):
+        may_wait = originals and state != "restarted"
+        if may_wait and (state == "stopped" or pending_files.invocation_of(service)):
             return
         self.replaced.update(originals)
         self.changed += [path for path in originals if path not in self.changed]

@@ -118,7 +118,11 @@ class Host:
         return read_note(os.path.dirname(self.config.maintenance))
 
     def run_of_node(self) -> str:
-        """A text that changes with each start of the own node: systemd's id of that start."""
+        """A text that changes with each start of the own node: systemd's id of that start.
+
+        This reads journald's link. ``systemctl`` would need D-Bus, which may refuse a DynamicUser
+        (https://github.com/systemd/systemd/issues/22737).
+        """
         try:
             return os.readlink(self.config.node_run)
         except OSError:

@@ -7,15 +7,18 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import pending_files
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+    inspection,
+    pending_files,
+)
 from test_service import machine  # noqa: F401
 
 
 @pytest.fixture
 def host(machine, monkeypatch):  # noqa: F811
     monkeypatch.setattr(pending_files, "PENDING", str(machine.folder / "%s.pending.json"))
-    monkeypatch.setattr(pending_files, "invocation_of", lambda _service: machine.invocation)
-    machine.invocation = "first"
+    monkeypatch.setattr(pending_files, "SYSTEMD_RUNS", str(machine.folder))
+    machine.systemd(SubState="running", InvocationID="first")
     machine.run(files=[machine.file("node.pem", "old")], report=False)
     for content in ("newer", "newest"):
         machine.run(files=[machine.file("node.pem", content)], for_next_start=True, report=False)
@@ -24,7 +27,7 @@ def host(machine, monkeypatch):  # noqa: F811
 
 def stop(host):
     host.run(state="stopped")
-    host.invocation = ""
+    host.systemd()
 
 
 def restart_and_roll_back(host):
@@ -37,7 +40,7 @@ def restart_and_roll_back(host):
 @pytest.mark.parametrize("stops_first", [False, True])
 @pytest.mark.parametrize("invocation, expected", [("first", (2, "old")), ("next", (1, "newest"))])
 def test_a_rollback_restores_the_files_of_the_last_start(host, stops_first, invocation, expected):
-    host.invocation = invocation
+    host.systemd(SubState="running", InvocationID=invocation)
     if stops_first:
         stop(host)
     assert restart_and_roll_back(host) == expected
@@ -54,3 +57,26 @@ def test_the_snapshot_of_a_full_restart_has_them(host):
     host.run(snapshot={**snapshot, "paths": [str(host.folder / "node.pem")]}, report=False)
     host.run(snapshot=snapshot, former=True, report=False)
     assert host.read("node.pem") == "old"
+
+
+@pytest.mark.parametrize("state", ["dead", "failed", "auto-restart", "auto-restart-queued"])
+def test_the_id_of_a_start_that_has_ended_does_not_count(host, state):
+    host.systemd(SubState=state, InvocationID="first")
+    assert pending_files.invocation_of("aether") == ""
+
+
+def test_systemctl_may_fail_only_where_systemd_does_not_run(host, monkeypatch):
+    (host.folder / "bin/systemctl").write_text("#!/bin/sh\necho No bus >&2; exit 1")
+    with pytest.raises(OSError, match="systemctl show aether failed: No bus"):
+        pending_files.invocation_of("aether")
+    monkeypatch.setattr(pending_files, "SYSTEMD_RUNS", str(host.folder / "missing"))
+    assert pending_files.invocation_of("aether") == ""
+
+
+def test_other_nodes_are_those_that_run(host, monkeypatch):
+    monkeypatch.setattr(inspection, "UNIT", f"{host.folder}/%s.service")
+    for name, text in {"blue": "Aether node n1", "green": "Aether node g1", "web": "Shop"}.items():
+        (host.folder / f"{name}.service").write_text(f"Description={text}")
+    assert inspection.other_nodes("blue") == ["green"]
+    host.systemd()
+    assert inspection.other_nodes("blue") == []
