@@ -23,13 +23,14 @@ provisioner:
     defaults:
       host_key_checking: false
       forks: 10
+      timeout: 120  # for ssh and sudo on a busy machine
       interpreter_python: auto_silent
       internal_poll_interval: 0.01  # the default takes processor time from the hosts
     ssh_connection:
       pipelining: true
       ssh_args: >-
         -F /dev/null -o ControlMaster=auto -o ControlPersist=60s -o UserKnownHostsFile=/dev/null
-        -o ConnectTimeout=5 -o ServerAliveInterval=5 -o ServerAliveCountMax=2
+        -o ServerAliveInterval=30
   inventory:
     group_vars:
       aether_nodes:

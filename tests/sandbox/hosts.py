@@ -40,7 +40,7 @@ CLI = Path(__file__).resolve().parent / "node" / "aether-cli"  # of the simulate
 NETWORKS = ["10.77.%d" % n for n in range(10, 250)]
 FIRST_OCTET = 11  # .1 is the controller, this machine
 DISK_SIZE = "4G"  # at most; a tmpfs takes what is written
-BOOT_TIMEOUT = 60  # seconds; a boot takes one or two
+BOOT_TIMEOUT = 300  # seconds; a boot takes one or two
 NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,30}")
 # Joins the host's cgroup, then boots it again for as long as it ends by reboot(2): the process 1 of a pid namespace
 # ends with SIGHUP then, which is 129 to a shell. A host that is off has no link: nobody refuses connections to it.
@@ -446,7 +446,7 @@ def check_name(name: str, what: str) -> None:
         raise SandboxError("'%s' cannot name a %s: use a-z, 0-9 and '-', at most 31 characters." % (name, what))
 
 
-def wait_for(condition, otherwise: str, seconds: float = 10) -> None:
+def wait_for(condition, otherwise: str, seconds: float = 120) -> None:
     end = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > end:

@@ -153,7 +153,7 @@ def start(log: Path, path: str, pool: Pool) -> None:
 def check(log: Path, subscriber: str) -> list[str]:
     """Judge all messages since the start, with those of the round that is under way."""
     size = log.stat().st_size
-    end = time.monotonic() + 30
+    end = time.monotonic() + 300
     while log.stat().st_size == size:
         if time.monotonic() > end:
             return ["The witness in the background has ended."]

@@ -156,7 +156,7 @@ def grow_under_traffic(hosts: Sequence[LocalHost], paths: Sequence[str]) -> None
     urls = {host.name: host.url for host in hosts}
     addresses = {host.name: f"{ADDRESS}:{host.management_port}" for host in hosts}
     with (
-        Sampler(urls, baseline=THREE, time_factor=TIME_FACTOR) as witness,
+        Sampler(urls, baseline=THREE, time_factor=TIME_FACTOR, patient=True) as witness,
         BalancedRequests(hosts, paths) as requests,
         Messages(requests.members, "/checkout") as messages,
     ):

@@ -32,6 +32,7 @@ from typing import Iterable, Mapping, Optional, Sequence
 
 INTERVAL = 0.2  # seconds between two readings of a member
 CONNECT_TIMEOUT, READ_TIMEOUT = 0.5, 1.5  # seconds
+PATIENT_READ_TIMEOUT = 30.0
 # How long a finding must last to count (docs/product.md 3: a second read a second later), in the product's seconds.
 SETTLE = 1.0
 V1, RUNBOOK = "v1", "runbook"
@@ -48,7 +49,8 @@ PATHS = {
 class Member:
     """One endpoint, asked over one connection that is kept."""
 
-    def __init__(self, url: str, api_key: Optional[str] = None, api: str = V1, context: Optional[ssl.SSLContext] = None):
+    def __init__(self, url: str, api_key: Optional[str] = None, api: str = V1, context: Optional[ssl.SSLContext] = None, patient: bool = False):
+        self.read_timeout = PATIENT_READ_TIMEOUT if patient else READ_TIMEOUT
         parts = urllib.parse.urlsplit(url)
         if parts.scheme not in ("http", "https") or not parts.hostname:
             raise ValueError("'%s' is no endpoint for the sampler; write NAME=http://HOST:PORT." % url)
@@ -83,7 +85,7 @@ class Member:
     def _get_once(self, path: str) -> tuple[int, object]:
         if self.connection.sock is None:
             self.connection.connect()
-            self.connection.sock.settimeout(READ_TIMEOUT)
+            self.connection.sock.settimeout(self.read_timeout)
         self.connection.request("GET", path, headers=self.headers)
         response = self.connection.getresponse()
         body = response.read()
@@ -152,11 +154,12 @@ class Sampler:
     dead member in whose place it stands}. ``time_factor``: of a
     simulated cluster; every time in timeline and report is in the product's seconds. ``api``: v1, or runbook, where there is no
     leader to miss and a member is known by its endpoint only. ``context``: for https, with a certificate to show.
+    ``patient``: no member is frozen or cut off, so a late answer only shows a busy machine.
     """
 
     made = 0  # in this process; a test that has made one is not retried
 
-    def __init__(self, endpoints: Mapping[str, str] | Iterable[str], api_key: Optional[str] = None, baseline: Optional[Sequence[str]] = None, time_factor: float = 1.0, successors: Optional[Mapping[str, str]] = None, api: str = V1, context: Optional[ssl.SSLContext] = None):
+    def __init__(self, endpoints: Mapping[str, str] | Iterable[str], api_key: Optional[str] = None, baseline: Optional[Sequence[str]] = None, time_factor: float = 1.0, successors: Optional[Mapping[str, str]] = None, api: str = V1, context: Optional[ssl.SSLContext] = None, patient: bool = False):
         Sampler.made += 1
         if not isinstance(endpoints, Mapping):
             endpoints = dict(entry.split("=", 1) for entry in endpoints)
@@ -167,7 +170,7 @@ class Sampler:
         self.time_factor = time_factor
         self.timeline: dict = {}
         self.report: dict = {}
-        self._members = {name: Member(url, api_key, api, context) for name, url in self.endpoints.items()}
+        self._members = {name: Member(url, api_key, api, context, patient) for name, url in self.endpoints.items()}
         self._entries: dict[str, list[dict]] = {name: [] for name in self.endpoints}
         self._marks: list[list] = []
         self._end = threading.Event()

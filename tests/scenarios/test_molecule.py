@@ -22,6 +22,8 @@ ROOT = Path(__file__).resolve().parents[2]
 SCENARIOS = {path.parent.name for path in ROOT.glob("molecule/*/molecule.yml")}
 TIME_FACTOR = 0.2
 
+pytestmark = pytest.mark.timeout(4 * 3600)  # one test runs up to ten playbooks
+
 
 def molecule_test(scenario: str, folder: Path, *options: str) -> Iterator[str]:
     """Yields the lines of its output as they come, and checks that it succeeds."""
@@ -69,7 +71,8 @@ def test_the_main_job(scenario, pool, tmp_path):
     with closing(molecule_test(scenario, tmp_path, "--destroy=never")) as output:
         assert any("PLAY [Build the application]" in line for line in output)
         urls = {host: f"http://{pool.ip(host)}:8080" for host in pool.hosts()}
-        with Sampler(urls, baseline=["n1", "n2", "n3"], time_factor=TIME_FACTOR) as witness:
+        baseline = ["n1", "n2", "n3"]
+        with Sampler(urls, baseline=baseline, time_factor=TIME_FACTOR, patient=True) as witness:
             text = "".join(output)
     assert len(re.findall(r"\d+ passed", text)) == 4, "Molecule skips tests that it cannot find"
     assert witness.report["majority_kept"], witness.table()

@@ -132,7 +132,7 @@ PARTS = (
     Part(
         "sanity",
         "the quick checks of ansible-test sanity",
-        (SANITY, "--timeout=3600"),
+        (SANITY,),
         always=False,
         beside=True,
     ),

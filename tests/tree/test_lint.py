@@ -30,6 +30,7 @@ def lint(folder):
     return done.returncode, done.stdout[-4000:] + done.stderr[-2000:]
 
 
+@pytest.mark.timeout(0)  # it only computes, with the processor time that other parts leave
 def test_ansible_lint_is_clean_at_profile_production():
     # Asked where the clone lies as a collection, for that is where its own names resolve.
     code, output = lint(ROOT / ".dev/collections/ansible_collections/pragmatica/aether")

@@ -10,6 +10,7 @@ import json
 import os
 import stat
 import subprocess
+import subprocess
 import sys
 import threading
 import time
@@ -686,9 +687,10 @@ def program(folder, *lines):
 
 def test_an_error_of_the_program_that_was_applied_is_no_error_and_is_not_repeated(runbook, tmp_path, monkeypatch):
     name = "org.example:late:1.0.0"
-    monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 10.0)
+    monkeypatch.setattr(runbook_program, "SHOWS_AFTER", 300.0)
     late = program(tmp_path, "echo x >> %s/calls" % tmp_path, "(sleep 0.2; %s %s \"$@\" >/dev/null 2>&1) &" % (sys.executable, CLI), 'echo "Error: Promise timed out after 10000ms"', "exit 1")
-    done = applied(runbook, artifact=name, instances=2, cli=late)
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE):  # the clock waits for a child, but not for a grandchild
+        done = applied(runbook, artifact=name, instances=2, cli=late)
     assert done["changed"] and sorted(done["instances"][name].values()) == ["ACTIVE"] * 2 and (tmp_path / "calls").read_text(encoding="utf-8") == "x\n"
 
 

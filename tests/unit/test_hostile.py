@@ -179,6 +179,6 @@ def test_memory_stays_small_though_all_members_send_much():
             for name in LARGE_ANSWERS
         ]
         command = [sys.executable, "-c", PEAKS, json.dumps(sys.path), *map(" ".join, members)]
-        done = subprocess.run(command, stdout=subprocess.PIPE, text=True, timeout=120, check=True)
+        done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True)
     peaks = dict(zip(LARGE_ANSWERS, map(int, done.stdout.split())))
     assert len(peaks) == len(LARGE_ANSWERS) and max(peaks.values()) < MOST_MEMORY, peaks

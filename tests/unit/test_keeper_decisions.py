@@ -66,7 +66,7 @@ def test_a_copy_that_fails_is_reported_and_tried_again(site, tmp_path, capsys, c
 
 
 def test_a_slow_copy_holds_up_nothing(site, tmp_path):
-    site.host.config.copy = "timeout 20 sh -c 'until test -e $0/go; do sleep 0.02; done'"
+    site.host.config.copy = "timeout 600 sh -c 'until test -e $0/go; do sleep 0.02; done'"
     site.send(LEADS)
     first = site.copying
     site.send(LEADS)

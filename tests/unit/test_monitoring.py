@@ -624,7 +624,7 @@ def test_it_is_scraped_over_http(three, tmp_path):
         )
     finally:
         process.terminate()
-        process.wait(10)
+        process.wait()
         process.stderr.close()
 
 

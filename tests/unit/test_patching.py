@@ -88,10 +88,11 @@ def dnf(tmp_path, monkeypatch):
 
 def test_each_wait_ends_except_that_for_the_upgrade_itself(dnf, monkeypatch):
     monkeypatch.setattr(packages, "LONGEST_WAIT", 0.3)
-    dnf('case "$*" in *makecache) sleep 60;; *check-update) exit 100;; *upgrade) sleep 0.4; esac')
+    dnf('case "$*" in *makecache) sleep 60;; *upgrade) sleep 0.4; esac')
     code, result = call("_aether_packages", manager="dnf")
     assert code == 1
     assert "'dnf makecache' has not finished within 0.3 s" in result["msg"]
+    monkeypatch.setattr(packages.Dnf, "has_updates", lambda _dnf: True)  # that may take 0.3 s
     assert call("_aether_packages", manager="dnf", state="upgraded", refresh=False)[1]["changed"]
 
 

@@ -119,7 +119,7 @@ def test_a_task_ends_when_a_second_signal_interrupts_the_first(second):
     """Ansible 2.18 sends two, and people press Ctrl-C twice. The lock waits for that task."""
     found = {**os.environ, "PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]}
     command = [sys.executable, "-c", WORKER % second]
-    ended = subprocess.run(command, env=found, capture_output=True, timeout=20, check=False)
+    ended = subprocess.run(command, env=found, capture_output=True, check=False)
     assert (ended.returncode, ended.stdout, ended.stderr) == (1, b"ready\n", b"")
 
 

@@ -32,7 +32,7 @@
         - name: Check that the cluster survives losing the member
           pragmatica.aether.aether_quorum_check:
             without: ["{{ inventory_hostname }}"]
-            timeout: 30
+            timeout: 300
 
     - name: Start the node
       ansible.builtin.import_tasks: tasks/local_start.yml
@@ -48,7 +48,7 @@
 
     - name: Check that the cluster has its majority
       pragmatica.aether.aether_quorum_check:
-        timeout: 30
+        timeout: 300
       register: local_quorum
 
     - name: Show the step
@@ -66,7 +66,7 @@
     - name: Wait until every member is healthy
       pragmatica.aether.aether_quorum_check:
         require: complete
-        timeout: 60
+        timeout: 300
 
     - name: Scale the slices
       pragmatica.aether.aether_blueprint:

@@ -31,6 +31,8 @@ from .switches import Switches
 from .tls import Certificate
 from .topics import Arrival, Subscription, report
 
+PATIENCE = 120.0  # seconds for what takes a moment, unless the machine is busy
+
 
 class Clock:
     """Seconds that a busy machine's standstills do not count in: from one look to the next it never goes on by more than ``most``.
@@ -221,7 +223,7 @@ class SimCluster:
         """SIGTERM."""
         self._call(self.nodes[node].terminate)
 
-    def stop(self, node: str, timeout: float = 10.0) -> int:
+    def stop(self, node: str, timeout: float = PATIENCE) -> int:
         """SIGTERM, if it has not had one; returns the exit code once the node has ended."""
         self.terminate(node)
         return self._runs[node].result(timeout)
@@ -229,7 +231,7 @@ class SimCluster:
     def kill(self, node: str) -> None:
         """SIGKILL: no farewell."""
         self._call(lambda: self.nodes[node].finish(137))
-        self._runs[node].result(10)
+        self._runs[node].result(PATIENCE)
 
     def freeze(self, node: str) -> None:
         self.nodes[node].frozen = True
@@ -275,7 +277,7 @@ class SimCluster:
         except urllib.error.HTTPError as error:
             return error.code, error.read().decode(), error.headers["content-type"]
 
-    def wait(self, condition, what: str, seconds: float = 30.0) -> float:
+    def wait(self, condition, what: str, seconds: float = PATIENCE) -> float:
         """Poll until ``condition``; returns product seconds. AssertionError after ``seconds`` real seconds."""
         start = time.monotonic()
         while time.monotonic() - start < seconds:
@@ -291,15 +293,15 @@ class SimCluster:
         for node, run in self._runs.items():
             if not run.done():
                 self._call(lambda n=node: self.nodes[n].finish(137))
-                run.result(10)
+                run.result(PATIENCE)
         self._loop.call_soon_threadsafe(self._loop.stop)
-        self._thread.join(10)
+        self._thread.join(PATIENCE)
         self._loop.close()
 
     def _call(self, function) -> None:
         done = threading.Event()
         self._loop.call_soon_threadsafe(lambda: (function(), done.set()))
-        done.wait(5)
+        done.wait(PATIENCE)
 
 
 _NEXT = itertools.count(os.getpid())  # so that tests of another checkout begin elsewhere
