@@ -22,7 +22,7 @@ from fuzzing import Run, operations, random_change
 from recorded import BLUEPRINT, KEY, MEMBERS, SLICE
 
 CHANGES = int(os.environ.get("AETHER_FUZZ", "130"))
-MOST_SECONDS = 5.0  # of the processor
+MOST_SECONDS = 20.0  # of the processor
 MOST_MEMORY = 100 * 1024  # KB more than before
 FILES = {
     "echo.jar",

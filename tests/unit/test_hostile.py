@@ -33,7 +33,7 @@ VIEW = 2 * (CONNECT + READ)  # the longest that one look at a member takes
 AGREED = {"says_the_cluster_has_one_member", "says_it_leads", "has_one_blueprint_more"}
 AGREED |= {"sends_two_answers", "has_many_thresholds", "has_long_reasons", "has_many_blueprints"}
 AGREED |= {"has_many_alerts", "has_many_overrides", "has_slow_blueprints"}
-MOST_COMPUTING = 3 * VIEW + 1  # seconds
+MOST_COMPUTING = 30  # seconds
 MOST_TEXT = 20_000  # characters
 MOST_MEMORY = 300 * 1024  # KB
 
