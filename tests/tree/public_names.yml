@@ -55,11 +55,11 @@ variable:
    aether_restart_hook, aether_restart_sec, aether_restart_token, aether_restore,
    aether_restore_timeout, aether_revert_after, aether_roll_lists, aether_rollback,
    aether_rollback_on_failure, aether_scale_timeout, aether_scratch_node, aether_serial,
-   aether_service_name, aether_since, aether_stand_in, aether_state_allow, aether_state_copy,
-   aether_state_dir, aether_state_host, aether_state_overwrite, aether_state_path,
-   aether_state_source, aether_stop_before_switch, aether_stop_timeout, aether_sync_attempts,
-   aether_sync_interval_ms, aether_thresholds, aether_tls, aether_tls_before, aether_tls_ca,
-   aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase, aether_tls_cert,
+   aether_service_name, aether_since, aether_slice_instances, aether_stand_in, aether_state_allow,
+   aether_state_copy, aether_state_dir, aether_state_host, aether_state_overwrite,
+   aether_state_path, aether_state_source, aether_stop_before_switch, aether_stop_timeout,
+   aether_sync_attempts, aether_sync_interval_ms, aether_thresholds, aether_tls, aether_tls_before,
+   aether_tls_ca, aether_tls_ca_days, aether_tls_ca_name, aether_tls_ca_passphrase, aether_tls_cert,
    aether_tls_cryptography_package, aether_tls_days, aether_tls_key, aether_tls_own_ca,
    aether_tls_renew_days, aether_to, aether_trial_seconds, aether_upgrade_packages,
    aether_use_proxy, aether_user, aether_user_group, aether_validate_certs, aether_via,
@@ -243,37 +243,42 @@ refused_filter:
    unreachable]
 callback: [progress, support_bundle]
 metric:  # with its labels
-  {aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],
+  {aether_application_checked: [node], aether_application_up: [node],
+   aether_blueprint_removed: [blueprint], aether_certificate_left_seconds: [node, file],
    aether_certificate_renewal: [node, file, state], aether_cluster_can_lose_members: [],
    aether_cluster_complete: [], aether_cluster_finding: [code, node], aether_cluster_halted: [],
    aether_cluster_healthy_members: [], aether_cluster_leaderless_since_timestamp_seconds: [],
    aether_cluster_members: [], aether_cluster_needed_members: [],
    aether_cluster_on_duty_members: [], aether_cluster_quorum: [], aether_cluster_sound_members: [],
-   aether_cluster_stopped: [], aether_cluster_voters: [], aether_cpu_usage_ratio: [node],
+   aether_cluster_stopped: [], aether_cluster_voters: [], aether_cpu_cores: [node],
+   aether_cpu_seconds_total: [node], aether_cpu_usage_ratio: [node],
    aether_exporter_failures_total: [], aether_exporter_last_success_timestamp_seconds: [],
    aether_exporter_observation_seconds: [], aether_exporter_observations_total: [],
    aether_heap_max_bytes: [node], aether_heap_usage_ratio: [node], aether_heap_used_bytes: [node],
-   aether_keeper_up: [node], aether_member_answer_seconds: [node], aether_member_ended: [node],
-   aether_member_has_quorum: [node], aether_member_has_state: [node], aether_member_healthy: [node],
-   aether_member_leads: [node], aether_member_led: [node], aether_member_lifecycle: [node, state],
-   aether_member_lifecycle_since_timestamp_seconds: [node], aether_member_ready: [node],
-   aether_member_sound: [node], aether_member_trouble: [node, kind], aether_member_up: [node],
-   aether_request_latency_seconds: [node], aether_side_has_traffic: [side],
-   aether_side_healthy_members: [side], aether_side_unwatched: [side],
-   aether_slice_active_instances: [artifact], aether_slice_loses_messages: [artifact],
+   aether_host_load_ratio: [node], aether_keeper_up: [node], aether_member_answer_seconds: [node],
+   aether_member_ended: [node], aether_member_has_quorum: [node], aether_member_has_state: [node],
+   aether_member_healthy: [node], aether_member_leads: [node], aether_member_led: [node],
+   aether_member_lifecycle: [node, state], aether_member_lifecycle_since_timestamp_seconds: [node],
+   aether_member_ready: [node], aether_member_sound: [node], aether_member_trouble: [node, kind],
+   aether_member_up: [node], aether_request_latency_seconds: [node],
+   aether_side_has_traffic: [side], aether_side_healthy_members: [side],
+   aether_side_unwatched: [side], aether_slice_active_instances: [artifact],
+   aether_slice_call_seconds_total: [node, artifact, slice],
+   aether_slice_calls_total: [node, artifact, slice], aether_slice_loses_messages: [artifact],
    aether_slice_lost_routes: [artifact, node], aether_slice_routes_at_risk: [artifact],
    aether_slice_wanted_instances: [artifact], aether_state_confirmed_timestamp_seconds: [node],
    aether_state_saved_timestamp_seconds: [node]}
 alert:  # with its severity
-  {AetherBlueprintRemoved: critical, AetherCertificateEnding: warning,
-   AetherCertificateEndsSoon: critical, AetherClusterHalted: critical, AetherCpuCritical: critical,
-   AetherCpuHigh: warning, AetherDrainStuck: warning, AetherExporterDown: critical,
-   AetherHeapHigh: warning, AetherLatencyRising: warning, AetherMemberDown: critical,
-   AetherMemberEnded: critical, AetherMemberUnsound: warning, AetherMembersDisagree: critical,
-   AetherMessagesLost: critical, AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical,
-   AetherNoMargin: warning, AetherNobodyAnswers: critical, AetherQuorumLost: critical,
-   AetherRoutesLost: critical, AetherScaleIn: info, AetherScaleOut: warning,
-   AetherSlicesMissing: warning, AetherStateNotSaved: warning, AetherTrafficNotWatched: warning}
+  {AetherApplicationFailing: critical, AetherBlueprintRemoved: critical,
+   AetherCertificateEnding: warning, AetherCertificateEndsSoon: critical,
+   AetherClusterHalted: critical, AetherCpuCritical: critical, AetherCpuHigh: warning,
+   AetherDrainStuck: warning, AetherExporterDown: critical, AetherHeapHigh: warning,
+   AetherLatencyRising: warning, AetherMemberDown: critical, AetherMemberEnded: critical,
+   AetherMemberUnsound: warning, AetherMembersDisagree: critical, AetherMessagesLost: critical,
+   AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical, AetherNoMargin: warning,
+   AetherNobodyAnswers: critical, AetherQuorumLost: critical, AetherRoutesLost: critical,
+   AetherScaleIn: info, AetherScaleOut: warning, AetherSlicesMissing: warning,
+   AetherStateNotSaved: warning, AetherTrafficNotWatched: warning}
 default:  # of variables
   {aether_allow_even: false, aether_allow_lost_routes: false, aether_allow_overload: false,
    aether_allow_small: false, aether_allow_standby: false, aether_api: auto,
@@ -418,8 +423,8 @@ options:  # of modules; in brackets the values that an option may have
       [allow_downtime, allow_lost_routes, allow_starting, allow_swap, allow_unplaceable, api_key,
        artifact, ca_path, cli, client_cert, client_key, cluster_secret, connect_timeout, content,
        endpoints, id, instances, members, minted_certificates, prune, read_timeout, retired,
-       rollback_on_failure, slices, src, stable_for, timeout, use_proxy, validate_certs,
-       validate_only, voters]
+       rollback_on_failure, slice_instances, slices, src, stable_for, timeout, use_proxy,
+       validate_certs, validate_only, voters]
     allow:
       [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
        no_jar, no_routes, no_section, no_subscriber, open_route, scheduled_task, values]
@@ -429,9 +434,9 @@ options:  # of modules; in brackets the values that an option may have
     any: [artifact, instances, minAvailable, min_available]
   aether_capacity_info:
     any:
-      [api_key, ca_path, client_cert, client_key, cluster_secret, connect_timeout, endpoints, hosts,
-       machines, members, minted_certificates, read_timeout, retired, use_proxy, validate_certs,
-       voters, window]
+      [api_key, ca_path, client_cert, client_key, cluster_secret, command, connect_timeout,
+       endpoints, hosts, machines, members, minted_certificates, read_timeout, retired, use_proxy,
+       validate_certs, voters, window]
     api: [auto, rc4, runbook, v1]
     fail_on: [critical, none, warning]
     profile: [development, large, medium, small]
@@ -457,8 +462,8 @@ options:  # of modules; in brackets the values that an option may have
       [allow_closed_routes, allow_downtime, allow_starting, allow_unplaceable, api_key, auto_revert,
        ca_path, check_headers, check_path, client_cert, client_key, cluster_secret, connect_timeout,
        endpoints, has_clients, healthy_deadline, jars, members, migration_timeout, min_healthy_time,
-       minted_certificates, prune, read_timeout, retired, revert_after, src, stand_in, use_proxy,
-       validate_certs, voters]
+       minted_certificates, prune, read_timeout, retired, revert_after, slice_instances, src,
+       stand_in, use_proxy, validate_certs, voters]
     allow:
       [bound, closed_route, few_instances, late_section, migrating, newer_library, no_factory,
        no_jar, no_routes, no_section, no_subscriber, open_route, scheduled_task, values]
@@ -478,9 +483,10 @@ options:  # of modules; in brackets the values that an option may have
        state_dir, user, wanted_release]
   aether_info:
     any:
-      [api_key, ca_path, client_cert, client_key, cluster_secret, command, compare, connect_timeout,
-       endpoints, hosts, keeper_port, members, minted_certificates, moved, query, read_timeout,
-       retired, settle_timeout, timeout, use_proxy, validate_certs, voters, wait_for]
+      [api_key, ca_path, check_headers, check_path, client_cert, client_key, cluster_secret,
+       command, compare, connect_timeout, endpoints, hosts, keeper_port, members,
+       minted_certificates, moved, query, read_timeout, retired, settle_timeout, slice_instances,
+       timeout, use_proxy, validate_certs, voters, wait_for]
     api: [auto, rc4, runbook, v1]
     gather:
       [alerts, all, blueprints, certificate, deployments, events, lifecycle, members, metrics,
@@ -506,8 +512,8 @@ options:  # of modules; in brackets the values that an option may have
        disk_lists, endpoints, former, hosts, keep_lists, leaving, machines, members,
        minted_certificates, order, phase, purge, read_timeout, recover, remove, remove_dead,
        removing, repeated_replacements, replace, replacing, restarted, retired, roll_lists, since,
-       stale, state_dir, stopped, to_fence, trial_seconds, use_proxy, validate_certs, voters,
-       window]
+       slice_instances, stale, state_dir, stopped, to_fence, trial_seconds, use_proxy,
+       validate_certs, voters, window]
     api: [auto, rc4, runbook, v1]
     change: [add, adopt, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -642,8 +648,8 @@ results:
     [actions, api, blueprint, cluster, endpoints, failure, instances, msg, quorum, remarks, restart,
      rolled_back, true_after, waited]
   aether_capacity_info:
-    [actions, advice, api, cluster, endpoints, failure, history, members, msg, quorum, table,
-     waited]
+    [actions, advice, api, cluster, endpoints, failure, history, members, msg, quorum, slices,
+     table, waited]
   aether_config_check: [failure, findings, msg]
   aether_database_info: [refused, short]
   aether_deploy:
@@ -657,11 +663,13 @@ results:
      last_id, left_behind, machine, maintained_at, makes_group, marker, node_id, obstacles,
      other_nodes, paths, peers, permissions, python, release, releases, reload_needed, removable,
      repositories, restart_since, restarted_for, running_jar, saved_states, secret_digest,
-     shared_folders, slice_jars, stale_lock, standby, unfinished_step, unit_digests, user_exists]
+     setting_digests, shared_folders, slice_jars, stale_lock, standby, unfinished_step,
+     unit_digests, user_exists]
   aether_info:
-    [actions, answer, api, attention, cluster, complete, document, endpoints, failure, has_minimum,
-     imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum, release,
-     removed_blueprints, routes, settled, slice_table, slices, table, troubles, unsettled, waited]
+    [actions, answer, api, application, attention, cluster, complete, document, endpoints, failure,
+     has_minimum, imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum,
+     release, removed_blueprints, routes, settled, slice_table, slices, table, troubles, unsettled,
+     waited]
   aether_inventory_check: [msg, report, role_folders, translated]
   aether_lock: [boot, expiring, held, holder, msg]
   aether_node:

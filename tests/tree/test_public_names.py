@@ -91,9 +91,10 @@ def filters():
 def metrics(tmp_path_factory):
     """{name: its labels}, of the exporter as it is on a host."""
     exporter = load(tmp_path_factory.mktemp("exporter")).metrics
-    found = {name: list(labels) for name, (_meaning, labels) in exporter.METRICS.items()}
+    exported = {**exporter.METRICS, **exporter.COUNTERS}
+    found = {name: list(labels) for name, (_meaning, labels) in exported.items()}
     former = {name: found[present] for name, present in exporter.FORMER.items()}
-    return {**found, **former, **dict.fromkeys(exporter.COUNTERS, [])}
+    return {**found, **former}
 
 
 def stems(pattern):
