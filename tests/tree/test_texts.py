@@ -31,6 +31,7 @@ def test_the_texts_name_plays_modules_and_roles_that_exist():
 def test_the_texts_name_variables_that_the_code_has():
     named = words(r"(?<![\w/])(aether_[a-z_]+[a-z])\b", TEXTS)
     known = words(r"\baether_[a-z_]+[a-z]\b", CODE) | {path.stem for path in CODE} | {path.name for path in (ROOT / "roles").iterdir()}
+    known.add("aether_open_files")  # the example in CONTRIBUTING.md
     assert len(named) > 100 and named - known == set()
 
 

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 import subprocess
 import sys
 from itertools import product
@@ -147,6 +148,7 @@ def test_the_tarball_holds_what_a_user_needs_and_nothing_else(tmp_path):
     assert {"meta", "plugins", "roles", "playbooks", "README.md", "LICENSE", "MANIFEST.json"} <= top
     assert not top & {"tests", "molecule", "bin", ".dev", ".ci", ".git"}
     subprocess.run([galaxy, "collection", "install", str(tarball), "-p", str(tmp_path / "c"), "--offline"], check=True, capture_output=True, env=user, cwd=tmp_path)
+    shutil.rmtree(tmp_path / "c/ansible_collections/pragmatica/aether/docs")  # as distributions do
     plays = sorted("pragmatica.aether." + p.stem for p in (ROOT / "playbooks").glob("*.yml"))
     done = subprocess.run(
         [str(Path(sys.executable).with_name("ansible-playbook")), "-i", "localhost,", *plays, "--syntax-check"],
