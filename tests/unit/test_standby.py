@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.standby imp
     read_note,
     write_note,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory import variables
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
     Inventory,
     members_of,
@@ -84,6 +85,14 @@ def test_wrong_groups(given, words):
 def test_the_default_group_keeps_the_name_of_its_saved_states():
     (variable,) = Groups(inventory()).missing_variables()
     assert variable == {"host": "n1", "name": "aether_cluster_name", "value": "aether"}
+
+
+def test_a_new_setting_counts_for_a_standby_once_it_is_changed(monkeypatch):
+    before = Groups(inventory()).request()
+    for declared in (variables.options(), variables.of_role("aether_service")):
+        monkeypatch.setitem(declared, "aether_new", {"type": "int", "default": 7})
+    assert Groups(inventory({"aether_new": 7})).request() == before
+    assert Groups(inventory({"aether_new": 8})).request() != before
 
 
 def test_a_note_is_written_once(tmp_path):
