@@ -20,29 +20,11 @@
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
   vars_files: vars/saving.yml
   tasks:
-    - name: Plan the change
+    - name: Plan the change, and prepare the hosts
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_plan
-        tasks_from: plan.yml
+        tasks_from: for_playbook.yml
       vars: {aether__has_play_for_old_host: true}
-
-    # These are slow and do not affect a running node, so all hosts do them at the same time.
-    - name: Install Aether where a node starts
-      ansible.builtin.import_role:
-        name: pragmatica.aether.aether_install
-        tasks_from: install.yml
-      when: aether__host_plan.installs
-
-    - name: Prepare the certificates where a node starts
-      ansible.builtin.include_role:
-        name: pragmatica.aether.aether_tls
-        tasks_from: certificates.yml
-      when: aether__host_plan.needs_certificates
-
-    - name: Finish the preparation of the hosts
-      ansible.builtin.import_role:
-        name: pragmatica.aether.aether_plan
-        tasks_from: after_install.yml
 
     - name: Leave a cluster alone that a switchover has stopped
       ansible.builtin.set_fact:
@@ -71,7 +53,7 @@
     - name: Start the node
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_roll
-        rolespec_validate: false  # check_inventory.yml has done that
+        tasks_from: step.yml
       vars: {aether__only_step: true}
 
 # In the order of the plan. The play stops at the first host that fails or is unreachable.
@@ -90,7 +72,7 @@
     - name: Check the quorum, change the member, and check the quorum again
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_roll
-        rolespec_validate: false  # check_inventory.yml has done that
+        tasks_from: step.yml
       vars: {aether__only_step: true}
 
 # Some changes need stages, for example from 3 to 9 members by way of 5 and 7. Then a host has several steps.

@@ -18,5 +18,5 @@
     - name: Check the quorum, and carry out the host's step
       ansible.builtin.include_role:  # few runs get here, and each import is read at the start
         name: pragmatica.aether.aether_roll
-        rolespec_validate: false  # check_inventory.yml has done that
+        tasks_from: step.yml
       vars: {aether__only_step: true}

@@ -173,7 +173,7 @@
         - name: Carry out the host's step
           ansible.builtin.import_role:
             name: pragmatica.aether.aether_roll
-            rolespec_validate: false  # check_inventory.yml has done that
+            tasks_from: step.yml
           vars: {aether__only_step: true}
       rescue: *note_the_failure
 

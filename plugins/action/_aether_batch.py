@@ -14,8 +14,14 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.plain import plain
-from ..plugin_utils.run.batch import APPLY, build_batch, compared
-from ..plugin_utils.run.play_refusals import wrong_hosts, wrong_plan, wrong_play, wrong_step
+from ..plugin_utils.run.batch import APPLY, build_batch, compared, decided_early
+from ..plugin_utils.run.play_refusals import (
+    wrong_hosts,
+    wrong_plan,
+    wrong_play,
+    wrong_start,
+    wrong_step,
+)
 
 OPTIONS = {
     "rolls": {"type": "bool", "default": False},
@@ -38,7 +44,13 @@ class ActionModule(ActionBase):
             refusal = wrong_plan(batch, inventory)
         elif options["check"] == "step":
             refusal = wrong_step(batch, inventory)
-        elif options["check"] == "play" and (options["rolls"] or batch.is_serial):
+        elif options["check"] == "play" and options["rolls"]:
+            refusal = wrong_start(inventory) or wrong_play(batch, inventory)
+            if not refusal:
+                batch = decided_early(batch, inventory)
+            if batch.needs_nothing:
+                refusal = wrong_step(batch, inventory)
+        elif options["check"] == "play" and batch.is_serial:
             refusal = wrong_play(batch, inventory)
         elif options["check"] == "play" and batch.requested == APPLY:
             refusal = wrong_hosts(batch, inventory)

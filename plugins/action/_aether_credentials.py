@@ -21,6 +21,7 @@ from ..plugin_utils.hosts.disks import HostDisks
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import refusing, value_of
 from ..plugin_utils.render.node_files import certificate_files, secrets_file
+from ..plugin_utils.run_state import HostResults
 
 
 class ActionModule(ActionBase):
@@ -35,7 +36,11 @@ class ActionModule(ActionBase):
 
     def _prove(self, inventory: Inventory, task_vars: Any) -> Data:
         variables = inventory.here
-        seen = self._on_host("aether_host_info", inventory.options_of(OPTIONS), task_vars)
+        results = HostResults(task_vars)
+        if results.is_just_inspected:
+            seen = dict(results.inspection)
+        else:
+            seen = self._on_host("aether_host_info", inventory.options_of(OPTIONS), task_vars)
         if seen.get("failed"):
             return seen
         access = {**inventory.access(), **_from_environment()}

@@ -8,15 +8,16 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from importlib import import_module
 from typing import Any
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
+from ..filter.filters import uses_facts
 from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils.ansible_compat.running_task import running_task
 from ..plugin_utils.ansible_compat.support import lacking
+from ..plugin_utils.ansible_compat.variables import raw_variables
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
@@ -25,6 +26,7 @@ from ..plugin_utils.inventory.translation import Translation
 from ..plugin_utils.inventory.variables import value_of, wrong_variables
 from ..plugin_utils.run.keyword_refusals import wrong_keywords
 from ..plugin_utils.run.play_hosts import in_play_order
+from ..plugin_utils.run_state import HostResults
 
 # Templates of the roles read these as they are written. Plugins clean the others themselves.
 IN_TEMPLATES = re.compile(
@@ -33,9 +35,6 @@ IN_TEMPLATES = re.compile(
 )
 LOCKING_ROLES = ("aether_lock", "aether_plan", "aether_roll")
 JAR = ("aether_jar", "aether_jar_url", "aether_release")
-
-# Loaded once here: Ansible forks a process from this one for each host of a task.
-import_module("..filter.filters", __package__)
 
 
 class ActionModule(ActionBase):
@@ -47,9 +46,14 @@ class ActionModule(ActionBase):
         running = running_task()
         if unsupported or running is None:
             raise AnsibleActionFail(unsupported)
+        variables = running.without_defaults(task_vars)
+        if not self._task.args.get("gathered"):
+            hosts = list(_without_facts(Inventory(variables, self._templar.template)))
+            if hosts:
+                return {"changed": False, "needs_facts": True, "without_facts": hosts}
         self._role = str(task_vars["role_name"])
         self._above_facts = running.above_facts
-        self._inventory = Inventory(running.without_defaults(task_vars), self._templar.template)
+        self._inventory = Inventory(variables, self._templar.template)
         host = self._inventory.here.host
         translation = Translation(self._inventory, [host])
         self._variables = self._inventory.variables_of(host)
@@ -58,13 +62,25 @@ class ActionModule(ActionBase):
         if refusal:
             return {"failed": True, "msg": refusal}
         unread = [f"{self._role} does not read {name}." for name in scope.unread_parameters()]
-        return {
-            "changed": False,
+        earlier = HostResults(task_vars)
+        notes = {
             "kept_releases": scope.kept_releases(),
-            "new": translation.new_facts(),
-            "parameters": scope.record(),
-            "translated": translation.facts(),
+            "parameters": scope.record() or None,
+            "translated": translation.facts() or None,
+        }
+        has_news = any(note != earlier.role_notes.get(name) for name, note in notes.items())
+        new_facts = translation.new_facts()
+        is_inspected = bool(scope.place()) and scope.place() == earlier.inspected_for
+        hands_on = self._role == "aether_install" or (self._role == "aether_tls" and is_inspected)
+        return {
+            **notes,
+            "changed": False,
+            "inspected_for": scope.place(ahead=1) if hands_on else "",
+            "is_inspected": is_inspected,
+            "needs_facts": has_news or bool(new_facts),
+            "new": new_facts,
             "warnings": [*translation.warnings, *map(str, scope.gaps()), *unread],
+            "without_facts": [],
         }
 
     def _refusals(self, translation: Translation, scope: RoleScope) -> Iterator[str]:
@@ -126,6 +142,16 @@ class ActionModule(ActionBase):
         if role == "aether_reboot":
             yield from missing_files([variables], ["aether_maintenance_tasks"])
         yield from missing_files([variables], [name for name in HOOKS if name in read_by(role)])
+
+
+def _without_facts(inventory: Inventory) -> Iterator[str]:
+    """Of this host and the members of other batches, yield those whose variables lack facts."""
+    here = inventory.here
+    others = set(here["ansible_play_hosts"]).difference(here["ansible_play_batch"])
+    for host in (here.host, *sorted(others.intersection(inventory.hosts))):
+        facts = raw_variables(inventory.hostvars, host).get("ansible_facts") or {}
+        if "module_setup" not in facts and uses_facts(host, inventory.hostvars, change=True):
+            yield host
 
 
 def _no_hosts(group: str) -> str:

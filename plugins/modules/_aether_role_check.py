@@ -10,6 +10,11 @@ short_description: Private - check the variables of the role that runs it
 version_added: 0.9.0
 description:
   - Each role begins with it. It runs on the controller. Any version may change it.
+options:
+  gathered:
+    description: Whether the role has tried to gather the facts that the variables use.
+    type: bool
+    default: false
 extends_documentation_fragment:
   - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)
@@ -21,6 +26,14 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
+needs_facts:
+  description: Whether the role has to gather or set facts, or to keep this result for later roles.
+  returned: success
+  type: bool
+is_inspected:
+  description: Whether the roles directly before this one have inspected the host, and changed nothing.
+  returned: success
+  type: bool
 translated:
   description: The facts that the role needs, each with C(host), C(name) and C(value).
   returned: success

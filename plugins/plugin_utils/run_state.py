@@ -119,18 +119,34 @@ class HostResults:
     @property
     def translated(self) -> Sequence[Result]:
         """The facts that the last checks of a playbook and of a role have set."""
-        checks = (self._result("aether__inventory"), self._result("aether__settings"))
+        checks = (self._result("aether__inventory"), self.role_notes)
         return [fact for check in checks for fact in check.get("translated") or ()]
+
+    @property
+    def role_notes(self) -> Result:
+        """What the checks of earlier roles have noted for later ones."""
+        return self._result("aether__settings")
+
+    @property
+    def inspected_for(self) -> str:
+        """The place in the play of the role that may use the inspection of the one before it."""
+        return str(self._result("aether__checked").get("inspected_for") or "")
+
+    @property
+    def is_just_inspected(self) -> bool:
+        """No task can have changed the host between its inspection and the running role."""
+        is_promised = self._result("aether__checked").get("is_inspected")
+        return bool(is_promised) and "active" in self.inspection
 
     @property
     def role_parameters(self) -> Sequence[Result]:
         """The names of what earlier roles were given."""
-        return self._result("aether__settings").get("parameters") or []
+        return self.role_notes.get("parameters") or []
 
     @property
     def kept_releases(self) -> int | None:
         """The parameter aether_keep_releases of role aether_install."""
-        return self._result("aether__settings").get("kept_releases")
+        return self.role_notes.get("kept_releases")
 
     @property
     def lock_answer(self) -> Result:
@@ -243,9 +259,9 @@ class HostResults:
         return Due(**noted) if noted and plan and noted["at"] == plan.at else None
 
     @property
-    def batch(self) -> Result:
-        """The Batch that a role has built last."""
-        return self._result("aether__batch")
+    def finished_batch(self) -> Result:
+        """The Batch with which role aether_roll has ended."""
+        return self._result("aether__finished_batch")
 
     @property
     def hosts_to_plan(self) -> Sequence[str]:

@@ -29,14 +29,16 @@ import heap  # noqa: E402
 import observe  # noqa: E402
 import preflight  # noqa: E402
 import save_state  # noqa: E402
+import unchanged  # noqa: E402
 import upgrade  # noqa: E402
 
 BENCHMARKS = {
     "gate": gate, "change": change, "preflight": preflight, "blueprint": blueprint, "observe": observe, "full-restart": full_restart,
     "upgrade": upgrade, "form-anew": form_anew, "save-state": save_state, "heap": heap,
     "graceful-restart": graceful_restart, "switchover": cluster_switchover, "exporter": exporter_poll,
+    "unchanged": unchanged,
 }
-PROFILED = ("change", "graceful-restart", "switchover")
+PROFILED = ("change", "graceful-restart", "switchover", "unchanged")
 
 
 # What measured each change of members alone, and many slices.
@@ -61,6 +63,7 @@ def main(argv) -> int:
     parser.add_argument("--tls", action="store_true", help="gate: measure it on members with TLS, too")
     parser.add_argument("--rounds", type=int, metavar="N", help="how often to measure; the figures are the medians")
     parser.add_argument("--profile", action="store_true", help=f"{', '.join(PROFILED)}: print the seconds of each play by task")
+    parser.add_argument("--against", type=Path, metavar="CHECKOUT", help="unchanged: take turns with another checkout, which forms the cluster")
     heap.add_options(parser)
     options = parser.parse_args(argv)
     if options.rounds is not None and options.rounds < 1:
@@ -71,7 +74,11 @@ def main(argv) -> int:
         parser.error("--tls goes with gate")
     if options.profile and options.name not in PROFILED:
         parser.error(f"--profile goes with {', '.join(PROFILED)}")
-    own = {name: True for name in ("tls", "profile") if getattr(options, name)}
+    if options.against and options.name != "unchanged":
+        parser.error("--against goes with unchanged")
+    if options.against and not (options.against / "roles/aether_roll").is_dir():
+        parser.error(f"{options.against} is no checkout of version 0.9.0 or later")
+    own = {name: getattr(options, name) for name in ("tls", "profile", "against") if getattr(options, name)}
     if options.name == "heap":
         if wrong := heap.what_is_wrong(options):
             parser.error(wrong)

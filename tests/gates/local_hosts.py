@@ -135,6 +135,12 @@ class LocalHosts:
         """Until the run ends, a wait times out after a few polls."""
         self._is_patient = False
 
+    def lose(self, *names):
+        """Stop these nodes. They do not come back, so the run need not wait for them."""
+        for name in names:
+            self[name].stop()
+        self.stop_waiting()
+
     def run(self, playbook, *arguments, program="ansible-playbook"):
         """``playbook``: a list of plays, or the name of a playbook."""
         inventory = {"aether_nodes": {"hosts": self.host_variables, "vars": self.variables}}
@@ -210,6 +216,7 @@ class LocalHosts:
         host.path("/opt/aether/current").symlink_to(release_folder)
         for folder in ("/etc/aether", "/var/lib/aether"):
             host.path(folder).mkdir(0o750)
+        host.write("/etc/needrestart/conf.d/aether.conf", "# Only its presence counts.\n")
         step = replace(
             NO_STEP,
             node=host.name,

@@ -22,12 +22,6 @@ QUORUM_AFTER = "Check the quorum after the change"
 SLICES = "Check that every slice is active"
 
 
-def lose(hosts, *names):
-    for name in names:
-        hosts[name].stop()
-    hosts.stop_waiting()
-
-
 def assert_stopped(run, host, task, started=()):
     assert [(failure.host, failure.task) for failure in run.failures] == [(host, task)]
     assert run.code != 0
@@ -56,27 +50,27 @@ def test_no_hook_runs_without_a_quorum(hosts):
     hook = hosts.folder / "hook.yml"
     hook.write_text("- {name: Run the hook, debug: {}}")
     hosts.variables.update(OTHER_HEAP, aether_before_member=str(hook))
-    hosts.before(QUORUM_BEFORE, "n1", partial(lose, hosts, "n2", "n3"))
+    hosts.before(QUORUM_BEFORE, "n1", partial(hosts.lose, "n2", "n3"))
     run = hosts.run([play("aether_roll")])
     assert_stopped(run, "n1", QUORUM_BEFORE)
     assert not run.of_task("Run the hook")
 
 
 def test_no_member_stops_that_the_majority_needs(hosts):
-    hosts.before(CHANGE, "n1", partial(lose, hosts, "n3"))
+    hosts.before(CHANGE, "n1", partial(hosts.lose, "n3"))
     run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
     assert_stopped(run, "n1", CHANGE)
     assert hosts["n1"].invocation
 
 
 def test_a_quorum_that_is_lost_after_a_change_ends_the_play(hosts):
-    hosts.before(QUORUM_AFTER, "n1", partial(lose, hosts, "n2", "n3"))
+    hosts.before(QUORUM_AFTER, "n1", partial(hosts.lose, "n2", "n3"))
     run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
     assert_stopped(run, "n1", QUORUM_AFTER, started=["n1"])
 
 
 def test_no_own_task_follows_the_loss_of_a_healthy_member(hosts):
-    hosts.before("Build the member's step", "n1", partial(lose, hosts, "n3"))
+    hosts.before("Check that the play follows the plan", "n1", partial(hosts.lose, "n3"))
     run = hosts.run([play("aether_roll", tasks=[{"name": "Own task", "debug": {}}])])
     assert_stopped(run, "n1", "Stop after a member that has not come back")
     assert run.failures[0].message.startswith("n3 was healthy")
@@ -118,6 +112,6 @@ def test_a_slice_that_is_not_active_fails_the_run(hosts):
 
 
 def test_an_incomplete_cluster_fails_the_run(hosts):
-    lose(hosts, "n3")
+    hosts.lose("n3")
     run = hosts.run([play("aether_verify", serial=None)])
     assert_stopped(run, "n1", "Wait until the cluster is complete")

@@ -17,11 +17,6 @@ HANDLERS = [{"name": "Own handler", "debug": {}}]
 ROLL = {"include_role": {"name": OURS + "aether_roll"}}
 
 
-def lose(hosts, name):
-    hosts[name].stop()
-    hosts.stop_waiting()
-
-
 @pytest.mark.parametrize(
     ("keywords", "lost"),
     [
@@ -32,7 +27,7 @@ def lose(hosts, name):
     ids=["no steps", "steps", "a plan for each host"],
 )
 def test_nothing_follows_a_handler_that_has_cost_a_member(hosts, keywords, lost):
-    hosts.before("Own handler", "n1", lambda: lose(hosts, lost))
+    hosts.before("Own handler", "n1", lambda: hosts.lose(lost))
     run = hosts.run([play(**{"tasks": [NOTIFY, ROLL], "handlers": HANDLERS, **keywords})])
     (failure,) = run.failures
     assert failure.host == "n2"

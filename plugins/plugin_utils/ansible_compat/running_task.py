@@ -88,6 +88,12 @@ class RunningTask:
     def play_id(self) -> str:
         return str(self.play._uuid)
 
+    @property
+    def role_position(self) -> int | None:
+        """The index of the task's role in the play's list ``roles``, if it is an entry there."""
+        listed = (role for role in self.play.roles if not role.from_include)
+        return next((index for index, role in enumerate(listed) if role is self.task._role), None)
+
     def calls_of_roles(self) -> list[tuple[str, Any]]:
         """List the collection's roles that the play names, each with a task that has its variables.
 

@@ -160,13 +160,27 @@ class RoleScope:
     def record(self) -> list[Mapping[str, Any]]:
         """Return what later roles compare with. It has no values, which may be secrets."""
         role = self._own.role
+        others = [earlier for earlier in self._earlier if earlier["role"] != role]
+        if not self._own.parameters and role != "aether_plan":
+            return others
         own = {
             "role": role,
             "play": self._running.play_id,
             "parameters": list(self._own.parameters),
             "settings": self._beyond_inventory(),
         }
-        return [*(earlier for earlier in self._earlier if earlier["role"] != role), own]
+        return [*others, own]
+
+    def place(self, ahead: int = 0) -> str:
+        """Name the role's entry in the list ``roles``, or a later one. No task runs between two.
+
+        Empty if it has none, or may see the host in another way than its neighbours do.
+        """
+        task = self._running.task
+        position = self._running.role_position
+        if position is None or self._own.parameters or task.delegate_to or task.run_once:
+            return ""
+        return f"{self._running.play_id} {position + ahead} {task.become} {task.become_user}"
 
     def kept_releases(self) -> int | None:
         """Return the number that aether_install is given. A plan removes old versions, too."""

@@ -17,7 +17,7 @@ from ..hosts.facts import for_plan
 from ..inventory.cluster import Inventory, members_of
 from ..inventory.role_scope import node_settings
 from ..inventory.variables import HostVariables, value_of
-from ..run_state import RunState
+from ..run_state import HostResults, RunState
 from .between_hosts import Demand, demand_after
 from .play_hosts import hosts_of_role
 from .run_end import requirement
@@ -46,12 +46,14 @@ class Batch:
     # Once the hosts are inspected
     change: str
     differing: Sequence[str]
+    needs_nothing: bool  # an earlier host has planned, and this one is still in order
 
     # Once the change is planned
     planned_group: str
     planned_hosts: Sequence[str]  # those with a step first
     idle_member: str  # the host's node, if it is in sync and has no step
     after: Demand
+    has_step: bool
     checks_members: bool  # after the last step, aether_verify does that, and may repair one
 
 
@@ -96,10 +98,12 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
         before=_last_demand(passed, run).without(node),  # a new plan starts the own node
         change=requested,
         differing=[],
+        needs_nothing=False,
         planned_group=f"{inventory.group}_planned",
         planned_hosts=list(dict.fromkeys([*with_steps, *run.plan.everyone])),
         idle_member=node if stays and variables.host not in with_steps else "",
         after=after,
+        has_step=variables.host in with_steps,
         checks_members=bool(after.healthy) and not is_verified,
     )
 
@@ -113,7 +117,7 @@ def _may_end_before(later: Sequence[str], run: RunState, is_serial: bool) -> boo
 
 def _last_demand(passed: Sequence[str], run: RunState) -> Demand:
     for host in reversed(passed):
-        batch = run.of(host).batch
+        batch = run.of(host).finished_batch
         if batch.get("play") == play_keywords().id:
             return Demand(**batch["after"])
     return Demand()
@@ -138,6 +142,15 @@ def compared(batch: Batch, inventory: Inventory) -> Batch:
         differing=drifted,
         needs_plan=batch.needs_plan or is_stale,
     )
+
+
+def decided_early(batch: Batch, inventory: Inventory) -> Batch:
+    """Find out whether the host needs nothing, if role aether_install has just inspected it."""
+    results = HostResults(inventory.here.data)
+    if batch.needs_plan or not (batch.idle_member and results.is_just_inspected):
+        return batch
+    has_work = results.state.unfinished_step or compared(batch, inventory).needs_plan
+    return replace(batch, needs_nothing=not has_work)
 
 
 def checksums(variables: HostVariables) -> dict[str, str]:

@@ -13,9 +13,9 @@ from ...module_utils.cluster.member_step import Graceful
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
-from ..inventory.window import window
 from ..run_state import HostResults, RegisteredPlan, RunState
 from .build_step import early_leave
+from .steps_left import is_open
 
 
 @dataclass(frozen=True)
@@ -35,6 +35,8 @@ class HostPlan:
 
     # Once the change is planned
     checks_new_hosts: bool
+    prepares_cluster: bool  # whether the task files of these names may have work
+    prepares_host: bool
     confirmation: str  # what the user must type; empty if the change needs none
     saves_or_asks: bool
     lowers_counts: bool
@@ -79,6 +81,8 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
     updates_keeper = needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan)
     leaves_balancer = early_leave(run, variables)
+    changes_cluster = bool(plan.steps or plan.counts_first) or plan.anew or plan.save
+    has_needrestart = any(path.startswith("/etc/needrestart/") for path in state.paths)
     return HostPlan(
         cluster=cluster,
         hook_files=hook_files,
@@ -88,9 +92,11 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         confirmed_dead=replaced if fences else value_of("aether_confirm_dead", variables),
         hands_over=fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced),
         checks_new_hosts=bool(plan.new) and not fences,
+        prepares_cluster=changes_cluster or plan.copies_jars or bool(state.unfinished_step),
+        prepares_host=bool(own_steps) or fences or not has_needrestart,
         confirmation=confirmation,
         saves_or_asks=plan.anew or plan.save or asks,
-        lowers_counts=bool(plan.counts_first) and _is_window_open(variables),
+        lowers_counts=bool(plan.counts_first) and is_open(variables),
         updates_keeper=updates_keeper,
         finishes_step=bool(state.unfinished_step),
         leaves_balancer=leaves_balancer,
@@ -111,11 +117,6 @@ def _hook_files(variables: Variables, reboots: bool) -> list[str]:
     if reboots:
         names.append("aether_maintenance_tasks")
     return [variables[name] for name in names if variables.get(name)]
-
-
-def _is_window_open(variables: Variables) -> bool:
-    hours = variables.get("aether_window")
-    return not hours or window(hours).is_open()
 
 
 def _exporters(inventory: Inventory) -> list[str]:

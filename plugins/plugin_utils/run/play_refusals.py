@@ -39,6 +39,13 @@ TWO_PLAYS = """
 """
 
 
+def wrong_start(inventory: Inventory) -> str:
+    """Check that role aether_roll has begun with its first task."""
+    if RunState(inventory.hostvars, inventory.here.host).own.is_rolling:
+        return ""
+    return with_code("Run this without --start-at-task.", "no_tasks")
+
+
 def wrong_play(batch: Batch, inventory: Inventory) -> str:
     """Check the hosts of a play that changes members, before each of them."""
     for hosts in (*batches_of(inventory), inventory.here["ansible_play_batch"]):

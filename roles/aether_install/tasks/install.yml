@@ -4,4 +4,4 @@
 ---
 - name: Install what the host lacks
   ansible.builtin.include_tasks: release.yml
-  when: aether__lacks_something or aether__host.removable | length > 0
+  when: aether__needs_install

@@ -12,9 +12,6 @@
     - name: Verify the JAR and look at the host
       ansible.builtin.import_tasks: look.yml
 
-    - name: Install the release
-      ansible.builtin.import_tasks: install.yml
-      when: aether__brings_jar
-
-    - name: Keep needrestart from restarting the node
-      ansible.builtin.import_tasks: needrestart.yml
+    - name: Change a host that lacks something
+      ansible.builtin.include_tasks: change.yml
+      when: (aether__brings_jar and aether__needs_install) or aether__missing_files is truthy

@@ -7,18 +7,6 @@
   ansible.builtin.set_fact:
     aether__wanted_release: "{{ aether__sha256[:12] }}"
 
-- name: Download the JAR to the controller
-  ansible.builtin.include_tasks:
-    file: download.yml
-    apply:
-      delegate_to: localhost
-      run_once: true
-      vars: {ansible_become: false}  # also if the inventory sets it
-  when: aether__jar_url | length > 0 and not ansible_check_mode
-
-- name: Refuse a release that the collection cannot operate
-  ansible.builtin.fail:
-    msg: "{{ aether__local_jar | pragmatica.aether.jar_refusal }} No changes were made. [release]"
-  when:
-    - not aether__lists_findings | default(false)
-    - aether__local_jar | pragmatica.aether.jar_refusal | length > 0
+- name: Download the JAR, or refuse its version
+  ansible.builtin.include_tasks: download_or_refuse.yml
+  when: aether__jar_url is truthy or aether__local_jar | pragmatica.aether.jar_refusal is truthy

@@ -15,10 +15,5 @@
     - aether__earlier.inspected | length == 0
     - aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether.shows_state
 
-- name: Start or stop the keeper
-  pragmatica.aether._aether_keeper:
-  register: aether__kept
-
-- name: Report a keeper that does not start, or restore the state
-  ansible.builtin.include_tasks: after_start.yml
-  when: aether__keeper_fails or aether__forms or aether__copied or aether__kept.unreachable | default(false)
+- name: Install the keeper, and restore a saved state
+  ansible.builtin.import_tasks: service.yml

@@ -2,10 +2,26 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Plan the change
-  ansible.builtin.import_tasks: plan.yml
+- name: Verify the JAR, unless aether_install has just done that
+  ansible.builtin.include_tasks: verify_jar.yml
+  when: not aether__checked.is_inspected | default(false)
+
+- name: Plan the change, and prepare the cluster
   vars:
     aether__own_play: "{{ aether__batch }}"
+  block:
+    - name: Plan the change
+      ansible.builtin.import_tasks: plan.yml
+
+    - name: Prepare the cluster
+      ansible.builtin.include_tasks: prepare_cluster.yml
+      when: aether__host_plan.prepares_cluster
+
+    - name: Keep the lock for your tasks, although nothing changes
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_lock
+        tasks_from: begin.yml
+      when: not aether__host_plan.prepares_cluster
 
 - name: Give the plan to the hosts that have not had their turn
   ansible.builtin.set_fact:

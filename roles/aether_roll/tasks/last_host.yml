@@ -3,24 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Keep the cluster's state on the hosts
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_keeper
+    tasks_from: all_batches.yml
   when:
     - not aether__plan.plan.stays_stopped
     - not hostvars | pragmatica.aether.steps_left(group=aether_group | default('aether_nodes'))
-  block:
-    - name: Install the keepers of the other hosts
-      ansible.builtin.include_role:
-        name: pragmatica.aether.aether_keeper
-        tasks_from: other_batches.yml
-      vars: {aether__before_change: false}
-      when: aether__other_batches is truthy
-
-    - name: Install the keeper, and restore a saved state
-      ansible.builtin.include_role:
-        name: pragmatica.aether.aether_keeper
-        rolespec_validate: false
 
 - name: Verify the cluster, and release its lock
-  ansible.builtin.include_role:
+  ansible.builtin.import_role:
     name: pragmatica.aether.aether_verify
     rolespec_validate: false
   when: not aether__plan.plan.stays_stopped

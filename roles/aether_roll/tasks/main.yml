@@ -3,46 +3,45 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Brings the host's node to what the variables say. The collection's playbooks plan and verify in
-# plays of their own, and set aether__only_step.
+# plays of their own, and import only step.yml.
 - name: Roll the member
   ignore_errors: false  # whatever your play says: no task may follow a check that has failed
   ignore_unreachable: false
   block:
-    - name: Lock the cluster and plan, unless that is done
-      ansible.builtin.include_tasks: begin.yml
-      when: not aether__only_step | default(false)
+    - name: Note that a failure must release the lock
+      ansible.builtin.set_fact:
+        aether__is_rolling: true
 
-    - name: Build the member's step
-      ansible.builtin.import_tasks: build.yml
+    - name: Check the variables
+      ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
 
-    - name: Wait for aether_pause and aether_window
-      ansible.builtin.include_tasks: wait.yml
-      when: aether__member_step.waits
+    - name: Check the play, and whether the host needs anything
+      pragmatica.aether._aether_batch:
+        check: play
+        rolls: true
+      register: aether__batch
 
-    # Before hooks and the load balancer. aether_node itself checks directly before the stop.
-    - name: Check the quorum before the change
-      pragmatica.aether.aether_quorum_check:
-        members: "{{ aether__member_step.quorum_before }}"
-        timeout: 45  # an election takes up to 18 s
-      when: aether__member_step.quorum_before is truthy and not aether__member_step.is_plain
+    - name: Plan, and change the member
+      ansible.builtin.include_tasks: plan_and_change.yml
+      when: not aether__batch.needs_nothing
 
-    - name: Drain and change the member, with its hooks and the load balancer
-      ansible.builtin.include_tasks: sequence.yml
-      when: not aether__member_step.is_plain
+    - name: Check the members before your next tasks
+      ansible.builtin.import_tasks: healthy.yml
+      vars:
+        aether__demand: "{{ aether__batch.after }}"
+      when: aether__batch.checks_members and not ansible_check_mode
 
-    - name: Change a member that needs none of that
-      ansible.builtin.import_tasks: node.yml
-      when: aether__member_step.is_plain and aether__member_step.action is truthy
+    - name: End the run on the last host
+      ansible.builtin.include_tasks: last_host.yml
+      vars:
+        aether__other_batches: "{{ aether__plan.plan.everyone | reject('eq', inventory_hostname) | list }}"
+      when: aether__batch.is_last
 
-    - name: Check the quorum after the change
-      pragmatica.aether.aether_quorum_check:
-        members: "{{ aether__member_step.quorum_after }}"
-        timeout: 45
-      when: aether__member_step.quorum_after is truthy
-
-    - name: Finish the host, and after the last one verify and unlock
-      ansible.builtin.include_tasks: end.yml
-      when: not aether__only_step | default(false)
+    - name: Note that the host is done
+      ansible.builtin.set_fact:
+        aether__due: {}
+        aether__finished_batch: "{{ aether__batch }}"
+        aether__is_rolling: false
   always:
     - name: Release the cluster's lock after a failure
       ansible.builtin.include_role:

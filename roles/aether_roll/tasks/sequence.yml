@@ -2,6 +2,13 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# Before hooks and the load balancer. aether_node itself checks directly before the stop.
+- name: Check the quorum before the change
+  pragmatica.aether.aether_quorum_check:
+    members: "{{ aether__member_step.quorum_before }}"
+    timeout: 45  # an election takes up to 18 s
+  when: aether__member_step.quorum_before is truthy
+
 - name: Renew the cluster's lock
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock

@@ -5,6 +5,8 @@
 # plugins/module_utils/cluster/member_step.py has the fields. Decide nothing here: add a field.
 aether__member_step: "{{ aether__built.step | default(undef('Run this without --start-at-task. [no_tasks]')) }}"
 aether__node_state: "{{ aether__member_step.state }}"
+# Until a task registers the Batch of plugins/plugin_utils/run/batch.py.
+aether__batch: "{{ undef('Run this without --start-at-task. [no_tasks]') }}"
 
 # What hooks know.
 aether_member: "{{ aether__member_step.node }}"

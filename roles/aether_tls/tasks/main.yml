@@ -11,13 +11,6 @@
   register: aether__credentials
   ignore_errors: false  # whatever your play says: no task may follow a check that has failed
 
-# With any_errors_fatal instead, a serial play would continue after an unreachable host.
-- name: Stop if the credentials of another host are refused
-  ansible.builtin.fail:
-    msg: "No credentials were written, because those of another host are refused. [configuration]"
-  when: aether__proofs | selectattr('refused', 'defined') | length > 0
-  ignore_errors: false
-
 # Ansible does not tell a role whether a condition or a tag will skip a later one.
 - name: Leave the credentials of a running node to aether_roll
   ansible.builtin.debug:
@@ -27,21 +20,9 @@
       run aether_tls in a play without it.
   when: aether__credentials.runs and aether__rolls
 
-- name: Write the credentials for the node's next start
-  when: not (aether__credentials.runs and aether__rolls)
+- name: Write the credentials
   ignore_errors: false
   block:
-    - name: Sign the certificate of the node
-      ansible.builtin.include_tasks: certificates.yml
-      vars:
-        aether__key_owner: "{{ aether__credentials.owner }}"
-        aether__key_group: "{{ aether__credentials.group }}"
-      when:
-        - aether_tls | bool and aether_tls_own_ca | length > 0
-        - aether__credentials.runs or not ansible_check_mode  # a new host lacks the library
-
-    - name: Write the secrets and certificates of the node
-      pragmatica.aether._aether_credentials:
-        state: written
-        owner: "{{ aether__credentials.owner }}"
-        group: "{{ aether__credentials.group }}"
+    - name: Write the credentials for the node's next start
+      ansible.builtin.include_tasks: write.yml
+      when: not (aether__credentials.runs and aether__rolls)

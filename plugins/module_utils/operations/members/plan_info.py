@@ -29,7 +29,7 @@ from ...host.config_rules import KEY_ROLES
 from ..applications.count_plan import RULE_SPEC, rule_of
 from ..generation import Generation
 from ..legacy_results import of_plan
-from ..measuring import measure, measure_again
+from ..measuring import estimate, measure, measure_again
 from ..session import Session, common_result
 from ..status.capacity_info import PROFILE_SPEC, capacity_report, machines_of
 from ..via_leader import key_refusals, refused
@@ -134,7 +134,8 @@ def run(params: Options, session: Session) -> Data:
         if steps and look.answering:
             may_refuse = want.change != "add" and not params["allow_overload"]
             answering = [view.id for view in look.answering]
-            loads = measure(session, look, answering, machines_of(hosts))
+            sample = measure if may_refuse else estimate
+            loads = sample(session, look, answering, machines_of(hosts))
             if may_refuse and overloaded_by(order, want, loads):
                 loads = measure_again(session, look, loads)
             more["capacity"] = capacity_report(look, loads, params["profile"])

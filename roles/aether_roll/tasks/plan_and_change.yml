@@ -2,21 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-- name: Note that a failure must release the lock
-  ansible.builtin.set_fact:
-    aether__is_rolling: true
-
-- name: Check the variables
-  ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
-
-- name: Check that the play changes one host at a time
-  pragmatica.aether._aether_batch:
-    check: play
-    rolls: true
-  register: aether__batch
-
 - name: Check the members after your tasks on the previous host
-  ansible.builtin.import_tasks: healthy.yml
+  ansible.builtin.include_tasks: healthy.yml
   vars:
     aether__demand: "{{ aether__batch.before }}"
   when: aether__batch.before.healthy is truthy and not ansible_check_mode
@@ -24,7 +11,7 @@
 - name: Plan on the first host, and prepare each
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_plan
-    rolespec_validate: false
+    tasks_from: batch.yml
   vars:
     aether_change: "{{ aether__batch.requested | default('apply') }}"  # later hosts have no batch yet
     aether__for_roll: true
@@ -33,5 +20,15 @@
 - name: Check that the play follows the plan
   pragmatica.aether._aether_batch:
     check: step
+    rolls: true
+  register: aether__batch
+
+- name: Carry out the host's step
+  ansible.builtin.include_tasks: step.yml
+  when: aether__batch.has_step
+
+- name: Find out what the host's step has left
+  pragmatica.aether._aether_batch:
+    check: end
     rolls: true
   register: aether__batch

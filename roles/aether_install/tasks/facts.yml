@@ -8,19 +8,16 @@
   ansible.builtin.setup:
   delegate_to: "{{ aether__without_facts }}"
   delegate_facts: true
-  loop: "{{ [inventory_hostname] + aether__in_play | difference(ansible_play_batch) }}"
+  loop: "{{ aether__checked.without_facts or [inventory_hostname] }}"  # delegate_to needs an item
   loop_control: {loop_var: aether__without_facts}
-  vars:
-    aether__all_members: "{{ groups[aether_group | default('aether_nodes', true)] | default([]) }}"
-    aether__in_play: "{{ aether__all_members | intersect(ansible_play_hosts) }}"
-  when:
-    - hostvars[aether__without_facts].ansible_facts.module_setup is not defined
-    - aether__without_facts | pragmatica.aether.uses_facts(hostvars, true)
+  when: aether__checked.without_facts is truthy
   ignore_unreachable: true
   failed_when: false
 
-- name: Check the variables of the role
+# Unlike aether__checked, this result outlasts a role that a condition skips.
+- name: Check the variables with the facts, and note them for later roles
   pragmatica.aether._aether_role_check:
+    gathered: true
   register: aether__settings
   ignore_errors: false  # whatever your play says
 

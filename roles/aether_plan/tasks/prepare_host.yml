@@ -2,6 +2,19 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
+# These tasks are slow and do not affect a running node, so all hosts of a batch do them at once.
+- name: Install Aether where a node starts
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: install.yml
+  when: aether__host_plan.installs
+
+- name: Prepare the certificates where a node starts
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_tls
+    tasks_from: certificates.yml
+  when: aether__host_plan.needs_certificates
+
 - name: Copy the release that the members run
   ansible.builtin.include_tasks: copy_release.yml
   when: aether__host_plan.release_from is truthy and not ansible_check_mode

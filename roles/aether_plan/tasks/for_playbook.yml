@@ -1,0 +1,16 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# For playbooks/change_members.yml, whose play has all hosts in one batch.
+- name: Verify the JAR
+  ansible.builtin.import_tasks: verify_jar.yml
+
+- name: Plan the change
+  ansible.builtin.import_tasks: plan.yml
+
+- name: Prepare the cluster
+  ansible.builtin.import_tasks: prepare_cluster.yml
+
+- name: Prepare the hosts
+  ansible.builtin.import_tasks: prepare_host.yml

@@ -1,0 +1,28 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+# With any_errors_fatal instead, a serial play would continue after an unreachable host.
+- name: Stop if the credentials of another host are refused
+  ansible.builtin.fail:
+    msg: "No credentials were written, because those of another host are refused. [configuration]"
+  when: aether__proofs | selectattr('refused', 'defined') | length > 0
+
+- name: Note that the next role must look at the host again
+  ansible.builtin.set_fact:
+    aether__checked: {}
+
+- name: Sign the certificate of the node
+  ansible.builtin.include_tasks: certificates.yml
+  vars:
+    aether__key_owner: "{{ aether__credentials.owner }}"
+    aether__key_group: "{{ aether__credentials.group }}"
+  when:
+    - aether_tls | bool and aether_tls_own_ca | length > 0
+    - aether__credentials.runs or not ansible_check_mode  # a new host lacks the library
+
+- name: Write the secrets and certificates of the node
+  pragmatica.aether._aether_credentials:
+    state: written
+    owner: "{{ aether__credentials.owner }}"
+    group: "{{ aether__credentials.group }}"
