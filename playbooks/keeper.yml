@@ -26,4 +26,4 @@
     - name: Install and start the keeper
       ansible.builtin.import_role:
         name: pragmatica.aether.aether_keeper
-        rolespec_validate: false  # check_inventory.yml has done that
+        tasks_from: service.yml  # check_inventory.yml has checked the variables

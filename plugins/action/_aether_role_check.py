@@ -18,6 +18,7 @@ from ..module_utils.basics.errors import Data, with_code
 from ..plugin_utils.ansible_compat.running_task import running_task
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import raw_variables
+from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.core_version import too_old
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
@@ -35,6 +36,8 @@ IN_TEMPLATES = re.compile(
 )
 LOCKING_ROLES = ("aether_lock", "aether_plan", "aether_roll")
 JAR = ("aether_jar", "aether_jar_url", "aether_release")
+
+load_for_workers()  # each role begins here
 
 
 class ActionModule(ActionBase):

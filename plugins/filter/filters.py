@@ -10,10 +10,9 @@ from collections.abc import Callable, Mapping, Sequence
 from importlib.util import find_spec
 from typing import Any
 
-from ansible.plugins.loader import test_loader
-
 from ..module_utils.api import redaction
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
+from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.newest_state import newest_state
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
@@ -38,8 +37,7 @@ from ..plugin_utils.switchover.running import switchover_hosts
 
 def unchecked(hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, Any]]) -> Sequence[str]:
     """The hosts, or none if check_inventory.yml has checked them already in this run."""
-    # Loaded once here: Ansible forks a process from this one for each host of a task.
-    test_loader.get("defined")
+    load_for_workers()  # each playbook begins here
     known = (HostResults.of(hostvars, host) for host in hosts if host in hostvars)
     done = any(results.is_inventory_checked for results in known)
     return [] if done else hosts

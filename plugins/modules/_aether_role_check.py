@@ -31,7 +31,7 @@ needs_facts:
   returned: success
   type: bool
 is_inspected:
-  description: Whether the roles directly before this one have inspected the host, and changed nothing.
+  description: Whether the roles directly before this one have only inspected the host.
   returned: success
   type: bool
 translated:

@@ -6,7 +6,22 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
+
+from ansible.plugins.loader import filter_loader, lookup_loader, test_loader
+
+
+@cache
+def load_for_workers() -> None:
+    """Load what most tasks need, in Ansible's main process.
+
+    It forks a worker for each host of a task, and keeps no compiled code of a collection.
+    """
+    filter_loader.get("bool")
+    filter_loader.get("pragmatica.aether.members")
+    test_loader.get("defined")
+    lookup_loader.get("pragmatica.aether._variable", class_only=True)
 
 
 def is_replacing_worker(signal_handler: Any) -> bool:

@@ -5,15 +5,5 @@
 - name: Check the variables
   ansible.builtin.import_tasks: ../../aether_install/tasks/settings.yml
 
-# A keeper restarts its node. A plan has looked already.
-- name: Refuse a node that the collection has not installed
-  pragmatica.aether.aether_host_info:
-    refuse_foreign: true
-  vars: {aether__if_reachable: true}
-  register: aether__keeper_look
-  when:
-    - aether__earlier.inspected | length == 0
-    - aether_keeper | bool and [aether_api | default('auto')] | pragmatica.aether.shows_state
-
 - name: Install the keeper, and restore a saved state
   ansible.builtin.import_tasks: service.yml

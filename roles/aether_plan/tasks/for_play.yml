@@ -10,6 +10,16 @@
   vars:
     aether__own_play: "{{ aether__batch }}"
   block:
+    - name: Take the cluster's lock, and look at the hosts
+      ansible.builtin.import_role:
+        name: pragmatica.aether.aether_lock
+        tasks_from: take_and_inspect.yml
+      vars:
+        aether__cpu_seconds: "{{ aether__seconds_of_load }}"
+
+    - name: Find out which change the hosts need
+      ansible.builtin.import_tasks: compare.yml
+
     - name: Plan the change
       ansible.builtin.import_tasks: plan.yml
 

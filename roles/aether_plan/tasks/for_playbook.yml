@@ -6,6 +6,13 @@
 - name: Verify the JAR
   ansible.builtin.import_tasks: verify_jar.yml
 
+- name: Take the cluster's lock, and look at the hosts
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_lock
+    tasks_from: take_and_inspect.yml
+  vars:
+    aether__cpu_seconds: "{{ aether__seconds_of_load }}"
+
 - name: Plan the change
   ansible.builtin.import_tasks: plan.yml
 

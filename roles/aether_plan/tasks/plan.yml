@@ -2,18 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Look at the hosts and the cluster, refuse harmful changes, and put the steps in order. No member is changed here, but the old node of a replaced one.
-- name: Take the cluster's lock, and look at the hosts
-  ansible.builtin.import_role:
-    name: pragmatica.aether.aether_lock
-    tasks_from: take_and_inspect.yml
-  vars:
-    aether__cpu_seconds: "{{ aether__seconds_of_load }}"
-
-- name: Find out which change the hosts need
-  ansible.builtin.include_tasks: compare.yml
-  when: aether__own_play is truthy
-
+# Ask the cluster, refuse harmful changes, and put the steps in order. No member is changed here,
+# but the old node of a replaced one.
 - name: Find out what the plan needs
   ansible.builtin.import_tasks: host_plan.yml
 
