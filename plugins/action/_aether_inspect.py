@@ -12,6 +12,7 @@ from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
 from ..module_utils.host.inspection import OPTIONS
+from ..plugin_utils.ansible_compat.connections import use_pipelining_beside_roll
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.delegation import inventory_of
 from ..plugin_utils.run.lifetime import part_of_run
@@ -23,6 +24,7 @@ class ActionModule(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
+        use_pipelining_beside_roll(self, task_vars or {})
         inventory = inventory_of(self._task, self._templar, task_vars or {})
         arguments = {**inventory.options_of(OPTIONS), **self._task.args}
         if kept_releases := HostResults(task_vars).kept_releases:

@@ -11,6 +11,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
+from ..plugin_utils.ansible_compat.connections import use_pipelining_beside_roll
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import refuse_defaults_of_roles
 from ..plugin_utils.run.lifetime import part_of_run
@@ -21,6 +22,7 @@ class ActionModule(ActionBase):
     @part_of_run()
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         super().run(tmp, task_vars)
+        use_pipelining_beside_roll(self, task_vars or {})
         refuse_defaults_of_roles(task_vars or {})
 
         def visit(lock: Data) -> Data:

@@ -148,6 +148,12 @@ def use_pipelining(action: Any) -> None:
         action._connection.set_option("pipelining", True)
 
 
+def use_pipelining_beside_roll(action: Any, task_vars: Any) -> None:
+    """Make a visit quicker, in a play whose role aether_roll needs it anyway."""
+    if "pragmatica.aether.aether_roll" in task_vars.get("ansible_role_names", ()):
+        use_pipelining(action)
+
+
 def environment_of(action: Any) -> dict[str, str]:
     """The task's ``environment:``, as a module gets it."""
     environment: dict[str, str] = {}

@@ -61,7 +61,7 @@ IN_ACTION = (
     "_task._uuid",
 )
 IN_HOSTVARS = ("_inventory.get_host", "_loader", "_variable_manager")
-IN_ROLE = ("_default_vars", "_role_collection", "get_role_params")
+IN_ROLE = ("_default_vars", "_role_collection", "from_include", "get_role_params")
 IN_WORKER = (
     "_task._role",
     "_task.implicit",

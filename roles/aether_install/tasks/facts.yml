@@ -15,7 +15,7 @@
   failed_when: false
 
 # Unlike aether__checked, this result outlasts a role that a condition skips.
-- name: Check the variables with the facts, and note them for later roles
+- name: Check the variables with the facts, and keep notes for later roles
   pragmatica.aether._aether_role_check:
     gathered: true
   register: aether__settings
