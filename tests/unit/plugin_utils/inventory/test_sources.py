@@ -44,6 +44,7 @@ VALUES = {
     "aether_node_id": "id-{{ inventory_hostname }}",
     "aether_pause": "5",
     "aether_repositories": ["local"],
+    "aether_slice_instances": "80%",
     "aether_window": "01:00-02:00",
 }
 # No cluster can have these together with the others, so the plan is made without them.
