@@ -15,8 +15,9 @@ import tempfile
 from pathlib import Path
 
 import byhand
-from lab import Lab
+from lab import ROOT, Lab
 from task_times import play_seconds
+from unchanged import use_checkout
 
 ROUNDS = 2
 OLD = ["n1", "n2", "n3"]
@@ -26,21 +27,28 @@ ROLL = "restart=n2 restart=n3 restart={0} restart={1} restart=n1"
 SHRINK = "restart=n2 stop={1} restart=n3 stop={0} restart=n1"
 
 
-def measure(say, profile: bool = False) -> dict:
-    plays, script = [], []
+def measure(say, profile: bool = False, against: Path | None = None) -> dict:
+    """``against``: a checkout whose playbooks take the place of the script."""
+    plays, others = [], []
+    other = "other" if against else "script"
     hosts = OLD + ["n%d" % n for n in range(4, 4 + 4 * ROUNDS)]
     with tempfile.TemporaryDirectory() as folder, Lab("bench-change", hosts, Path(folder), seed=1) as lab:
         lab.form(OLD)
         for number in range(ROUNDS):
             new = hosts[3 + 4 * number:][:4]
             say(f"round {number + 1} of {ROUNDS}: the plays")
+            use_checkout(lab, ROOT)
             plays.append(by_plays(lab, new[:2], profile))
-            say(f"round {number + 1} of {ROUNDS}: the script")
-            script.append(by_script(lab, new[2:]))
+            say(f"round {number + 1} of {ROUNDS}: {against or 'the script'}")
+            if against:
+                use_checkout(lab, against)
+                others.append(by_plays(lab, new[2:], profile))
+            else:
+                others.append(by_script(lab, new[2:]))
     figures = {}
     for what in ("grow", "roll", "shrink"):
-        ours, theirs = (statistics.median(m[what] for m in measured) for measured in (plays, script))
-        figures.update({what + "_seconds": round(ours, 1), what + "_script_seconds": round(theirs, 1), what + "_ratio": round(ours / theirs, 2)})
+        ours, theirs = (statistics.median(m[what] for m in measured) for measured in (plays, others))
+        figures.update({what + "_seconds": round(ours, 1), f"{what}_{other}_seconds": round(theirs, 1), what + "_ratio": round(ours / theirs, 2)})
     return dict(figures, conditions={"rounds": ROUNDS, "time_factor": 1.0, "node": "simulated"})
 
 

@@ -63,7 +63,7 @@ def main(argv) -> int:
     parser.add_argument("--tls", action="store_true", help="gate: measure it on members with TLS, too")
     parser.add_argument("--rounds", type=int, metavar="N", help="how often to measure; the figures are the medians")
     parser.add_argument("--profile", action="store_true", help=f"{', '.join(PROFILED)}: print the seconds of each play by task")
-    parser.add_argument("--against", type=Path, metavar="CHECKOUT", help="unchanged: take turns with another checkout, which forms the cluster")
+    parser.add_argument("--against", type=Path, metavar="CHECKOUT", help="change, unchanged: take turns with another checkout")
     heap.add_options(parser)
     options = parser.parse_args(argv)
     if options.rounds is not None and options.rounds < 1:
@@ -74,10 +74,10 @@ def main(argv) -> int:
         parser.error("--tls goes with gate")
     if options.profile and options.name not in PROFILED:
         parser.error(f"--profile goes with {', '.join(PROFILED)}")
-    if options.against and options.name != "unchanged":
-        parser.error("--against goes with unchanged")
-    if options.against and not (options.against / "roles/aether_roll").is_dir():
-        parser.error(f"{options.against} is no checkout of version 0.9.0 or later")
+    if options.against and options.name not in ("change", "unchanged"):
+        parser.error("--against goes with change or unchanged")
+    if options.against and not (options.against / "galaxy.yml").exists():
+        parser.error(f"{options.against} is no checkout of this collection")
     own = {name: getattr(options, name) for name in ("tls", "profile", "against") if getattr(options, name)}
     if options.name == "heap":
         if wrong := heap.what_is_wrong(options):
