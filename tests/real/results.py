@@ -26,7 +26,7 @@ names another version. **No playbook has run on a real node of 1.0.0-rc4.**
 * *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
 * *failed requests*: of all runs together. A client sends 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
-  playbook: with topics or `ecommerce` for a minute or two, with `aether_slice_instances` for 30 s.
+  playbook: 20 to 30 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash in any column: not measured.
