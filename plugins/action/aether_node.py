@@ -19,6 +19,7 @@ from ..module_utils.run_operation import failure
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.operation_action import OperationAction
+from ..plugin_utils.plain import plain
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.run.heartbeat import Heartbeat
 from ..plugin_utils.run.started_members import StartedMembers, in_sync
@@ -35,9 +36,11 @@ class ActionModule(OperationAction):
 
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         """Renew the maintenance mark that this task will set, until _aether_balancer removes it."""
-        step = self._task.args.get("step")
-        if isinstance(step, dict) and step.get("leaves_during_drain") and not self._task.check_mode:
-            Heartbeat(RemoteHost(self, task_vars), str(step["graceful"]["mark"])).start()
+        given = self._task.args.get("step")
+        if isinstance(given, dict) and not self._task.check_mode:
+            step = MemberStep.from_data(plain(given))
+            if step.graceful and step.leaves_during_drain:
+                Heartbeat(RemoteHost(self, task_vars), step.graceful.mark).start()
         return super().run(tmp, task_vars)
 
     def as_shown(self, line: str) -> str:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from functools import cache
 from typing import Any
 
@@ -18,10 +19,11 @@ def load_for_workers() -> None:
 
     It forks a worker for each host of a task, and keeps no compiled code of a collection.
     """
-    filter_loader.get("bool")
-    filter_loader.get("pragmatica.aether.members")
-    test_loader.get("defined")
-    lookup_loader.get("pragmatica.aether._variable", class_only=True)
+    with suppress(KeyError):  # a tool that only imports a plugin has not loaded the collection
+        filter_loader.get("bool")
+        filter_loader.get("pragmatica.aether.members")
+        test_loader.get("defined")
+        lookup_loader.get("pragmatica.aether._variable", class_only=True)
 
 
 def is_replacing_worker(signal_handler: Any) -> bool:
