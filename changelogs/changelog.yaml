@@ -32,6 +32,195 @@ releases:
       name: aether_start_check
       namespace: ''
     release_date: '2026-11-28'
+  0.10.0:
+    changes:
+      bugfixes:
+      - A binary certificate file in a vault no longer causes a deprecation warning.
+      - A canary that has run no slice says so in a warning.
+      - A drop-in that has changed since the node started is drift, also if it sets
+        no environment variable. Role ``aether_roll`` restarts that node once.
+      - A dry run says that new nodes would be started, and raises no alarm because
+        they do not run.
+      - A graceful ``add_node`` restores lowered instance counts as soon as the next
+        drain has room. From three to five members, only the leader's restart lacks
+        an instance.
+      - A graceful step no longer gives up its drain while Aether moves a stale entry.
+        The member then stopped with a running slice.
+      - A key or certificate whose lines YAML had folded passed the checks, and no
+        node could read it. It is now written as plain PEM, or refused. The checks
+        use the bytes that are written.
+      - A module names an unusable variable, such as ``aether_keeper_dir``, and no
+        longer calls it an unexpected error.
+      - Aether 2.0 and later is refused by its name. It was operated like 1.0.0-rc4.
+      - After a failed drain, and before the leader stops, each repair is tried even
+        if another one fails. Each failure is printed with its cause.
+      - An ansible-core in which the running play cannot be found is refused. Variables
+        of included roles were missed in silence.
+      - If the cluster lists nodes for which a task has no endpoint, the task names
+        them, and no longer says that they are no members.
+      - Messages name the right conversion for Java keystores, UTF-16, PKCS#7 and
+        PKCS#12 with old ciphers. They no longer advise ``ansible-vault`` for keys
+        that cannot be read from it.
+      - Modules ask ``systemctl`` which start of a node runs, and no longer read systemd's
+        private files.
+      - The ``aether_instance`` of an earlier role or playbook no longer decides which
+        ports a module asks.
+      - The advice for expired certificates stopped one member after the other. It
+        now names a rolling restart that renews them, and ``status`` prints the command.
+        An expired authority has its own advice.
+      - The collection works without its folder ``docs``, which distributions remove
+        from their packages.
+      - The refusal ``overload`` measures a second time, and no longer expects the
+        load of other processes to move between hosts.
+      - With ``--diff``, the code of the keeper or the exporter takes one line.
+      - With cryptography below 40, another certificate authority of the same name
+        is no longer trusted.
+      - With the API of the scaling runbook, an entry of ``/slices`` needs only ``nodeId``,
+        and a node may run several instances of a slice. A node without slices gets
+        its drain request, too. An endpoint without an id takes it from the name of
+        its host.
+      - '``add_node``, ``replace_node`` and the roles start a new member''s keeper
+        in its own step, and with ``aether_graceful`` wait until the load balancers
+        that check it use it. Before, instances moved to members that got no traffic.'
+      - '``status`` says when it cannot read the certificate files, and so has not
+        compared them.'
+      - aether_blueprint - without ``run_once``, the hosts of a play take turns, so
+        only the first one sends the change.
+      - aether_drain - only the blueprint's own minimum limits ``make_room``. It also
+        works after the autoscaler has raised a count, and while other members are
+        drained.
+      - aether_drain - the hosts of a play take turns, so each check sees the drains
+        before it. With ``poll=0`` that is impossible, so a drain on several hosts
+        or in a loop is refused.
+      - aether_host_info, aether_preflight_info - cores and memory respect the limits
+        of cgroups.
+      - aether_install - accept the parameter ``aether_keep_releases`` beside ``aether_plan``
+        again.
+      - aether_monitoring - ``AetherLatencyRising`` notices a slowdown after any uptime,
+        and names the slice.
+      - aether_monitoring - ``AetherScaleOut`` waits for the whole ``aether_monitoring_window``.
+        ``AetherScaleIn`` stays silent if a member is busy or unhealthy, a slice is
+        slow, or the remaining members have no room for its instances.
+      - aether_monitoring - ``aether_cpu_usage_ratio`` is the node's own usage, and
+        no longer the load average of its host. ``aether_request_latency_seconds``
+        is the mean since the previous scrape, not since the node's start, and is
+        absent without calls.
+      - aether_node - in a play without ``serial``, for example as a handler, all
+        members restarted at the same time. Now they take turns, and after a member
+        that does not come back no other stops.
+      - aether_node - the task keyword ``timeout`` no longer ends a task between the
+        stop of the leader and its start.
+      - aether_reboot - the role checks the quorum before it reboots a running member,
+        and waits until that is back. It refuses to reboot several running members
+        at once.
+      - aether_roll - ``aether_window`` works with the strategies ``free`` and ``host_pinned``.
+      - aether_roll - between two hosts, demand every member that was healthy in the
+        plan. A restart handler of the play could cost the majority.
+      - aether_roll, aether_plan - follow ``order`` and ``when``, also in a play for
+        ``all``, and work in a loop of ``include_role``. ``ignore_errors`` no longer
+        switches their checks off.
+      - aether_roll, aether_plan - refuse keywords and options that cannot work before
+        the lock is taken, such as ``check_mode``, ``delegate_to``, a shuffled order,
+        or a later batch of several hosts.
+      - aether_roll, site - succeed with a warning if ``--limit`` leaves out a member
+        that is down.
+      - aether_tls - a refusal also stops a play with ``ignore_errors``.
+      - aether_tls - the role says when it leaves the files of a running node to ``aether_roll``.
+      - capacity - do not count new garbage as used heap, and do not add heaps up
+        before scaling in.
+      - capacity - look for rising latency in the whole window, and ignore less than
+        20 ms.
+      - capacity - no longer warn that a callback has failed.
+      - capacity, aether_capacity_info, aether_info, aether_plan_info - compute requests,
+        latency and the node's own CPU from counters. They were Aether's sums and
+        means since its start, and the load of the whole host. Without calls, the
+        latency is null.
+      - restore_state - a minimum that the autoscaler has raised no longer fails the
+        restore of a lower count.
+      - scale_slices - an outdated note of extra instances no longer undoes a higher
+        count.
+      - status - name the cause if nodes run with ``--peers=HOST:PORT``, or with an
+        id that their peer list lacks, instead of advising ``adopt`` and ``recover``.
+      - thresholds - say that the April builds evaluate thresholds only while a dashboard
+        is connected.
+      known_issues:
+      - From three to five members, a slice lacks one instance while the leader restarts.
+        A busy application fails requests then.
+      - On the April builds, each unload can lose messages, and more instances mean
+        more unloads in a removal. ``docs/real.md`` has the figures. Use ``switchover``
+        if you cannot afford that.
+      minor_changes:
+      - Plans and ``status`` name each setting that a restart adds, changes or removes,
+        with secrets by name only. ``aether_host_info`` returns ``setting_digests``
+        for that.
+      - The plan of a change names the steps in which the fewest instances serve,
+        and the CPU that follows.
+      - The playbooks that change members need less time for each task and each step.
+      - The systemd units and the alert rules are templates in the roles ``aether_service``,
+        ``aether_keeper`` and ``aether_monitoring``. No node restarts for this.
+      - The variable ``aether_slice_instances`` lets instance counts follow the members,
+        such as ``80%``. ``add_node``, ``site`` and the roles raise to it, ``remove_node``
+        lowers first, ``deploy``, ``switchover`` and ``scale_slices`` use it, and
+        ``status`` reports fewer instances.
+      - aether_blueprint, aether_deploy, aether_info, aether_plan_info - the new option
+        ``slice_instances`` takes the same values.
+      - aether_blueprint, aether_drain, aether_node, aether_quorum_check - the documentation
+        begins with the common case, and marks the options that only the collection
+        sets or that have no effect.
+      - aether_install, aether_tls, aether_roll - a play that changes nothing runs
+        about half as many tasks. Where the roles follow each other in ``roles``,
+        they verify the JAR once, and share the inspection of the host.
+      - aether_monitoring - new metrics ``aether_slice_calls_total``, ``aether_slice_call_seconds_total``,
+        ``aether_cpu_seconds_total``, ``aether_cpu_cores`` and ``aether_host_load_ratio``.
+      - aether_monitoring - with ``aether_check_path``, the exporter asks the application
+        on each member at each scrape, and ``AetherApplicationFailing`` fires when
+        it fails.
+      - capacity, aether_capacity_info - advise more instances on free members before
+        more nodes, and print the commands. The action is then ``scale_out`` with
+        an unchanged number of nodes.
+      - capacity, aether_capacity_info - show calls a second and mean latency for
+        each slice, and the host's CPU beside the node's.
+      - deploy, switchover - warn before a blueprint lowers an instance count.
+      - status, aether_info - with ``aether_check_path`` (option ``check_path``),
+        ask the application on each member, and name its error. A port that cannot
+        be reached is reported as not checked.
+      release_summary: '**With 0.9.0, aether_node restarted all members at once in
+        a play without serial**, for example as a
+
+        handler. That can lose the cluster''s state. Members now take turns.
+
+
+        **The request rate and the latency of 0.9.0 were wrong**: they were a sum
+        and a mean since the node''s
+
+        start. Run ``capacity`` again if you have sized a cluster by them, and ``monitoring``
+        for the corrected alerts.
+
+
+        New members add capacity if you set ``aether_slice_instances``. ``docs/site/upgrade-the-collection.md``
+
+        has the steps. Support of Aether 1.0.0-rc4 is a preview that has run only
+        on simulated nodes.
+
+        '
+    fragments:
+    - alerts.yml
+    - capacity-while-growing.yml
+    - certificates.yml
+    - each-thing-once.yml
+    - failed-repairs.yml
+    - keywords-of-plays.yml
+    - later-versions.yml
+    - module-documentation.yml
+    - one-member-at-a-time.yml
+    - runbook-answers.yml
+    - settings-of-a-restart.yml
+    - slice-instances.yml
+    - stale-entry-drain.yml
+    - summary.yml
+    - templates-and-settings.yml
+    - true-load.yml
+    release_date: '2027-01-01'
   0.2.0:
     changes:
       breaking_changes:
@@ -527,12 +716,13 @@ releases:
   0.9.0:
     changes:
       breaking_changes:
-      - Certificates, unit settings, and owners and modes of files count as drift. The
-        full porting guide is ``docs/site/upgrade-the-collection.md``.
-      - Without ``ansible_host``, a member's address is ``ansible_ssh_host``. It was the
-        inventory name. Set ``aether_address`` to keep the peer lists of a running cluster.
-      - undeploy - with the id of the deployed version, it removes the application. It
-        did nothing if Aether had it under an earlier id.
+      - Certificates, unit settings, and owners and modes of files count as drift.
+        The full porting guide is ``docs/site/upgrade-the-collection.md``.
+      - Without ``ansible_host``, a member's address is ``ansible_ssh_host``. It was
+        the inventory name. Set ``aether_address`` to keep the peer lists of a running
+        cluster.
+      - undeploy - with the id of the deployed version, it removes the application.
+        It did nothing if Aether had it under an earlier id.
       bugfixes:
       - A failed restart is rolled back also if no leader was known, as always with
         the runbook's API.
