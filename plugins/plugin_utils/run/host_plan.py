@@ -51,6 +51,7 @@ class HostPlan:
     installs: bool  # the JAR that the variables name
     needs_certificates: bool
     has_node: bool  # one runs or starts here
+    has_further_preparation: bool  # more than the installation
     new_hosts: Sequence[str]  # of new members, and of the successor of one that is replaced
 
 
@@ -83,6 +84,10 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     leaves_balancer = early_leave(run, variables)
     changes_cluster = bool(plan.steps or plan.counts_first) or plan.anew or plan.save
     has_needrestart = any(path.startswith("/etc/needrestart/") for path in state.paths)
+    hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
+    takes_over = starts_node and change == "adopt" and variables.host in results.adopted_nodes
+    needs_certificates = starts_node and bool(variables.get("aether_tls")) and not stays_bare
+    further_work = (takes_over, needs_certificates, copying, not has_needrestart, hands_over)
     return HostPlan(
         cluster=cluster,
         hook_files=hook_files,
@@ -90,7 +95,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         has_further_checks=change == "adopt" or runs_own_tasks or bool(exporters),
         fences=fences,
         confirmed_dead=replaced if fences else value_of("aether_confirm_dead", variables),
-        hands_over=fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced),
+        hands_over=hands_over,
         checks_new_hosts=bool(plan.new) and not fences,
         prepares_cluster=changes_cluster or plan.copies_jars or bool(state.unfinished_step),
         prepares_host=bool(own_steps) or fences or not has_needrestart,
@@ -104,10 +109,11 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         starts_node=starts_node,
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",
-        takes_over=starts_node and change == "adopt" and variables.host in results.adopted_nodes,
+        takes_over=takes_over,
         installs=starts_node and change != "adopt" and brings_jar,
-        needs_certificates=starts_node and bool(variables.get("aether_tls")) and not stays_bare,
+        needs_certificates=needs_certificates,
         has_node=state.active or starts_node,
+        has_further_preparation=any(further_work),
         new_hosts=_hosts_of(inventory, [*plan.new, replaced]) if fences else [],
     )
 

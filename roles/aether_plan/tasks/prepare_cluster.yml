@@ -25,7 +25,3 @@
   pragmatica.aether.aether_slice_jars:
   run_once: true
   when: aether__plan.plan.copies_jars and not aether__changes_tls  # else the saved state brings them
-
-- name: Prepare a node that was installed by hand
-  ansible.builtin.include_tasks: take_over.yml
-  when: aether__host_plan.takes_over

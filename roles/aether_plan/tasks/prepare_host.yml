@@ -9,22 +9,6 @@
     tasks_from: install.yml
   when: aether__host_plan.installs
 
-- name: Prepare the certificates where a node starts
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_tls
-    tasks_from: certificates.yml
-  when: aether__host_plan.needs_certificates
-
-- name: Copy the release that the members run
-  ansible.builtin.include_tasks: copy_release.yml
-  when: aether__host_plan.release_from is truthy and not ansible_check_mode
-
-- name: Keep needrestart from restarting the nodes
-  ansible.builtin.import_role:
-    name: pragmatica.aether.aether_install
-    tasks_from: needrestart.yml
-  when: aether__host_plan.has_node
-
-- name: Prepare the step of the old host
-  ansible.builtin.include_tasks: hand_over.yml
-  when: aether__host_plan.hands_over
+- name: Prepare certificates, an adoption or a replacement
+  ansible.builtin.include_tasks: further_preparation.yml
+  when: aether__host_plan.has_further_preparation

@@ -1,0 +1,27 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+- name: Prepare a node that was installed by hand
+  ansible.builtin.include_tasks: take_over.yml
+  when: aether__host_plan.takes_over
+
+- name: Prepare the certificates where a node starts
+  ansible.builtin.include_role:
+    name: pragmatica.aether.aether_tls
+    tasks_from: certificates.yml
+  when: aether__host_plan.needs_certificates
+
+- name: Copy the release that the members run
+  ansible.builtin.include_tasks: copy_release.yml
+  when: aether__host_plan.release_from is truthy and not ansible_check_mode
+
+- name: Keep needrestart from restarting the nodes
+  ansible.builtin.import_role:
+    name: pragmatica.aether.aether_install
+    tasks_from: needrestart.yml
+  when: aether__host_plan.has_node
+
+- name: Prepare the step of the old host
+  ansible.builtin.include_tasks: hand_over.yml
+  when: aether__host_plan.hands_over
