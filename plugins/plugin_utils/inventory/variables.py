@@ -242,6 +242,12 @@ def _checked_counts(value: Any) -> Any:
     return value if read_rule(value) else None
 
 
+def _checked_keeper_dir(folder: str) -> str:
+    """Keep the user's spelling, which the files of running keepers have."""
+    checked_folder(folder)
+    return folder
+
+
 TYPES = {
     "bool": "true or false",
     "dict": "a dictionary",
@@ -275,7 +281,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_gc": str.lower,
     "aether_heap": str.lower,
     "aether_jar_sha256": checksum,
-    "aether_keeper_dir": lambda folder: checked_folder(folder) and folder,
+    "aether_keeper_dir": _checked_keeper_dir,
     "aether_pause": checked_pause,
     "aether_slice_instances": _checked_counts,
     "aether_state_copy": lambda command: shlex.split(command) and command,
