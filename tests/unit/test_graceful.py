@@ -6,6 +6,7 @@
 
 import contextlib
 import time
+from unittest.mock import Mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
@@ -21,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    balancer,
     drain,
     node,
     traffic,
@@ -335,3 +337,19 @@ def test_a_growing_step_leaves_the_balancer_also_without_a_drain(tmp_path, monke
     monkeypatch.setattr(eviction.RouteGuard, "can_lower_together", lambda *_arguments: False)
     with shop(tmp_path) as made:
         assert restart_while_growing(made) == [([3, 3, 3], 0)]
+
+
+@pytest.mark.parametrize("kind", balancer.REFUSALS)
+@pytest.mark.parametrize("can_drain", [True, False])
+def test_a_member_stays_if_the_others_leave_the_balancer_meanwhile(
+    tmp_path, monkeypatch, kind, can_drain
+):
+    verdicts = Mock(side_effect=[None, AetherError(kind, "The others are out."), None])
+    monkeypatch.setattr(balancer.PlaceInBalancer, "wait_for_other_members", verdicts)
+    monkeypatch.setattr(eviction.RouteGuard, "can_lower_together", lambda *_arguments: can_drain)
+    on_host = Mock()
+    with shop(tmp_path) as made:
+        with pytest.raises(AetherError, match="The others are out"):
+            run(node, made, name="n2", state="restarted", step=GROWING, on_host=on_host)
+        on_host.assert_not_called()
+        assert settled(made) == [(3, 3, 2)] * 3

@@ -22,6 +22,7 @@ from ...cluster.model import Instance
 from ...cluster.placement import LOADED, wanted_numbers
 from ...cluster.report import short, some
 from ...operations.best_effort import best_effort
+from ...operations.members import balancer
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
 from .intents import intents_of
@@ -59,12 +60,14 @@ class Eviction:
     def run(self, before_drain: Callable[[], object] = lambda: None) -> str:
         """Drain the member. Returns why it still runs slices; empty if it does not.
 
-        ``before_drain``: called whenever room has been made.
+        ``before_drain``: called whenever room has been made. Its refusal ends the step.
         """
         try:
             self._evict(before_drain)
         except (AetherError, EndpointTrouble) as error:
             self._repair_after_failure()
+            if isinstance(error, AetherError) and error.kind in balancer.REFUSALS:
+                raise
             return str(error)
         with best_effort(self.session, LOWER_COUNT):
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one

@@ -215,9 +215,10 @@ class NodeChange:
 
     def drain_while_leaving(self, place: PlaceInBalancer) -> None:
         """Keep the member's instances in use while room is made for them."""
-        place.wait_for_other_members()
+        place.wait_for_other_members()  # a refusal now has cost no instance
         if self.eviction:
             self.not_drained = self.eviction.run(before_drain=place.begin_leaving)
+        place.begin_leaving()
         place.leave()
 
     def repairs_subscriptions(self) -> bool:

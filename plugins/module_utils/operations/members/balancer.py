@@ -26,6 +26,7 @@ ARGUMENT_SPEC = {
     **options(state=("out", "in"), wait=True, new=False),
     **options("dict", notes=[]),
 }
+REFUSALS = ("last_in_balancer", "not_in_balancer")
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
 
 
@@ -35,8 +36,8 @@ def run(params: Options, session: Session) -> Data:
     if session.check_mode:
         return {"changed": False}
     if params["state"] == "out":
-        place.wait_for_other_members()
-        place.leave(params["notes"])
+        place.begin_leaving(params["notes"])
+        place.leave()
         return {"changed": True}
     changed = place.remove_mark()
     if params["wait"] and params["new"]:
@@ -89,8 +90,16 @@ class PlaceInBalancer:
                 )
                 raise AetherError("last_in_balancer", message, node=self._member)
 
-    def begin_leaving(self, notes: Sequence[Data] = ()) -> Departure:
-        """Make the health check fail, unless that has begun. ``leave`` must follow."""
+    def begin_leaving(self, notes: Sequence[Data] = ()) -> None:
+        """Make the health check fail, if the balancers use other members. ``leave`` must follow.
+
+        ``notes``: those of _aether_notes that the same visit writes first.
+        """
+        if self._departure is None:
+            self.wait_for_other_members()
+            self._depart(notes)
+
+    def _depart(self, notes: Sequence[Data] = ()) -> Departure:
         if self._departure is None:
             before = self._read_own()
             self._change_mark("", notes)
@@ -101,12 +110,9 @@ class PlaceInBalancer:
             self._departure = Departure(time.monotonic() + delay, bool(before), balancers)
         return self._departure
 
-    def leave(self, notes: Sequence[Data] = ()) -> None:
-        """Make the health check fail, and wait until the balancers have acted on that.
-
-        ``notes``: those of _aether_notes that the same visit writes first.
-        """
-        departure = self.begin_leaving(notes)
+    def leave(self) -> None:
+        """Make the health check fail, and wait until the balancers have acted on that."""
+        departure = self._depart()
         self._departure = None
         remaining = departure.delay_ends - time.monotonic()
         if remaining > 0:
