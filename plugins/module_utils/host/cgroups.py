@@ -65,7 +65,7 @@ def _groups(pid: int, controller: str) -> Iterator[Path]:
     """
     entries = _words(PROC / str(pid) / "cgroup") if pid else []
     for entry in entries or ["0::/system.slice", f"1:{controller}:/system.slice"]:
-        controllers, _, path = entry.partition(":")[2].partition(":")
+        controllers, _colon, path = entry.partition(":")[2].partition(":")
         if not controllers or controller in controllers.split(","):
             mount = MOUNT / controller if controllers else MOUNT
             own = PurePosixPath(path.lstrip("/"))

@@ -25,9 +25,10 @@ def batches_of(inventory: Inventory) -> Iterator[list[str]]:
     left = in_play_order(inventory.play_hosts())
     total = len(left)
     serial = play_keywords().serial or [total]
-    entries = chain(serial, repeat(serial[-1]))
-    while left:
-        size = _batch_size(str(next(entries)), total)
+    for entry in chain(serial, repeat(serial[-1])):
+        if not left:
+            return
+        size = _batch_size(str(entry), total)
         yield left[:size]
         left = left[size:]
 
