@@ -47,6 +47,7 @@ COLUMNS = {
     "date": "-",
 }
 WITH_TOPICS = "with topics"  # among the conditions
+SHARED = "In all rows: "  # the conditions that stand once, above their table
 
 
 class Question(NamedTuple):
@@ -174,16 +175,34 @@ def rows_of(table: Path) -> dict[tuple, list[str]]:
     """Read the rows of a page that was written before."""
     text = table.read_text(encoding="utf-8") if table.exists() else ""
     rows = {}
-    heads: list[str] = []
-    for line in re.findall(r"^\| (.*) \|$", text, re.M):
-        cells = line.split(" | ")
-        if cells[0] == "playbook":
-            heads = cells
-            continue
-        shown = dict(zip(heads, cells, strict=True))
-        whole = [shown.get(name, usual) for name, usual in COLUMNS.items()]
-        rows[key_of(whole)] = whole
+    for section in text.split("\n## ")[1:]:
+        shared = re.findall(rf"^{SHARED}(.*)\.$", section, re.M)
+        heads, *lines = (line.split(" | ") for line in re.findall(r"^\| (.*) \|$", section, re.M))
+        for cells in lines:
+            shown = dict(zip(heads, cells, strict=True))
+            whole = [shown.get(name, usual) for name, usual in COLUMNS.items()]
+            whole = with_conditions(whole, [*conditions_of(whole), *shared])
+            rows[key_of(whole)] = whole
     return rows
+
+
+def conditions_of(cells: Sequence[str]) -> list[str]:
+    return [] if cells[2] == "-" else cells[2].split(", ")
+
+
+def with_conditions(cells: Sequence[str], conditions: Sequence[str]) -> list[str]:
+    return [*cells[:2], ", ".join(conditions) or "-", *cells[3:]]
+
+
+def split_shared(rows: Sequence[Sequence[str]]) -> tuple[list[str], list[list[str]]]:
+    """Return the conditions that every row has, and the rows without them."""
+    first, *others = map(conditions_of, rows)
+    shared = [each for each in first if others and all(each in other for other in others)]
+    shortened = []
+    for cells in rows:
+        own = [each for each in conditions_of(cells) if each not in shared]
+        shortened.append(with_conditions(cells, own))
+    return shared, shortened
 
 
 def page(rows: Mapping[tuple, Sequence[str]]) -> str:
@@ -193,8 +212,12 @@ def page(rows: Mapping[tuple, Sequence[str]]) -> str:
         if not answers:
             continue
         parts.append(f"## {question.title}\n")
-        if question.text:
-            parts.append(f"{question.text}\n")
+        shared, answers = split_shared(answers)
+        text = f"{question.text}\n" if question.text else ""
+        if shared:
+            text += f"{SHARED}{', '.join(shared)}.\n"
+        if text:
+            parts.append(text)
         parts.append(markdown_table(answers))
     return "\n".join(parts)
 
