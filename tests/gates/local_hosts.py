@@ -139,6 +139,12 @@ class LocalHosts:
         """Stop these nodes. They do not come back, so the run need not wait for them."""
         for name in names:
             self[name].stop()
+        running = [name for name, host in self._hosts.items() if host.invocation]
+
+        def are_led():
+            return all(self.cluster.get(n, "/api/status")["leader"] in running for n in running)
+
+        self.cluster.wait(are_led, "an election, for which the run's clock would not wait")
         self.stop_waiting()
 
     def run(self, playbook, *arguments, program="ansible-playbook"):
