@@ -42,7 +42,7 @@ jobs:
         part: [again, slow, large, contract, faults, ecosystem]
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v5
         with:
