@@ -339,7 +339,7 @@ def test_a_growing_step_leaves_the_balancer_also_without_a_drain(tmp_path, monke
         assert restart_while_growing(made) == [([3, 3, 3], 0)]
 
 
-@pytest.mark.parametrize("kind", balancer.REFUSALS)
+@pytest.mark.parametrize("kind", balancer.STAYS_IN)
 @pytest.mark.parametrize("can_drain", [True, False])
 def test_a_member_stays_if_the_others_leave_the_balancer_meanwhile(
     tmp_path, monkeypatch, kind, can_drain

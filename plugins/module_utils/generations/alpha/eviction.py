@@ -66,7 +66,7 @@ class Eviction:
             self._evict(before_drain)
         except (AetherError, EndpointTrouble) as error:
             self._repair_after_failure()
-            if isinstance(error, AetherError) and error.kind in balancer.REFUSALS:
+            if isinstance(error, AetherError) and error.kind in balancer.STAYS_IN:
                 raise
             return str(error)
         with best_effort(self.session, LOWER_COUNT):

@@ -26,7 +26,7 @@ ARGUMENT_SPEC = {
     **options(state=("out", "in"), wait=True, new=False),
     **options("dict", notes=[]),
 }
-REFUSALS = ("last_in_balancer", "not_in_balancer")
+STAYS_IN = ("last_in_balancer", "not_in_balancer")  # codes with which leaving is refused
 OVERRIDE = "To go on without watching the load balancer, add -e aether_balancer_checks=0."
 
 
