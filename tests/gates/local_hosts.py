@@ -144,7 +144,8 @@ class LocalHosts:
         def are_led():
             return all(self.cluster.get(n, "/api/status")["leader"] in running for n in running)
 
-        self.cluster.wait(are_led, "an election, for which the run's clock would not wait")
+        if len(running) > len(self._hosts) // 2:
+            self.cluster.wait(are_led, "an election, for which the run's clock would not wait")
         self.stop_waiting()
 
     def run(self, playbook, *arguments, program="ansible-playbook"):
