@@ -29,7 +29,7 @@ names another version. **No playbook has run on a real node of 1.0.0-rc4.**
   playbook: 20 to 30 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
-* *starts, unloads*: of instances in one run, the median. A dash in any column: not measured.
+* *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
   `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
 """
