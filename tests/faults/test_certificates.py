@@ -202,7 +202,8 @@ def test_the_printed_advice_replaces_an_authority_that_has_expired(lab):
     for host in THREE:
         lab.pool.exec(host, "systemctl", "restart", "aether")
         lab.wait(lambda host=host: lab.at_one(host, THREE), f"{host} to be back")
-    assert lab.served() == renewed and lab.active("n1") == 5
+    assert lab.served() == renewed
+    lab.wait(lambda: lab.active("n1") == 5, "the instances of the last member to run again")
 
 
 def test_what_is_not_compared_or_not_written_is_said(lab):
