@@ -276,12 +276,17 @@ class Pool:
 
     def init_pid(self, host: str) -> Optional[int]:
         """The host's systemd as this machine counts; None when it does not run (yet)."""
-        for procs in sorted((self.cgroup / host).rglob("cgroup.procs")):
-            with contextlib.suppress(OSError):
-                for pid in procs.read_text(encoding="utf-8").split():
-                    status = Path("/proc", pid, "status").read_text(encoding="utf-8")
-                    if re.search(r"^Name:\s+systemd$", status, re.M) and re.search(r"^NSpid:.*\t1$", status, re.M):
-                        return int(pid)
+        # systemd moves there early in the boot, and stays. A search of all groups can miss it on its way.
+        procs = self.cgroup / host / "init.scope" / "cgroup.procs"
+        try:
+            pids = procs.read_text(encoding="utf-8").split()
+        except OSError:
+            return None
+        for pid in pids:
+            with contextlib.suppress(OSError):  # a child that has ended
+                status = Path("/proc", pid, "status").read_text(encoding="utf-8")
+                if re.search(r"^Name:\s+systemd$", status, re.M) and re.search(r"^NSpid:.*\t1$", status, re.M):
+                    return int(pid)
         return None
 
     def exec(self, host: str, *command: str, check: bool = True, **options) -> subprocess.CompletedProcess:
