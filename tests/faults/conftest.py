@@ -79,7 +79,7 @@ def pytest_runtest_call(item):
 
 
 @pytest.fixture(scope="session")
-def labs(tmp_path_factory):
+def shared_labs(tmp_path_factory):
     """One lab per API, made when it is first asked for."""
     from lab import Lab
 
@@ -93,6 +93,20 @@ def labs(tmp_path_factory):
             return made[api]
 
         yield of
+
+
+@pytest.fixture(scope="module")
+def labs(shared_labs):
+    """The shared labs, emptied after the module: idle nodes would slow down the later tests."""
+    used = set()
+
+    def of(api):
+        used.add(api)
+        return shared_labs(api)
+
+    yield of
+    for api in used:
+        shared_labs(api).empty()
 
 
 @pytest.fixture
