@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import contextlib
+import csv
 import re
 import shutil
 import socket
@@ -23,7 +24,7 @@ KEEPER_PORT = 9186
 GREEN_PORT = ":8270"  # with aether_instance: green
 GREEN_KEEPER_PORT = 9386
 SERVER_HEADER = "X-Server"  # tells a client the address of the member that got its request
-FIRST_CHECKS = 1.5  # seconds; until its first check, a server counts as up
+START_TIMEOUT = 60
 
 
 def program(name: str) -> str:
@@ -39,6 +40,18 @@ def has_keeper(member: str) -> bool:
         return connection.connect_ex((member.partition(":")[0], KEEPER_PORT)) == 0
 
 
+def has_checked_all(stats: Path) -> bool:
+    """Until its first check has ended, a server counts as up."""
+    with socket.socket(socket.AF_UNIX) as connection:
+        connection.settimeout(START_TIMEOUT)
+        if connection.connect_ex(str(stats)):
+            return False
+        connection.sendall(b"show stat\n")
+        with connection.makefile() as answer:
+            servers = [row for row in csv.DictReader(answer) if row["check_status"]]
+    return bool(servers) and all(server["check_duration"] for server in servers)
+
+
 @contextlib.contextmanager
 def haproxy(members: Sequence[str]) -> Iterator[str]:
     """Yields its HOST:PORT. Without keepers it checks what the nodes offer themselves."""
@@ -50,14 +63,19 @@ def haproxy(members: Sequence[str]) -> Iterator[str]:
     text = text.replace(f"{GREEN_PORT}\n", f"{GREEN_PORT} port {GREEN_KEEPER_PORT}\n")
     if not green and not any(map(has_keeper, members)):
         text = text.replace("/ready", "/health/ready").replace(str(KEEPER_PORT), "8080")
-    with socket.create_server(("127.0.0.1", 0)) as port, tempfile.NamedTemporaryFile("w") as file:
-        file.write(text.replace("bind :80", "bind fd@%d" % port.fileno()))
-        file.flush()
-        command = [program("haproxy"), "-q", "-db", "-n", "500", "-f", file.name]
+    with socket.create_server(("127.0.0.1", 0)) as port, tempfile.TemporaryDirectory() as folder:
+        stats = Path(folder, "stats")
+        file = Path(folder, "haproxy.cfg")
+        text = text.replace("bind :80", "bind fd@%d" % port.fileno())
+        file.write_text(f"global\n    stats socket {stats}\n{text}", encoding="utf-8")
+        command = [program("haproxy"), "-q", "-db", "-n", "500", "-f", str(file)]
         with subprocess.Popen(command, pass_fds=[port.fileno()]) as process:
             try:
-                time.sleep(FIRST_CHECKS)
-                assert process.poll() is None, "HAProxy refuses its configuration"
+                deadline = time.monotonic() + START_TIMEOUT
+                while not has_checked_all(stats):
+                    assert process.poll() is None, "HAProxy refuses its configuration"
+                    assert time.monotonic() < deadline, "HAProxy does not check its servers"
+                    time.sleep(0.1)
                 yield "127.0.0.1:%d" % port.getsockname()[1]
             finally:
                 process.kill()
