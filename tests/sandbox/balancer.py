@@ -13,10 +13,10 @@ import shutil
 import socket
 import subprocess
 import tempfile
-import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
+from hosts import wait_for
 from hosts_rootfs import install_packages
 
 CONFIG = Path(__file__).resolve().parents[2] / "docs" / "site" / "examples" / "haproxy.cfg"
@@ -71,11 +71,12 @@ def haproxy(members: Sequence[str]) -> Iterator[str]:
         command = [program("haproxy"), "-q", "-db", "-n", "500", "-f", str(file)]
         with subprocess.Popen(command, pass_fds=[port.fileno()]) as process:
             try:
-                deadline = time.monotonic() + START_TIMEOUT
-                while not has_checked_all(stats):
-                    assert process.poll() is None, "HAProxy refuses its configuration"
-                    assert time.monotonic() < deadline, "HAProxy does not check its servers"
-                    time.sleep(0.1)
+                wait_for(
+                    lambda: process.poll() is not None or has_checked_all(stats),
+                    "HAProxy did not check its servers",
+                    START_TIMEOUT,
+                )
+                assert process.poll() is None, "HAProxy refuses its configuration"
                 yield "127.0.0.1:%d" % port.getsockname()[1]
             finally:
                 process.kill()
