@@ -242,6 +242,12 @@ def _checked_counts(value: Any) -> Any:
     return value if read_rule(value) else None
 
 
+def _checked_command(command: str) -> str:
+    """Raises ValueError if a quote is not closed. Spaces alone are no command."""
+    words = shlex.split(command)
+    return command if words else ""
+
+
 def _checked_keeper_dir(folder: str) -> str:
     """Keep the user's spelling, which the files of running keepers have."""
     checked_folder(folder)
@@ -284,7 +290,7 @@ FORMS: dict[str, Callable[[Any], Any]] = {
     "aether_keeper_dir": _checked_keeper_dir,
     "aether_pause": checked_pause,
     "aether_slice_instances": _checked_counts,
-    "aether_state_copy": lambda command: shlex.split(command) and command,
+    "aether_state_copy": _checked_command,
     "aether_window": checked_window,
 }
 
