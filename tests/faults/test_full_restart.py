@@ -178,16 +178,19 @@ def test_a_lost_majority_is_recovered(full_five):
     healthy = lab.play("recover", FIVE, ok=False, given=given(lab))
     assert "The cluster has its majority" in healthy.text, healthy.tail()
     for host in THREE:
-        lab.switch_now(host, time_factor=1.0)  # else they would notice sooner than on real hosts, and hide the state
+        lab.switch_now(host, time_factor=1.0, overlooks_lost_majority=True)  # else they hide the state before a slow machine has saved it
     for host in ("n4", "n5"):
         lab.pool.kill(host)
     lab.pool.exec("n3", "sh", "-c", "systemctl kill --signal=KILL aether; systemctl stop aether")
-    # On a slow machine the survivors may have noticed by now: then they hide how many instances are wanted.
-    gone = given(lab, aether_remove="n4,n5", aether_remove_dead=True, aether_state_allow=["counts"])
-    result = lab.play("recover", FIVE, given=gone)
+    gone = given(lab, aether_remove="n4,n5", aether_remove_dead=True)
+
+    def notice_the_loss(_process):
+        for host in ("n1", "n2"):
+            lab.switch_now(host, overlooks_lost_majority=False)
+
+    result = lab.play_until("recover", FIVE, "Copy the saved state to the hosts", notice_the_loss, given=gone)
+    assert result.code == 0, result.tail()
     assert "does not answer" in result.text and "The cluster was down for" in result.text
-    if "slices: hidden" in result.text:
-        lab.was["counts"][CART] = (2, 1)
     assert {h: whole(lab, h) for h in THREE} == {h: lab.was for h in THREE} and lab.lists(THREE) == {h: THREE for h in THREE}
 
 

@@ -299,6 +299,8 @@ class Network(asyncio.DatagramProtocol):
     def _is_given_up(self, link: Link) -> bool:
         """Has the last member that a majority needs been silent for long enough?"""
         node, hangs = self.node, self.node.consensus.oldest_write()
+        if node.switches.overlooks_lost_majority:
+            return False
         silence = node.now() - link.heard
         if link.full_since is not None and node.now() - link.full_since > node.t(LOST_WHEN_FULL):
             return True

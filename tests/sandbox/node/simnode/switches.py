@@ -31,6 +31,7 @@ class Switches:
     certificate_days: float = 7.0  # with TLS, until the certificate ends that the node makes itself when it starts; real days, negative for one that has ended
     renewal_fails: bool = False  # it says that its certificate could not be renewed
     bare_majority_hangs: bool = False  # nothing is decided while no more nodes are connected than a majority needs
+    overlooks_lost_majority: bool = False  # it keeps the last connection that a majority needs, as real survivors may for minutes
     lost_vote: bool = False  # this node waits for a vote that is lost: nobody decides anything until it restarts
     unled: bool = False  # it missed the vote about the leader, and knows none until it restarts
     misses_peer: str = ""  # it does not dial this node unless its peer list has it
