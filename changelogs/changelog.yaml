@@ -43,8 +43,8 @@ releases:
         they do not run.
       - A graceful ``add_node`` restores lowered instance counts as soon as the next
         drain has room. From three to five members, only the leader's restart lacks
-        an instance. Unless a hook runs before its step, a member stays in the load
-        balancer while room is made for its slices.
+        an instance. A member stays in the load balancer while room is made for its
+        slices, except with ``aether_before_member``, ``aether_drain=always`` or a reboot.
       - A graceful step no longer gives up its drain while Aether moves a stale entry.
         The member then stopped with a running slice.
       - A key or certificate whose lines YAML had folded passed the checks, and no
