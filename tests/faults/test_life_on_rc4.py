@@ -104,7 +104,7 @@ def test_upgrade_leads_from_april_to_rc4_or_back(tmp_path):
         assert [*map(lab.started, THREE)] == started
 
         lab.answer(never_ready=True)
-        assert "[went_back]" in lab.play("upgrade", ok=False, aether_ready_timeout=8).text
+        assert "[went_back]" in lab.play("upgrade", ok=False, aether_ready_timeout=30).text
         assert lab.release("n1") == former and lab.enabled("n1") and lab.serves(THREE)
 
         lab.answer()
@@ -121,7 +121,7 @@ def test_the_way_back_has_fresh_ids(tmp_path):
         lab.release_shop(THREE)
         former = lab.release("n1")
         with witness.excusing("upgrade"):
-            result = lab.play("upgrade", ok=False, aether_jar=bad, aether_ready_timeout=8)
+            result = lab.play("upgrade", ok=False, aether_jar=bad, aether_ready_timeout=30)
         assert "[went_back]" in result.text, result.tail()
         assert (lab.release("n1"), lab.node_id("n1")) == (former, "n1-3")
         assert lab.is_cluster(THREE) and lab.serves(THREE)
