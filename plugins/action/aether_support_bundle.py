@@ -55,8 +55,8 @@ class ActionModule(HostsAction):
         hosts = [host for host in for_plan(inventory) if not host["retired"]]
         for host in hosts:
             results = HostResults(inventory.variables_of(host["host"]))
-            host["look"] = _as_data(results.inspection)
-            host["report"] = _as_data(results.support_report)
+            host["look"] = plain(results.inspection)
+            host["report"] = plain(results.support_report)
         found = [redactor.text(sentence) for sentence in support.findings(hosts, cluster)]
         path, message = "", "No bundle is written in check mode."
         if not check_mode:
@@ -69,11 +69,6 @@ class ActionModule(HostsAction):
             message = text % path
         result = brief({"changed": False, "findings": found, "path": path, "msg": message})
         return {**result, "warnings": job.warnings(path, "aether_bundle_dir") if path else []}
-
-
-def _as_data(result: Mapping[str, Any]) -> Any:
-    """What a task of the play returned. Ansible warns when a value of ``timedout`` is read."""
-    return plain({key: key == "timedout" or result[key] for key in result})
 
 
 def _write(folder: str, name: str, files: Mapping[str, Any], redactor: Redactor) -> str:

@@ -368,7 +368,10 @@ class HostVariables(UserDict[str, Any]):
 
     def rendered(self, name: str) -> Any:
         """Return the value as a template gets it. Ansible allows ``omit`` only in a container."""
-        return self._template({name: self.data[name]}).get(name)
+        value = self.data[name]
+        if name not in options() and isinstance(value, dict) and "timedout" in value:
+            value = {**value, "timedout": True}  # Ansible warns when this part of a result is read
+        return self._template({name: value}).get(name)
 
     def additions(self, names: Iterable[str]) -> Data:
         """Those variables whose templates give more than their values, with these values.
