@@ -36,6 +36,7 @@ releases:
     changes:
       bugfixes:
       - A binary certificate file in a vault no longer causes a deprecation warning.
+      - A host that hangs no longer causes a deprecation warning in ``status`` and ``support_bundle``.
       - A canary that has run no slice says so in a warning.
       - A drop-in that has changed since the node started is drift, also if it sets
         no environment variable. Role ``aether_roll`` restarts that node once.
