@@ -70,7 +70,7 @@ def test_every_module_role_filter_play_and_variable_is_there(site):
             assert all(re.search(r"\b%s\b" % name, variables) for name in entry.get("options", {})), role
     for options in yaml.safe_load((ROOT / "meta" / "variables.yml").read_text(encoding="utf-8")).values():
         assert all(re.search(r"\b%s\b" % name, variables) for name in options)
-    listed = re.findall(r"`(\w+)[` ]", (ROOT / "docs" / "site" / "plays.md").read_text(encoding="utf-8"))
+    listed = re.findall(r"`(\w+)[` ]", (ROOT / "docs" / "site" / "playbooks.md").read_text(encoding="utf-8"))
     for play in (ROOT / "playbooks").glob("*.yml"):
         is_part = "\n# Part of " in play.read_text(encoding="utf-8")  # only others import it
         assert is_part or play.stem in FORMER or play.stem in listed, play

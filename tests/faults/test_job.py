@@ -19,7 +19,7 @@ sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import Environment
 
 THREE = ["n1", "n2", "n3"]
-PAGE = (ROOT / "docs" / "site" / "jobs.md").read_text(encoding="utf-8")
+PAGE = (ROOT / "docs" / "site" / "awx-and-pipelines.md").read_text(encoding="utf-8")
 PLAYBOOK = re.search(r"```yaml\n(- name.*?)```", PAGE, re.S)[1]
 DRAIN = {"pragmatica.aether.aether_drain": {"name": "n2", "hold": False, "make_room": True}}
 ALLOWED = {"aether_state_allow": ["blueprint"]}  # the lab has applied one without a file

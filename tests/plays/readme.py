@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The plays in the table of docs/site/plays.md, with the options that the table shows."""
+"""The plays in the table of docs/site/playbooks.md, with the options that the table shows."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ PLACEHOLDER, CART = "GROUP:ARTIFACT:VERSION", "org.example:cart:1.0.0"
 
 def commands() -> dict[str, list[str]]:
     """{play: its options} in the last column of the table, where it is named first."""
-    text = (ROOT / "docs/site/plays.md").read_text(encoding="utf-8").replace(PLACEHOLDER, CART)
+    text = (ROOT / "docs/site/playbooks.md").read_text(encoding="utf-8").replace(PLACEHOLDER, CART)
     table = text.partition("\n## Tasks\n")[2].partition("\n## ")[0]
     cells = " ".join(row.split(" | ")[-1] for row in table.splitlines() if row[:2] == "| ")
     found = [shlex.split(words) for words in re.findall(r"`([a-z_]+(?: -e [^`]+)?)`", cells)]
@@ -99,7 +99,7 @@ class ReadmePlay:
         return [f"{self.lab.ips[host]}:8070" for host in hosts if self.lab.pool.powered(host)]
 
     def _may_be_lost(self, witness):
-        """The messages that the table in docs/site/subscriptions.md does not promise."""
+        """The messages that the table in docs/site/lost-messages.md does not promise."""
         ledger = witness.ledger
         if self.name in ("full_restart", "recover"):
             return ledger.since_downtime()[:WHILE_AN_INSTANCE_STARTS]

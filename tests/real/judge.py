@@ -64,7 +64,7 @@ def faults(
 
 
 def wanted_counts(get: Callable[[str], dict], slices: Sequence[dict]) -> Mapping[str, int]:
-    """Return the instances that people have asked for, without extra ones (docs/site/routes.md)."""
+    """Return the instances that people have asked for, without extra ones (docs/site/lost-routes.md)."""
     counts = {entry["artifact"]: entry["targetInstances"] for entry in slices}
     extras = json.loads(get("/api/config/overrides").get("aether-extra-instances") or "{}")
     for artifact, (wanted, _running) in extras.items():

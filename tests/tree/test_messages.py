@@ -15,7 +15,7 @@ from pathlib import Path
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = sorted((ROOT / "docs" / "site").glob("messages*.md"))
+PAGES = sorted((ROOT / "docs" / "site").glob("error-codes*.md"))
 CODE = re.compile(r"[a-z]+(_[a-z]+)*")
 # What raises or reports something -> the position of its code.
 CALLS = {
@@ -62,7 +62,7 @@ def raised():
 def test_every_code_has_a_section_and_every_section_a_code():
     explained = Counter(code for page in PAGES for code in re.findall(r"^### (.+)$", page.read_text(encoding="utf-8"), re.M))
     assert len(raised()) > 100
-    assert sorted(raised() - set(explained)) == [], "These codes have no section in docs/site/messages*.md"
+    assert sorted(raised() - set(explained)) == [], "These codes have no section in docs/site/error-codes*.md"
     assert sorted(set(explained) - raised()) == [], "Nothing raises these codes"
     assert [code for code, times in explained.items() if times > 1] == []
 

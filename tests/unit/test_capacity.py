@@ -303,7 +303,7 @@ def test_who_is_down_leaves_nothing_behind_and_who_runs_unmeasured_counts_as_the
 def test_the_page_has_the_rows_of_the_table():
     rows = re.findall(
         r"^\| `(\w+)` \| (\d+) \| (\d+) GB \| (\d+)(?: to (\d+))? \|$",
-        (ROOT / "docs" / "site" / "when-to-scale.md").read_text(encoding="utf-8"),
+        (ROOT / "docs" / "site" / "capacity-planning.md").read_text(encoding="utf-8"),
         re.M,
     )
     assert {

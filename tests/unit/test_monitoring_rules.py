@@ -14,7 +14,7 @@ import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from watching import CASES, ROOT, alert_rules, check_configuration, check_rules, load, rules
 
-PAGE = ROOT / "docs" / "site" / "watch-it.md"
+PAGE = ROOT / "docs" / "site" / "monitoring.md"
 # Of Prometheus itself.
 THEIRS = {"up"}
 # Rows of the runbook -> (alert, severity, what its expression compares).

@@ -92,7 +92,7 @@ def test_only_losses_outside_of_gaps_are_forbidden():
     "output, is_announced",
     [
         ("Messages for mail are\nlost meanwhile. The play switchover avoids that.", True),
-        ("Routes are lost, see messages.md#lost_routes. Use switchover.", False),
+        ("Routes are lost, see error-codes.md#lost_routes. Use switchover.", False),
         ("Messages are lost.", False),
     ],
 )

@@ -14,7 +14,7 @@ Options = Mapping[str, Any]  # those of a task, each in its type
 
 
 def with_code(sentence: str, code: str) -> str:
-    """The message with its code. docs/site/messages.md explains each code."""
+    """The message with its code. docs/site/error-codes.md explains each code."""
     return "%s [%s]" % (sentence, code)
 
 

@@ -15,7 +15,7 @@ ERROR, WARNING, NOTE = "error", "warning", "note"
 
 @dataclass(frozen=True)
 class Finding:
-    """Something that is wrong, and what to do. docs/site/messages.md explains each code.
+    """Something that is wrong, and what to do. docs/site/error-codes.md explains each code.
 
     ``option``: for a refusal, the variable or option that overrides it.
     ``node``: the member or host that it is about, None if it is about all. ``peer``: the other one.

@@ -183,6 +183,6 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          Where you publish C(docs/site/watch-it.md), or a page of your own with a heading for each
+          Where you publish C(docs/site/monitoring.md), or a page of your own with a heading for each
           alert. Each alert links to its heading in the annotation C(runbook_url). Without it, alerts
           have no link.

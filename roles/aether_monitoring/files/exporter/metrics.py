@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-# Labels except ``cluster`` -> name -> meaning, as in docs/site/watch-it.md.
+# Labels except ``cluster`` -> name -> meaning, as in docs/site/monitoring.md.
 BY_LABELS = {
     "node": {
         "aether_member_up": "1: the member answers all questions in time",
