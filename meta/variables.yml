@@ -9,227 +9,296 @@ every play:
   aether_group:
     type: str
     default: aether_nodes
-    description: The group of the inventory that holds the cluster. With it one inventory can have several clusters.
+    description: >-
+      The inventory group that holds the cluster. Set it to keep several clusters in one inventory.
   aether_instance:
     type: str
     default: blue
     choices: [blue, green]
     version_added: 0.7.0
     description: >-
-      For two clusters on the same hosts. V(blue) has the usual ports, services, folders and lock. V(green) has ports that are 200 higher, and
-      C(aether-green) in place of C(aether) in the names. A variable that you set yourself wins.
+      Keeps two clusters on the same hosts apart. V(blue) has the usual ports, services, folders and
+      lock. V(green) has ports that are 200 higher, and C(aether-green) instead of C(aether) in the
+      names of its services, folders and lock. A port, name or folder that you set yourself takes
+      precedence.
   aether_via:
     type: str
     description: >-
-      A host of the inventory through which all requests go. By default they are direct, and go through the members' hosts if only ssh gets there.
+      A host of the inventory through which the playbooks send all requests to the members. By
+      default they connect directly, and fall back to ssh through the members' own hosts.
   aether_artifacts_dir:
     type: path
     description: >-
-      A folder on the controller that outlasts a job of AWX or of a pipeline. Bundles and saved states go there instead of to the home folder.
-      With ansible-runner, it is by default the folder of the job's artifacts.
+      A folder on the controller that outlasts a job of AWX or of a pipeline. Support bundles and
+      saved states go there instead of to your home folder. With ansible-runner, the default is the
+      job's folder of artifacts.
   aether_connect_timeout:
     type: float
     default: 2
-    description: Seconds until a connection to a member that is not made counts as impossible.
+    description: >-
+      Seconds to wait for a connection to a member. After that, the member counts as unreachable.
   aether_read_timeout:
     type: float
     default: 5
-    description: Seconds without an answer until a member counts as hanging.
+    description: Seconds to wait for a member's answer. After that, the member counts as hanging.
   aether_validate_certs:
     type: bool
     default: true
-    description: Whether members with TLS must prove their identity.
+    description: Verify the TLS certificates of the members.
   aether_use_proxy:
     type: bool
     default: false
-    description: Whether proxy settings of the controller's environment apply to the members.
+    description: >-
+      Send requests to the members through the proxy that the controller's environment names.
   aether_address:
     type: str
-    description: Where the other nodes and the controller reach a node; by default C(ansible_host) or C(ansible_ssh_host), else the inventory name.
+    description: >-
+      The address at which the other nodes and the controller reach this host's node. The default is
+      C(ansible_host) or C(ansible_ssh_host), and otherwise the host's name in the inventory.
   aether_api_key:
     type: str
     description: >-
-      The API key of the playbooks, from a vault. By default the environment variable C(AETHER_API_KEY), else, without
-      C(aether_cluster_secret), the first key of C(aether_api_keys) with the role ADMIN.
+      The API key that the playbooks send. Keep it in a vault. The default is the environment
+      variable C(AETHER_API_KEY). If neither that nor C(aether_cluster_secret) is set, the playbooks
+      use the first key in C(aether_api_keys) that has the role ADMIN.
   aether_ca_path:
     type: path
-    description: A file on the controller with the authorities that certificates of the nodes are verified with; not needed with O(aether_cluster_secret).
+    description: >-
+      A file on the controller with the certificate authorities (CAs) by which the playbooks verify
+      the nodes. You do not need it with O(aether_cluster_secret).
   aether_client_cert:
     type: path
-    description: The playbooks' own certificate, a file on the controller; not needed with O(aether_cluster_secret).
+    description: >-
+      A file on the controller with the certificate that the playbooks present to the nodes. You do
+      not need it with O(aether_cluster_secret).
   aether_client_key:
     type: path
-    description: The private key of O(aether_client_cert), a file on the controller.
+    description: A file on the controller with the private key of O(aether_client_cert).
 status:
   aether_compare_hosts:
     type: bool
     default: true
-    description: Whether to look at the hosts by ssh, and compare what runs there with the inventory.
+    description: >-
+      Let C(status) log in to the hosts, and compare what runs there with the inventory. With
+      V(false), it only asks the members' API, and finds no configuration drift.
 capacity:
   aether_window_seconds:
     type: float
     default: 30
-    description: Seconds over which the members and slices are measured, from 0.1 to 3600.
+    description: How many seconds C(capacity) measures the members and slices, from 0.1 to 3600.
   aether_fail_on:
     type: str
     default: none
     choices: [none, warning, critical]
-    description: The level of the findings at which the playbook fails, for pipelines.
+    description: >-
+      Make C(capacity) fail if it has a finding of this level or a higher one. This is useful in a
+      pipeline.
   aether_capacity_file:
     type: path
-    description: A file on the controller that gets the advice and what was measured as JSON.
+    description: >-
+      A file on the controller to which C(capacity) writes its advice and measurements as JSON.
 thresholds:
   aether_thresholds:
     type: list
     default: [{metric: cpu.usage}, {metric: heap.usage}]
     description: >-
-      The alert thresholds, each with C(metric), C(warning) and C(critical), or with C(metric) and C(state) C(absent). Without levels C(cpu.usage) and
-      C(heap.usage) get the runbook's.
+      The alert thresholds to set. Each entry has the keys C(metric), C(warning) and C(critical). To
+      remove a threshold, give C(metric), and set C(state) to C(absent). If you leave out the levels
+      of C(cpu.usage) or C(heap.usage), they get the levels that Aether's scaling runbook
+      recommends.
 replace_node:
   aether_confirm_dead:
     type: str
     description: >-
-      The id in O(aether_replace), to declare that its unreachable host never comes back. This or O(aether_old_host) is needed. For
-      C(full_restart) and C(recover) the ids, with commas between them, that stand in the members' lists and not in the inventory any more.
-      For C(uninstall) also those whose hosts are unreachable.
+      Your declaration that the hosts of these members will never come back. C(replace_node) takes
+      the id in O(aether_replace), and needs either this variable or O(aether_old_host).
+      C(full_restart) and C(recover) take the ids, separated by commas, that are still in the peer
+      lists but no longer in the inventory. C(uninstall) also takes the ids of members whose hosts
+      are unreachable.
   aether_old_host:
     type: str
-    description: The inventory name of the old host, which is not in C(aether_nodes) any more and is still reached; its node is stopped and kept from starting.
+    description: >-
+      The inventory name of the host that C(replace_node) replaces, if that host is still reachable.
+      It must no longer be in C(aether_nodes). The playbook stops its node, and keeps it from
+      starting again.
 full_restart:
   aether_cluster_name:
     type: str
     description: >-
-      The name of the cluster in confirmations and saved states. By default that of its group in C(aether_group), without one C(aether).
+      The name of the cluster. You type it to confirm a downtime, and saved states are named after
+      it. The default is the value of C(aether_group) if you have set that, and otherwise C(aether).
   aether_state_dir:
     type: path
     default: ~/aether-state
-    description: Where saved states are, on the controller.
+    description: The folder on the controller in which saved states are stored.
   aether_state_allow:
     type: list
     default: []
     choices: [blueprint, counts, override, artifact, orphan, dormant, nothing]
-    description: What may be lost of the state, as M(pragmatica.aether.aether_state) has it.
+    description: >-
+      The parts of the state whose loss you accept when they cannot be saved. A refusal names the
+      value to add. The option C(allow) of M(pragmatica.aether.aether_state) explains each value.
   aether_state_source:
     type: str
-    description: The member whose state is saved, whatever the others show; needed where two groups of members are as large.
+    description: >-
+      The id of the member whose state is saved, even if other members show a different one. You
+      need it when two equally large groups of members disagree.
   aether_state_overwrite:
     type: bool
     default: false
-    description: Whether what was saved takes the place of something newer.
+    description: >-
+      Restore the saved state even if the cluster has something newer, and overwrite that.
   aether_blueprint_files:
     type: list
     elements: path
     default: []
-    description: Files on the controller with the cluster's blueprints, as they were applied; without one what it has besides its slices cannot be restored.
+    description: >-
+      The blueprint files on the controller, exactly as they were applied. Aether's API returns only
+      the slices of a blueprint, so the rest of it cannot be saved without its file.
   aether_overrides:
     type: dict
     default: {}
-    description: The values of the configuration overrides that the API hides, by their keys, from a vault.
+    description: >-
+      The values of the configuration overrides that Aether's API hides, such as passwords, by their
+      keys. Keep them in a vault.
   aether_restore_timeout:
     type: float
     default: 60
-    description: Seconds to wait until every slice is active again.
+    description: Seconds to wait after a restore until every slice is active again.
   aether_restart_hook:
     type: path
-    description: A file of tasks on the controller that are run on each host while all nodes are stopped.
+    description: >-
+      A file of tasks on the controller. C(full_restart) runs them on each host while all nodes are
+      stopped.
   aether_scratch_node:
     type: bool
     default: true
-    description: Whether a scratch node must start on each host with the new JAR and configuration, before a full restart stops a node,
-      and before a member of 1.0.0-rc4 is replaced.
+    description: >-
+      Try the new JAR and configuration on an isolated, temporary node on each host. The playbooks
+      do that before a full restart stops any node, and before they replace a member of 1.0.0-rc4.
   aether_go_back:
     type: bool
     default: true
-    description: Whether to roll back the Aether version, configuration and state when a full restart fails.
+    description: >-
+      Roll back to the previous Aether version, configuration and state if a full restart fails.
+      With V(false), the failed nodes stay as they are, so that you can examine them.
   aether_tls_before:
     type: bool
-    description: Whether the nodes speak TLS now, where a full restart changes it; by default O(aether_tls).
+    description: >-
+      Whether the running nodes use TLS. Set it for the full restart that switches TLS on or off.
+      The default is the value of O(aether_tls).
 restore_state:
   aether_state_path:
     type: path
     description: >-
-      The directory of one saved state. C(save_state) makes a new one by default. C(restore_state) restores the newest one that the keepers have saved on
-      the hosts.
+      The directory of one saved state. By default, C(save_state) creates a new directory in
+      O(aether_state_dir), and C(restore_state) takes the newest state that the keepers have saved
+      on the hosts.
   aether_state_host:
     type: str
-    description: The host whose directory O(aether_state_path) names; without it, the directory is on the controller.
+    description: >-
+      The host on which C(restore_state) finds the directory O(aether_state_path). By default, the
+      directory is on the controller.
 support_bundle:
   aether_bundle:
     type: bool
     default: true
     description: >-
-      Whether the callback plugin C(support_bundle) gathers a bundle when a playbook stops while it changes members.
+      Gather a support bundle when a playbook fails while it changes members. This needs the
+      callback plugin C(support_bundle) in your C(ansible.cfg).
   aether_bundle_dir:
     type: path
     default: ~/aether-support
-    description: The directory on the controller that gets the bundles, and the file of a rehearsal.
+    description: >-
+      The folder on the controller for support bundles and for the results of C(rehearse).
   aether_bundle_lines:
     type: int
     default: 2000
-    description: How many of the last lines of each journal are in the bundle.
+    description: How many lines from the end of each journal go into a support bundle.
 rehearse:
   aether_rehearsal_java_options:
     type: list
     elements: str
     default: []
-    description: Options of Java for the three nodes. They do not get those of the members, which may name ports and files.
+    description: >-
+      JVM options for the three temporary nodes of C(rehearse). These nodes do not get
+      O(aether_java_options), because those may name ports and files of a real member.
 deploy:
   aether_check_path:
     type: str
     description: >-
-      A path of the application, such as C(/notes/count), that is asked on every member before and after the change. Without it, a new version that answers
-      with errors is not noticed. Playbooks that change members probe it, too, and end with the number of failures.
-      C(status) and the exporter ask it on every member, so it should change nothing.
+      A path of your application for health checks, such as C(/notes/count). C(deploy) requests it
+      on every member before and after the change. Without it, C(deploy) cannot notice a new version
+      that answers with errors. The playbooks that change members request it while they work, and
+      report how many requests failed. C(status) and the exporter request it, too, so choose a path
+      that changes nothing.
   aether_check_headers:
     type: dict
-    description: Headers for these requests, such as C(Authorization), from a vault.
+    description: >-
+      HTTP headers for the requests to O(aether_check_path), such as C(Authorization). Keep them in
+      a vault.
   aether_jars:
     type: list
     elements: path
     description: >-
-      Directories on the controller with the JARs of the slices, also Maven repositories and projects. By default the directory of O(aether_blueprint).
+      Directories on the controller in which to look for the JARs of the slices. They may be Maven
+      repositories or Maven projects. The default is the directory of O(aether_blueprint).
   aether_min_healthy_time:
     type: float
     default: 10
-    description: Seconds for which a new version must answer as well as the previous one.
+    description: >-
+      A new version counts as healthy when it has answered as well as the previous one for this many
+      seconds.
   aether_healthy_deadline:
     type: float
     default: 60
-    description: Seconds until a new version must be healthy.
+    description: The deployment fails if the new version is not healthy after this many seconds.
   aether_revert_after:
     type: float
     default: 3
-    description: Seconds for which a member may give no good answer at all, until the new version counts as bad.
+    description: >-
+      The deployment fails early if a member gives no good answer at all for this many seconds.
   aether_auto_revert:
     type: bool
     default: true
-    description: Whether to roll back a failed deployment.
+    description: Roll back to the previous version if the deployment fails.
   aether_stand_in:
     type: bool
     default: true
-    description: Whether a copy of the previous version serves while the new one replaces it, so that hardly any request fails.
+    description: >-
+      Let a temporary copy of the previous version serve while the new version replaces it, so that
+      hardly any request fails.
   aether_release_file:
     type: path
-    description: A file on the controller that gets the outcome as JSON, also of a failed deployment.
+    description: >-
+      A file on the controller to which the playbook writes the outcome of the deployment as JSON,
+      even if it has failed.
   aether_migration_timeout:
     type: float
     default: 600
-    description: Seconds that migrations of databases may take. The previous version serves meanwhile.
+    description: >-
+      Seconds that the database migrations may take. The previous version serves in that time.
   aether_allow_closed_routes:
     aliases: [allow_closed_routes]
     type: bool
     default: false
-    description: Whether routes may be deployed that the application's port closes to their users, or opens to everybody.
+    description: >-
+      Deploy even if the access control of the application's port would lock the users of a route
+      out, or would open a protected route to everybody.
   aether_deploy_allow:
     type: list
     elements: str
     default: []
-    description: Codes of refusals that become warnings, such as V(no_section). The refusal names this variable if it helps.
+    description: >-
+      Codes of refusals that you want treated as warnings, such as V(no_section). A refusal names
+      this variable if it can be overridden.
   aether_allow_standby:
     type: bool
     default: false
     version_added: 0.7.0
-    description: Whether to deploy to a cluster that a switchover has left in standby, where no client sees the new version.
+    description: >-
+      Deploy to a cluster that a switchover has left in standby, although no client will see the new
+      version there.
 switchover:
   aether_from:
     type: str
@@ -243,92 +312,129 @@ switchover:
     type: bool
     default: false
     version_added: 0.7.0
-    description: Whether to end when the target is built and checked. It stays in standby, for your own tests.
+    description: >-
+      End the playbook when the target is built and checked. The target stays in standby, so that
+      you can test it before it gets traffic.
   aether_keep_source:
     type: bool
     default: false
     version_added: 0.7.0
-    description: Whether the source keeps running in standby after the switch, for a rollback.
+    description: >-
+      Keep the source running in standby after the switch, so that you can roll back to it.
   aether_rollback:
     type: bool
     default: false
     version_added: 0.7.0
-    description: Whether to return the traffic to a cluster that was kept running. It serves with its own state.
+    description: >-
+      Return the traffic to a cluster that was kept running. That cluster serves with its own state,
+      and nothing is copied to it.
   aether_observe_seconds:
     type: float
     default: 30
     version_added: 0.7.0
-    description: Seconds after the switch in which the traffic returns by itself if the target turns bad.
+    description: >-
+      How many seconds the playbook watches the target after the switch. If the target fails its
+      checks in that time, the traffic returns to the source.
 scale_slices:
   aether_artifact:
     aliases: [artifact]
     type: str
-    description: The slice to scale, as GROUP:ARTIFACT:VERSION; this with O(aether_instances), or O(aether_blueprint).
+    description: >-
+      The slice to scale, as GROUP:ARTIFACT:VERSION. Give its number of instances in
+      O(aether_instances).
   aether_instances:
     aliases: [instances]
     type: int
-    description: How many instances of O(aether_artifact) there are to be.
+    description: The number of instances that O(aether_artifact) should have.
   aether_blueprint:
     aliases: [blueprint]
     type: path
-    description: A file on the controller with a whole blueprint in TOML.
+    description: >-
+      A blueprint file in TOML on the controller, for C(deploy), C(switchover) or C(scale_slices).
+      C(undeploy) also takes the id of a blueprint.
   aether_prune:
     aliases: [prune]
     type: bool
     default: false
-    description: Whether slices go that the cluster has from this blueprint and the file has not.
+    description: >-
+      Remove slices that are deployed with this blueprint but are no longer in its file. This also
+      needs O(aether_allow_downtime).
   aether_allow_downtime:
     aliases: [allow_downtime]
     type: bool
     default: false
-    description: Whether all slices of the blueprint may be down for some seconds, for O(aether_prune) or O(aether_rollback_on_failure).
+    description: >-
+      Allow all slices of the blueprint to be down for some seconds. O(aether_prune) needs that, and
+      O(aether_rollback_on_failure) needs it to remove slices that were new.
   aether_allow_lost_routes:
     type: bool
     default: false
-    description: Whether C(scale_slices) lowers a count even if members may lose routes for some seconds.
+    description: >-
+      Let C(scale_slices) lower an instance count even if some members may then answer 404 for some
+      seconds, because they lose routes.
   aether_allow_swap:
     aliases: [allow_swap]
     type: bool
     default: false
-    description: Whether another version of a slice may take the place of the running one at once.
+    description: >-
+      Allow a new version of a slice to replace all running instances at once, which interrupts the
+      slice.
   aether_allow_unplaceable:
     aliases: [allow_unplaceable]
     type: bool
     default: false
-    description: Whether more instances may be wanted than nodes are on duty.
+    description: >-
+      Allow a slice to ask for more instances than there are members on duty. A member runs at most
+      one instance of a slice.
   aether_allow_starting:
     aliases: [allow_starting]
     type: bool
     default: false
-    description: Whether to write although a member answers and is not ready, which may leave it out of sync.
+    description: >-
+      Change the cluster even while a member is still starting. That member may then come up out of
+      sync.
   aether_rollback_on_failure:
     aliases: [rollback_on_failure]
     type: bool
     default: false
-    description: Whether the count or blueprint from before is restored when an instance fails or the time is over.
+    description: >-
+      Restore the previous instance count or blueprint if an instance fails to start, or if the
+      playbook times out.
   aether_scale_timeout:
     type: float
     default: 60
-    description: Seconds to wait in each step that waits.
+    description: >-
+      Seconds that C(scale_slices) waits at each stage, for example until the new instances are
+      active.
   aether_cli:
     type: str
     default: aether-cli
-    description: The runbook's API only. The program that scales there, a name or a path on the controller.
+    description: >-
+      Only for the runbook's API. The name or path of the program on the controller that scales
+      slices.
 migrations:
   aether_migration_retry:
     aliases: [retry]
     type: str
-    description: The database whose failed migration is to run again, such as C(database.stock).
+    description: >-
+      Run the failed migration of this database again. Name its configuration section, such as
+      C(database.stock).
   aether_migration_baseline:
     aliases: [baseline]
     type: str
-    description: The database whose migrations count as done, up to O(aether_migration_version). This ends one that hangs.
+    description: >-
+      Mark the migrations of this database as done, up to O(aether_migration_version), without
+      running them. Use this to end a migration that hangs.
   aether_migration_version:
     aliases: [version]
     type: int
-    description: The version for O(aether_migration_baseline). By default the one that the cluster shows.
+    description: >-
+      The version up to which O(aether_migration_baseline) marks migrations as done. The default is
+      the version that the cluster shows.
 uninstall:
   aether_remove_states:
     type: bool
     default: false
-    description: Whether the saved states on the hosts are removed, too. Else they move to the folder C(uninstalled) in O(aether_keeper_dir).
+    description: >-
+      Let C(uninstall) delete the saved states on the hosts, too. Otherwise it moves them to the
+      folder C(uninstalled) in O(aether_keeper_dir).

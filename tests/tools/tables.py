@@ -7,7 +7,9 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
 
@@ -15,31 +17,39 @@ import yaml
 from role_specs import by_hand
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
+TOPICS = Path(__file__).with_name("variable_topics.yml")
 COLUMNS = ("variable", "meaning")
 BEGIN, END = "<!-- variables: made by bin/docs -->\n", "<!-- end of variables -->\n"
 VARIABLES_HEAD = """# Variables
 
-<!-- Made by bin/docs from the roles' argument specs and meta/variables.yml. -->
+<!-- Made by bin/docs from the argument specs, meta/variables.yml and variable_topics.yml. -->
 
-Set them wherever Ansible takes variables. Its precedence holds, with these limits:
+This page lists every variable of the collection by topic, beginning with those that most people
+need. Put lasting settings into the inventory, and give options for one run with `-e NAME=VALUE`.
+The playbooks and roles check the values before they change anything. If you use the roles in your
+own play, also read [where to set variables](#where-to-set-variables).
+"""
+VARIABLES_TAIL = """## Where to set variables
 
-* A parameter belongs to one role, so put what several roles need into the play's `vars`. A role
-  refuses a setting that the plan or the node would miss, and warns of others. Directly beside
-  `role:`, Ansible takes only the variables in that role's README.
-* With `serial`, a `set_fact` has not reached the later hosts when the first one plans. That is
-  refused: use an earlier play.
-* The playbooks choose their hosts by an `aether_group` from `-e` or from the `vars` of the import.
-* An `ansible_host` of a play does not count for peer lists. Use `aether_address` there.
+You can set the variables wherever Ansible takes variables, and its usual precedence applies. The
+inventory is the safest place, because all playbooks and roles see it. In your own plays, note these
+limits:
 
-An empty value or `omit` means that the variable is not set. Relative paths on the controller begin
-in the working directory. A file that is not there is looked for in `files` beside your playbook or
-role, and then directly beside it.
+* A role parameter is visible only to that role. Put a variable that several roles need into the
+  play's `vars`. A role refuses a parameter that the plan or the node would miss, and warns about
+  others. Directly beside `role:`, Ansible accepts only the variables that the role's README lists.
+* Do not set a variable with `set_fact` in a play that has `serial`. The first host plans for all
+  hosts, and the later ones do not have the fact yet, so the role refuses that. Set it in an earlier
+  play.
+* The collection's playbooks choose their hosts by `aether_group`. For that, it must come from `-e`,
+  or from the `vars` of your `import_playbook`.
+* The peer lists ignore an `ansible_host` that a play sets. Set `aether_address` there instead.
 
-## Nodes and clusters
+An empty value or `omit` means that the variable is not set.
 
-All roles share these variables. Playbooks and roles check them before they change anything.
-Each role's README lists its own.
-
+A relative path on the controller starts at the working directory. If the file is not there, the
+collection looks in the folder `files` beside your playbook or role, and then beside the playbook or
+role itself.
 """
 
 
@@ -82,22 +92,44 @@ def readme(role: Path) -> str:
     return before + begin + table(COLUMNS, rows) + END + rest.partition(END)[2]
 
 
-def role_variables() -> list[tuple[str, str]]:
-    """A row for every variable that a role declares."""
+def declared_variables() -> dict[str, Mapping[str, Any]]:
+    """Return the declaration of every variable: those of the roles, then those of the playbooks."""
     options: dict[str, Mapping[str, Any]] = {}
-    for path in ROLES.glob("*/meta/argument_specs.yml"):
+    for path in sorted(ROLES.glob("*/meta/argument_specs.yml")):
         spec = yaml.safe_load(by_hand(path.read_text(encoding="utf-8")))
         for entry in spec["argument_specs"].values():
             options.update(entry.get("options") or {})
-    return [described(name, option) for name, option in sorted(options.items())]
+    of_playbooks = (ROLES.parent / "meta" / "variables.yml").read_text(encoding="utf-8")
+    for of_playbook in yaml.safe_load(of_playbooks).values():
+        options.update(of_playbook)
+    return options
+
+
+def by_topic(patterns: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[str, list[str]]:
+    """Return the variables of each topic. Raise ValueError unless each is in exactly one."""
+    topics: dict[str, list[str]] = {title: [] for title in patterns}
+    problems = []
+    for title, of_topic in patterns.items():
+        for pattern in of_topic:
+            matching = [name for name in names if fnmatchcase(name, pattern)]
+            topics[title] += matching
+            if not matching:
+                problems.append(f"{pattern} is no variable.")
+    listings = Counter(name for of_topic in topics.values() for name in of_topic)
+    problems += [f"{name} is in no topic." for name in names if not listings[name]]
+    problems += [f"{name} is listed more than once." for name in names if listings[name] > 1]
+    if problems:
+        raise ValueError(f"{' '.join(problems)} Correct tests/tools/{TOPICS.name}.")
+    return topics
 
 
 def variables_page() -> str:
-    """The variables of the roles, then those that only plays read."""
-    sections = [VARIABLES_HEAD + table(COLUMNS, role_variables())]
-    of_plays = (ROLES.parent / "meta" / "variables.yml").read_text(encoding="utf-8")
-    for play, options in yaml.safe_load(of_plays).items():
-        title = "Every playbook" if play == "every play" else f"The playbook `{play}`"
-        rows = [described(name, option) for name, option in options.items()]
-        sections.append(f"## {title}\n\n{table(COLUMNS, rows)}")
-    return "\n".join(sections)
+    """Return the manual's page of variables, with a table for each topic."""
+    declared = declared_variables()
+    topics = yaml.safe_load(TOPICS.read_text(encoding="utf-8"))
+    names = by_topic({topic["title"]: topic["variables"] for topic in topics}, list(declared))
+    sections = []
+    for topic in topics:
+        rows = [described(name, declared[name]) for name in names[topic["title"]]]
+        sections.append(f"## {topic['title']}\n\n{topic['introduction']}\n\n{table(COLUMNS, rows)}")
+    return "\n".join([VARIABLES_HEAD, *sections, VARIABLES_TAIL])

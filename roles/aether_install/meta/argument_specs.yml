@@ -12,23 +12,28 @@ argument_specs:
       aether_jar: &jar
         type: str
         default: ""
-        description: Path of C(aether-node.jar) on the controller.
+        description: >-
+          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts.
       aether_jar_url: &jar_url
         type: str
         default: ""
-        description: Where the controller downloads the JAR, instead of O(aether_jar). The hosts need no internet access.
+        description: >-
+          A URL from which the controller downloads the Aether JAR. Use it instead of O(aether_jar).
+          The hosts need no internet access.
       aether_jar_sha256: &jar_sha256
         type: str
         default: ""
-        description: Checksum of the JAR. Required with O(aether_jar_url).
+        description: The SHA-256 checksum of the Aether JAR. It is required with O(aether_jar_url).
       aether_download_dir: &download_dir
         type: str
         default: "~/.cache/pragmatica.aether"
-        description: Where the controller keeps downloads.
+        description: The folder in which the controller keeps downloaded JARs.
       aether_keep_releases:
         type: int
         default: 3
-        description: How many Aether versions stay on a host. The current and the wanted one always stay.
+        description: >-
+          How many Aether versions to keep on each host. The running version and the one in the
+          inventory are always kept.
       aether_java_version:
         type: int
         default: 25
@@ -36,16 +41,18 @@ argument_specs:
       aether_java_install:
         type: bool
         default: true
-        description: Whether to install O(aether_java_package) if Java is missing or too old.
+        description: Install O(aether_java_package) if Java is missing or too old.
       aether_java_package:
         type: str
         default: openjdk-25-jre-headless
-        description: The package with Java. Where it has another name on Red Hat and SUSE, that one is installed.
+        description: >-
+          The package that provides Java. On Red Hat and SUSE, the playbooks translate it to the
+          name that it has there.
       aether_package_timeout:
         type: int
         default: 600
         version_added: 0.8.0
-        description: Seconds for which a playbook waits for the installation of a package, such as Java or Prometheus.
+        description: Seconds to wait for the installation of a package, such as Java or Prometheus.
       # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_java:
         type: str
@@ -60,15 +67,18 @@ argument_specs:
       aether_user_group:
         type: str
         description: >-
-          The group that the node runs as. By default V(aether), or the own group of an existing user on a host without a group of that name.
+          The Unix group that the node runs as. The default is V(aether). If the user already exists
+          and the host has no such group, it is the user's own group.
       aether_install_dir:
         type: path
         default: /opt/aether
-        description: Where C(releases/) and the link C(current) are.
+        description: >-
+          The folder for the Aether versions in C(releases/), and for the link C(current) to the one
+          that runs.
       aether_config_dir:
         type: path
         default: /etc/aether
-        description: Where the configuration is.
+        description: The folder for the node's configuration.
       aether_data_dir:
         type: path
         default: /var/lib/aether

@@ -13,35 +13,44 @@ argument_specs:
       aether_keeper:
         type: bool
         default: true
-        description: Whether the hosts save the cluster's state. V(false) stops the service.
+        description: >-
+          Run a keeper on each member's host. This service saves the cluster's state, and restores
+          it. V(false) stops the service.
       aether_restore:
         type: str
         default: auto
         choices: [auto, never]
         description: >-
-          V(auto) restores the state when the cluster has started without it, as after a power cut, and restarts a node if the cluster needs that.
-          With V(never), run C(restore_state.yml) yourself.
+          With V(auto), the keepers restore the state when the cluster has started without it, as
+          after a power cut. They also restart a node if the cluster needs that. With V(never), you
+          run C(restore_state) yourself.
       aether_state_copy:
         type: str
         default: ""
         description: >-
-          Where each new saved state is copied, for another site. Either the absolute path of a directory on the hosts, or a command, which runs without a
-          shell and gets the path of the saved state as its last argument.
+          Where to copy each new saved state, for an off-site backup. Give either the absolute path
+          of a directory on the hosts, or a command. The command runs without a shell, and gets the
+          path of the saved state as its last argument.
       aether_keeper_versions:
         type: int
         default: 20
-        description: How many saved states each host keeps. For as many days, the last one of each day stays as well.
+        description: >-
+          How many of the newest saved states each host keeps. It also keeps the last state of each
+          day, for the same number of days.
       aether_keeper_dir:
         type: path
         default: /var/lib/aether-state
         description: >-
-          Where the saved states are on each host: a folder of its own, on a disk. Folders in C(/home), C(/root), C(/run) and C(/tmp) are refused. If you
-          change it, move the saved states.
+          The folder for the saved states on each host. It must be on a disk, and hold nothing else.
+          Folders in C(/home), C(/root), C(/run) and C(/tmp) are refused. If you change it, move the
+          existing states yourself.
       aether_keeper_port:
         type: int
         default: 9186
         description: >-
-          TCP port of the keeper. The other keepers, the exporter and C(status.yml) read numbers, dates and checksums of its saved states there, but no content.
+          The keeper's TCP port. Load balancers use it for their health check. The other keepers,
+          the exporter and C(status) read the numbers, dates and checksums of the saved states
+          there, but never their content.
       aether_keeper_listen:
         type: str
         default: 0.0.0.0
@@ -53,14 +62,15 @@ argument_specs:
       aether_keeper_api_key:
         type: str
         description: >-
-          The API key of the keeper; by default that of the playbooks. The role VIEWER is enough to save the state, ADMIN is needed to restore it.
-          Without a key, the keeper gets the cluster's secret, from which the admin key of 1.0.0-rc4 follows.
+          The API key that the keeper sends. The default is the key of the playbooks. The role
+          VIEWER is enough to save the state, and restoring it needs ADMIN. Without a key, the
+          keeper gets the cluster secret, from which it derives the admin key of 1.0.0-rc4.
       aether_keeper_python:
         type: path
         default: /usr/bin/python3
         description: >-
-          The Python that runs the keeper: 3.9 or newer, without any library. If the default is missing or older, the Python of Ansible on that host is
-          used.
+          The Python that runs the keeper. It must be 3.9 or newer, and needs no library. If the
+          default is missing or older, the keeper uses the Python that Ansible uses on that host.
       aether_keeper_packages:
         type: list
         elements: str

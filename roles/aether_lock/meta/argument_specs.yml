@@ -13,23 +13,32 @@ argument_specs:
       aether_lock:
         type: bool
         default: true
-        description: V(false) runs playbooks without a lock, for a controller that reaches the API but not the hosts.
+        description: >-
+          Take the cluster's lock, so that two runs cannot change the cluster at the same time. Set
+          V(false) only for a controller that reaches the API but not the hosts.
       aether_doing:
         type: str
-        description: What the run does, for the message that another run gets. By default the name of the play.
+        description: >-
+          A description of this run. Another run shows it when it finds the cluster locked. The
+          default is the name of the play.
       aether_break_lock:
         type: str
         default: ""
-        description: Take over the lock of this run, although it has not expired. The message of the refused playbook names the run.
+        description: >-
+          The id of a run whose lock you want to take over before it expires. The refusal of a
+          locked cluster names that id.
       aether_lock_planning_seconds:
         type: float
         default: 120
-        description: Seconds until the lock expires if nothing renews it, while a playbook plans.
+        description: >-
+          While a playbook plans, its lock expires if it is not renewed for this many seconds.
       aether_lock_seconds:
         type: float
         default: 3600
-        description: Seconds until the lock expires if nothing renews it, from the first change on. A longer playbook renews it.
+        description: >-
+          Once a playbook has begun its changes, its lock expires if it is not renewed for this many
+          seconds. A playbook that runs longer renews the lock.
       aether_lock_path:
         type: path
         default: /run/aether.lock
-        description: The file with the lock. It must be the same for every controller.
+        description: The lock file on each host. All controllers must use the same path.

@@ -13,13 +13,18 @@ argument_specs:
         type: str
         choices: [apply, start, add, remove, replace, restart, upgrade, full_restart, adopt]
         default: start
-        description: The change to plan. V(apply) chooses the one that brings the cluster to what the variables say.
+        description: >-
+          The kind of change that the role C(aether_plan) plans. V(apply) chooses whichever change
+          makes the cluster match the inventory. The collection's playbooks set this variable
+          themselves.
       aether_adopt_accept:
         type: list
         elements: str
         default: []
         version_added: 0.5.0
-        description: What C(adopt) may change or drop, by the names in its refusals, such as V(aether_heap) or V(ExecStartPre).
+        description: >-
+          The differences that C(adopt) may introduce. Use the names from its refusals, such as
+          V(aether_heap) or V(ExecStartPre).
       aether_remove:
         type: str
         default: ""
@@ -27,42 +32,52 @@ argument_specs:
       aether_remove_dead:
         type: bool
         default: false
-        description: Allow to remove members whose hosts are gone for good.
+        description: Allow the removal of members whose hosts are lost for good.
       aether_keep_lists:
         type: bool
         default: false
-        description: Keep the peer lists of the remaining members. Then move the removed hosts to the group C(aether_retired).
+        description: >-
+          Remove members without restarting the others, which keep their peer lists. The removed
+          members then still count for the majority. Move their hosts to the group C(aether_retired)
+          afterwards.
       aether_replace:
         type: str
         default: ""
-        description: Id of the member that is replaced by a new host.
+        description: The id of the member that C(replace_node) replaces with a new host.
       aether_yes:
         type: bool
         default: false
-        description: Skip the confirmation prompt.
+        description: >-
+          Skip the confirmation prompt. You need this when a playbook runs without a terminal.
       aether_allow_even:
         type: bool
         default: false
-        description: Allow peer lists with an even number of nodes.
+        description: >-
+          Allow an even number of members. Such a cluster survives no more failures than one with a
+          member less.
       aether_allow_small:
         type: bool
         default: false
-        description: Allow fewer than three members.
+        description: >-
+          Allow fewer than three members. Such a cluster cannot survive the failure of a member.
       aether_allow_large:
         type: bool
         default: false
-        description: Allow more than 15 members, which were never tried.
+        description: Allow more than 15 members. Such clusters have never been tested.
       aether_allow_overload:
         type: bool
         default: false
         description: >-
-          Allow members to stop although each of the others would then use more than 90 % of its processors, or a slice would have fewer instances.
+          Stop or remove members even if each of the others would then use more than 90 % of its
+          CPU, or if a slice would have fewer instances.
       aether_slice_instances:
         version_added: 0.10.0
         type: raw
         description: >-
-          How many instances each slice runs: a number, a share of the members such as V(80%), or a dictionary of these by GROUP:ARTIFACT.
-          Adding and removing members, C(site), C(deploy), C(switchover) and C(scale_slices) follow it. By default the blueprints decide.
+          How many instances each slice runs. Give a share of the members, such as the recommended
+          V(80%), or a number, or a dictionary of these by GROUP:ARTIFACT. With a share, new members
+          add capacity. C(add_node), C(remove_node), C(site), C(deploy), C(switchover) and
+          C(scale_slices) apply it. By default, the blueprints decide.
       aether_repeated_replacements:
         version_added: 0.6.0
         type: bool
@@ -74,31 +89,39 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          An Aether version still on the hosts: the first 12 digits of its checksum, which are the name of its folder in C(releases/). It is used instead of
-          the JAR in the inventory, so you can roll back to it.
+          Use an Aether version that is still on the hosts instead of the JAR in the inventory, for
+          example to roll back an upgrade. Give the first 12 digits of its checksum, which are also
+          the name of its folder in C(releases/).
       aether_since:
         type: str
         default: ""
-        description: Do not restart members that were started after this time, in UTC, such as C(2026-01-31T12:00:00Z).
-          With C(rolling_reboot), their maintenance must have succeeded, too.
+        description: >-
+          Resume a rolling restart by skipping the members that have started after this time. Give
+          it in UTC, such as C(2026-01-31T12:00:00Z). C(rolling_reboot) skips a member only if its
+          maintenance has succeeded, too.
       aether_trial_seconds:
         type: float
         description: >-
-          The first member that restarts is watched for so many seconds. If it is worse than the others, it gets its previous version and configuration
-          back, and the playbook stops. By default 60 for an upgrade, and 0 for other changes.
+          How many seconds to watch the first restarted member as a canary. If it does worse than
+          the others, the playbook restores its previous version and configuration, and stops. The
+          default is 60 for an upgrade, and 0 for other changes.
       aether_window:
         type: str
         description: >-
-          When members may be changed every day, such as C(22:00-04:00) or C(22:00-04:00 Europe/Berlin). Without a name the time zone is the controller's.
-          At its end the run stops before the next member, and the same command resumes when the window is open again.
+          The daily maintenance window, such as C(22:00-04:00) or C(22:00-04:00 Europe/Berlin). The
+          default time zone is the controller's. When the window closes, the playbook stops before
+          the next member. Run the same command in the next window to resume.
       aether_pause:
         type: str
-        description: Seconds to wait between two members, or C(key) to wait for the enter key.
+        description: Seconds to wait between two members, or C(key) to wait until you press Enter.
       aether_report_dir:
         type: path
         description: >-
-          A folder on the controller. Each run that changes members writes a report there, as a page for people and as JSON.
+          A folder on the controller. Each playbook that changes members writes a report there, as
+          an HTML page and as JSON.
       aether_recover:
         type: bool
         default: false
-        description: Recover a cluster that has lost its majority for good, with a full restart.
+        description: >-
+          Recover a cluster that has lost its majority for good, with a full restart. The playbook
+          C(recover) sets this variable itself.

@@ -13,63 +13,78 @@ argument_specs:
         type: str
         default: ""
         description:
-          - The row of the runbook's sizing table that hosts must have at least, C(development), C(small), C(medium) or C(large).
-          - If empty, the default for the number of nodes counts, and hosts that are too small are only a warning.
+          - The smallest size that the hosts must have, from the sizing table of Aether's scaling
+            runbook. It is C(development), C(small), C(medium) or C(large).
+          - By default, the size follows from the number of nodes, and a host that is too small only
+            causes a warning.
       aether_disk_mb:
         type: int
         default: 1024
-        description: MB that must be free for Aether and its data.
+        description: The free disk space in MB that a host needs for Aether and its data.
       aether_cluster_protocol:
         type: str
         default: quic
         choices: [quic, tcp]
-        description: The protocol between the nodes. C(tcp) is for Aether versions before QUIC.
+        description: >-
+          The protocol between the nodes, which decides how their ports are checked. C(tcp) is for
+          Aether versions from before QUIC.
       aether_preflight_accept:
         type: list
         elements: str
         default: []
-        description: Codes of errors that are warnings instead.
+        description: Codes of preflight errors that you want treated as warnings.
       aether_preflight_wait:
         type: float
         default: 3
-        description: Seconds to wait for answers of other hosts.
+        description: Seconds that the network check waits for answers from the other hosts.
       aether_preflight_listen:
         type: float
         default: 60
-        description: Seconds after which a host stops listening by itself.
+        description: >-
+          For the network check, each host listens on its node's ports. It stops by itself after
+          this many seconds.
       aether_preflight_stop:
         type: bool
         default: true
-        description: Whether errors end the play.
+        description: End the play if the checks find an error.
       aether_preflight_key_role:
         type: str
         default: OPERATOR
         choices: [VIEWER, OPERATOR, ADMIN]
         description: >-
-          The role that C(aether_api_key) needs: V(OPERATOR) to change members and to scale, V(ADMIN) to apply blueprints. The running nodes are asked
-          whether the key has this role. V(VIEWER) checks no key.
+          The role that C(aether_api_key) must have. Changing members and scaling need V(OPERATOR),
+          and applying blueprints needs V(ADMIN). The check asks the running nodes whether the key
+          has this role. With V(VIEWER), the key is not checked.
       aether_api:
         type: str
         default: auto
         choices: [auto, v1, runbook, rc4]
-        description: The dialect of the management API.
+        description: >-
+          The management API of the nodes. V(auto) detects it. V(v1) is the API of Aether
+          1.0.0-alpha and the April candidate, and V(rc4) that of 1.0.0-rc4. V(runbook) is for forks
+          and gateways that have the paths of Aether's scaling runbook.
       aether_leaving:
         type: list
         elements: str
         default: []
-        description: Ids of members that leave the cluster, and are not counted.
+        description: >-
+          The ids of members that are about to leave the cluster. The checks do not count them.
       # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_allow_even:
         type: bool
         default: false
-        description: Allow peer lists with an even number of nodes.
+        description: >-
+          Allow an even number of members. Such a cluster survives no more failures than one with a
+          member less.
       aether_node_id:
         type: raw
-        description: The id of the node, by default the inventory name.
+        description: The id of this host's node. The default is the host's name in the inventory.
       aether_cluster_port:
         type: raw
         default: 8090
-        description: UDP port of the cluster. Gossip takes this port + 100.
+        description: >-
+          The UDP port on which the nodes talk to each other. They also use this port + 100, to
+          detect failed members (gossip).
       aether_management_port:
         type: raw
         default: 8080
@@ -77,19 +92,19 @@ argument_specs:
       aether_app_http_port:
         type: raw
         default: 8070
-        description: TCP port of the slices.
+        description: The TCP port on which the slices serve your application.
       aether_environment:
         type: raw
         default: local
-        description: The environment named in C(aether.toml).
+        description: The kind of environment that Aether is told in C(aether.toml).
       aether_heap:
         type: raw
         default: 512m
-        description: Heap of the JVM.
+        description: The heap size of the node's JVM, such as V(512m) or V(4g).
       aether_gc:
         type: raw
         default: zgc
-        description: Garbage collector.
+        description: The garbage collector of the node's JVM.
       aether_java:
         type: str
         default: java
@@ -103,23 +118,28 @@ argument_specs:
       aether_java_install:
         type: bool
         default: true
-        description: Whether to install O(aether_java_package) if Java is missing or too old.
+        description: Install O(aether_java_package) if Java is missing or too old.
       aether_java_package:
         type: str
         default: openjdk-25-jre-headless
-        description: The package with Java. Where it has another name on Red Hat and SUSE, that one is installed.
+        description: >-
+          The package that provides Java. On Red Hat and SUSE, the playbooks translate it to the
+          name that it has there.
       aether_jar:
         type: str
         default: ""
-        description: Path of C(aether-node.jar) on the controller.
+        description: >-
+          The path of C(aether-node.jar) on the controller. The playbooks copy it to the hosts.
       aether_jar_url:
         type: str
         default: ""
-        description: Where the controller downloads the JAR, instead of O(aether_jar). The hosts need no internet access.
+        description: >-
+          A URL from which the controller downloads the Aether JAR. Use it instead of O(aether_jar).
+          The hosts need no internet access.
       aether_jar_sha256:
         type: str
         default: ""
-        description: Checksum of the JAR. Required with O(aether_jar_url).
+        description: The SHA-256 checksum of the Aether JAR. It is required with O(aether_jar_url).
       aether_user:
         type: str
         default: aether
@@ -127,15 +147,18 @@ argument_specs:
       aether_user_group:
         type: str
         description: >-
-          The group that the node runs as. By default V(aether), or the own group of an existing user on a host without a group of that name.
+          The Unix group that the node runs as. The default is V(aether). If the user already exists
+          and the host has no such group, it is the user's own group.
       aether_install_dir:
         type: path
         default: /opt/aether
-        description: Where C(releases/) and the link C(current) are.
+        description: >-
+          The folder for the Aether versions in C(releases/), and for the link C(current) to the one
+          that runs.
       aether_config_dir:
         type: path
         default: /etc/aether
-        description: Where the configuration is.
+        description: The folder for the node's configuration.
       aether_data_dir:
         type: path
         default: /var/lib/aether

@@ -15,12 +15,12 @@ argument_specs:
         choices: [always, if_required, never]
         default: always
         description: >-
-          When a host reboots. V(if_required) asks the system: C(/run/reboot-required), a kernel that was
-          installed since the boot, or C(dnf needs-restarting).
+          When to reboot a host. V(if_required) reboots it only if C(/run/reboot-required) exists, a
+          kernel was installed since the last boot, or C(dnf needs-restarting) says so.
       aether_reboot_timeout:
         type: int
         default: 600
-        description: Seconds until a host that reboots must be back.
+        description: Seconds to wait for a host to come back from its reboot.
       aether_upgrade_packages:
         type: bool
         default: false

@@ -12,11 +12,13 @@ argument_specs:
       # The settings of a node. After a change in this file, run bin/docs --update.
       aether_node_id:
         type: str
-        description: The id of the node, by default the inventory name.
+        description: The id of this host's node. The default is the host's name in the inventory.
       aether_cluster_port:
         type: int
         default: 8090
-        description: UDP port of the cluster. Gossip takes this port + 100.
+        description: >-
+          The UDP port on which the nodes talk to each other. They also use this port + 100, to
+          detect failed members (gossip).
       aether_management_port:
         type: int
         default: 8080
@@ -24,30 +26,33 @@ argument_specs:
       aether_app_http_port:
         type: int
         default: 8070
-        description: TCP port of the slices.
+        description: The TCP port on which the slices serve your application.
       aether_environment:
         type: str
         choices: [local, docker, kubernetes, k8s]
         default: local
-        description: The environment named in C(aether.toml).
+        description: The kind of environment that Aether is told in C(aether.toml).
       aether_heap:
         type: str
         default: 512m
-        description: Heap of the JVM.
+        description: The heap size of the node's JVM, such as V(512m) or V(4g).
       aether_gc:
         type: str
         choices: [zgc, g1, ZGC, G1]
         default: zgc
-        description: Garbage collector.
+        description: The garbage collector of the node's JVM.
       aether_repositories:
         type: list
         elements: str
         default: []
         description:
-          - Where the nodes look for slices. C(local) is the Maven repository in the folder C(repository) of O(aether_data_dir), C(builtin) the
-            cluster's own repository in the members' memory, and C(remote:central) or C(remote:URL) another one.
-          - When a blueprint is applied, the product asks only the first one.
-          - Without a list, a new cluster gets C(local) and C(builtin), and a cluster that has nodes already keeps its order.
+          - Where the nodes look for the JARs of slices, in this order. C(local) is the Maven
+            repository in the folder C(repository) of O(aether_data_dir). C(builtin) is the
+            cluster's own repository in the members' memory. C(remote:central) and C(remote:URL) are
+            remote Maven repositories.
+          - When a blueprint is applied, Aether asks only the first repository.
+          - By default, a new cluster gets C(local) and C(builtin), and an existing cluster keeps
+            its order.
       aether_java:
         type: str
         default: java
@@ -58,27 +63,34 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Further options of the JVM. In a list, each entry is one argument, with its blanks. A text has several options.
+        description: >-
+          More options for the node's JVM. In a list, each entry is one argument, even if it
+          contains blanks. A string may hold several options.
       aether_config:
         type: dict
         default: {}
         description:
-          - Sections of C(aether.toml) in the words of Aether's own documentation, such as C(database). They are merged into what the collection sets.
-          - Passwords go to the environment of the node, in a file that only root reads.
-          - Write a password that has braces with C(!unsafe), because it looks like a template.
+          - Your own sections of C(aether.toml), such as C(database), with the names from Aether's
+            documentation. They are merged into the settings of the collection.
+          - Passwords are not written to that file. They go into the node's environment, through a
+            file that only root can read.
+          - Mark a password that contains braces with C(!unsafe), or Ansible takes it for a
+            template.
       aether_host_config:
         type: dict
         default: {}
-        description: What differs from O(aether_config) on one host. Both are merged.
+        description: Sections of C(aether.toml) for one host. They are merged into O(aether_config).
       aether_app_access:
         type: str
         choices: [api_key, jwt, public]
         default: api_key
         description:
-          - Who may use the application's port if C(aether_api_keys) is set. The management port wants a key in any case.
-          - C(api_key) wants one of these keys for every route, also for public ones.
-          - C(jwt) wants a token, from the issuer whose keys are at C(app-http.jwks_url) in O(aether_config).
-          - C(public) wants nothing. It is right only if all routes are public.
+          - Who may use the application's port when C(aether_api_keys) is set. The management port
+            requires a key in any case.
+          - C(api_key) requires one of these keys for every route, even for public ones.
+          - C(jwt) requires a token from the issuer whose keys are at C(app-http.jwks_url) in
+            O(aether_config).
+          - C(public) requires nothing. Use it only if all routes are public.
       aether_extra_env:
         type: dict
         default: {}
@@ -87,8 +99,10 @@ argument_specs:
         type: int
         default: 300
         description: >-
-          Milliseconds until a starting node asks the others for their state, plus or minus half of that. With the product's default of 5000, a write that
-          arrives meanwhile leaves the node out of sync. With less than 300, the state may be lost when a majority is lost.
+          How many milliseconds a starting node waits before it asks the others for the cluster's
+          state. Aether varies the wait by up to half. With Aether's own default of 5000, a write
+          that arrives in that time leaves the node out of sync. With less than 300, the state may
+          be lost when the cluster loses its majority.
       aether_user:
         type: str
         default: aether
@@ -96,15 +110,18 @@ argument_specs:
       aether_user_group:
         type: str
         description: >-
-          The group that the node runs as. By default V(aether), or the own group of an existing user on a host without a group of that name.
+          The Unix group that the node runs as. The default is V(aether). If the user already exists
+          and the host has no such group, it is the user's own group.
       aether_install_dir:
         type: path
         default: /opt/aether
-        description: Where C(releases/) and the link C(current) are.
+        description: >-
+          The folder for the Aether versions in C(releases/), and for the link C(current) to the one
+          that runs.
       aether_config_dir:
         type: path
         default: /etc/aether
-        description: Where the configuration is.
+        description: The folder for the node's configuration.
       aether_data_dir:
         type: path
         default: /var/lib/aether
@@ -116,7 +133,9 @@ argument_specs:
       aether_restart_sec:
         type: int
         default: 30
-        description: Seconds until systemd starts a crashed node again; less than 30 counts as 30.
+        description: >-
+          Seconds that systemd waits before it starts a crashed node again. Values below 30 are
+          raised to 30.
       aether_stop_timeout:
         type: int
         default: 15
@@ -128,63 +147,80 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Take each member out of the load balancer and drain it before it stops, and put it back when it serves. A slice that runs on every
-          member has one instance less while the drains need that room.
+          Take each member out of the load balancer and drain it before it stops, and put it back
+          when it serves again. This avoids most failed requests. A slice that runs on every member
+          may have one instance less while the drains need that room.
       aether_balancer_delay:
         version_added: 0.6.0
         type: int
         default: 4
-        description: Seconds that the load balancer needs to notice a failing health check, and that its open requests need to end.
+        description: >-
+          Seconds to wait after a member's health check begins to fail. In that time, the load
+          balancer must notice it, and open requests must end.
       aether_balancer_checks:
         version_added: 0.7.0
         type: int
         default: 5
         description: >-
-          How many health checks in a row must succeed until the load balancer uses a member again. HAProxy with C(http-check send-state)
-          tells that itself. With V(0), playbooks do not watch the health checks.
+          How many health checks in a row your load balancer needs before it uses a member again.
+          HAProxy reports that itself if you set C(http-check send-state). With V(0), the playbooks
+          do not watch the health checks.
       aether_before_member:
         version_added: 0.6.0
         type: path
         default: ""
         description: >-
-          A file of tasks on the controller. They run on each host before its member changes, and know C(aether_member),
-          C(aether_action) and C(aether_hook).
+          A file of tasks on the controller. They run on each host before its member changes, and
+          can use the variables C(aether_member), C(aether_action) and C(aether_hook).
       aether_after_member:
         version_added: 0.6.0
         type: path
         default: ""
         description: >-
-          A file of tasks on the controller. They run on each host after its member has changed successfully, before it
-          returns to the load balancer, and know the same variables as O(aether_before_member).
+          A file of tasks on the controller. They run on each host after its member has changed
+          successfully, and before it returns to the load balancer. They can use the same variables
+          as the tasks of O(aether_before_member).
       aether_drain:
         type: str
         choices: [never, when_possible, always]
         default: never
         description: >-
-          Drain members before they stop. This keeps a slice with a single instance running. With V(always) the playbook fails if a drain fails.
-          O(aether_graceful) drains without this.
+          Drain each member before it stops, which keeps a slice with a single instance running. If
+          a drain fails, V(when_possible) goes on without it, and V(always) fails the playbook. You
+          do not need this with O(aether_graceful), which drains anyway.
       aether_make_room:
         type: bool
         default: false
-        description: Allow a drain to run one instance less of a slice meanwhile, if every member on duty has one.
+        description: >-
+          If a slice runs on every member on duty, no member can take a drained instance. This lets
+          such a slice run with one instance less during the drain.
       aether_drain_allow:
         type: list
         elements: str
         choices: [majority, only_instance, deployment, unhealthy, unsound, unsettled, no_room, lost_routes]
         default: []
-        description: Refusals of a drain to override. V(unsound) is the old name of V(unhealthy).
+        description: >-
+          Codes of refusals in spite of which a member is drained. V(unsound) is the old name of
+          V(unhealthy).
       aether_drain_timeout:
         type: float
-        description: Seconds for each step of a drain; by default 30, and 5 for each slice.
+        description: >-
+          Seconds to wait at each stage of a drain. The default is 30, plus 5 for each slice on the
+          member.
       aether_sync_attempts:
         type: int
         default: 8
-        description: How many more times a node that comes up out of sync is restarted.
+        description: >-
+          How many times to restart a node that comes up out of sync, that is, without the cluster's
+          state.
       aether_ready_timeout:
         type: float
         default: 60
-        description: Seconds from a start until the node is a member in sync. On 1.0.0-rc4 the default is 120.
+        description: >-
+          Seconds to wait for a started node to become a member that is in sync. On 1.0.0-rc4, the
+          default is 120.
       aether_purge:
         type: bool
         default: false
-        description: Remove unit, configuration and data of a node that leaves from its host.
+        description: >-
+          When a member is removed, also delete its unit, configuration and data from its host.

@@ -15,18 +15,24 @@ argument_specs:
         type: bool
         default: false
         description: >-
-          Whether the nodes use TLS. To switch it, all nodes have to restart at once, because nodes with TLS do not connect to nodes without.
+          Use TLS. Switching it on or off needs a full restart, because a node with TLS does not
+          connect to a node without it. With TLS, Aether 1.0.0-alpha and the April candidate never
+          form a cluster.
       aether_cluster_secret:
         type: str
         default: ""
         description: >-
-          The secret from which every node derives the certificate authority and its own certificate, 16 characters or more, from a vault.
-          1.0.0-rc4 needs it also without TLS. Not for the runbook's API.
+          The secret from which every node derives the certificate authority and its own
+          certificate. It has 16 characters or more. Keep it in a vault. Aether 1.0.0-rc4 needs it
+          even without TLS. The runbook's API does not use it.
       aether_api_keys:
         type: list
         elements: dict
         default: []
-        description: C(v1) only. The API keys that the nodes accept, from a vault. Without any, everybody may do everything.
+        description: >-
+          The API keys that the nodes accept, each with C(key), C(name) and C(role). Keep them in a
+          vault. Without any key, everybody who reaches the management port may do everything. The
+          runbook's API has no keys.
         options:
           key:
             type: str
@@ -51,52 +57,58 @@ argument_specs:
         type: str
         default: ""
         description: >-
-          The runbook's API only. The authorities that the node trusts: a file on the controller, or the PEM text. By default the one in
-          O(aether_tls_own_ca).
+          Only for the runbook's API. The certificate authorities (CAs) that the node trusts, as a
+          file on the controller or as PEM text. The default is the CA in O(aether_tls_own_ca).
       aether_tls_cert:
         type: str
         default: ""
         description: >-
-          The runbook's API only. The certificate of this host's node: a file on the controller, or the PEM text. Its subject alternative name
-          contains C(aether_address).
+          Only for the runbook's API. The certificate of this host's node, as a file on the
+          controller or as PEM text. Its subject alternative names must include C(aether_address).
       aether_tls_key:
         type: str
         default: ""
         description: >-
-          The runbook's API only. The private key of O(aether_tls_cert): the PEM text from a vault, or a file on the controller that only its owner
-          may read or that C(ansible-vault) has encrypted.
+          Only for the runbook's API. The private key of O(aether_tls_cert). Give the PEM text from
+          a vault, or a file on the controller that only its owner can read or that C(ansible-vault)
+          has encrypted.
       aether_tls_own_ca:
         type: path
         default: ""
-        description: The runbook's API only. The folder of a private authority on the controller, from the playbook C(authority). It signs for the nodes.
+        description: >-
+          Only for the runbook's API. The folder on the controller in which the playbook
+          C(authority) has created a private CA. That CA then signs the certificates of the nodes.
       aether_tls_ca_passphrase:
         type: str
         default: ""
-        description: The runbook's API only. Passphrase of the authority's key, from a vault.
+        description: >-
+          Only for the runbook's API. The passphrase of the private CA's key. Keep it in a vault.
       aether_tls_ca_name:
         type: str
         default: Aether private authority
-        description: The common name of the authority.
+        description: The common name of the private CA.
       aether_tls_ca_days:
         type: int
         default: 3650
-        description: How many days the authority's certificate is valid.
+        description: How many days the certificate of the private CA is valid.
       aether_tls_days:
         type: int
         default: 365
-        description: How many days a certificate is valid that the authority signs.
+        description: How many days the certificates that the private CA signs are valid.
       aether_tls_renew_days:
         type: int
         default: 30
-        description: A certificate is renewed if it expires within so many days.
+        description: The private CA renews a certificate that expires within this many days.
       aether_tls_cryptography_package:
         type: str
         default: python3-cryptography
-        description: The package that a host needs to create its key. Empty if you install it yourself.
+        description: >-
+          The package that a host needs to create its private key. Set an empty string if you
+          install it yourself.
       # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
       aether_node_id:
         type: str
-        description: The id of the node, by default the inventory name.
+        description: The id of this host's node. The default is the host's name in the inventory.
       aether_user:
         type: str
         default: aether
@@ -104,11 +116,12 @@ argument_specs:
       aether_user_group:
         type: str
         description: >-
-          The group that the node runs as. By default V(aether), or the own group of an existing user on a host without a group of that name.
+          The Unix group that the node runs as. The default is V(aether). If the user already exists
+          and the host has no such group, it is the user's own group.
       aether_config_dir:
         type: path
         default: /etc/aether
-        description: Where the configuration is.
+        description: The folder for the node's configuration.
       # End of the generated part.
   authority:
     short_description: Create the private authority on the controller, and the certificate of the playbooks
