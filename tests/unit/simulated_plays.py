@@ -58,6 +58,7 @@ CHANGES = {
     "rolling_restart": "restart",
     "add_node": "add",
     "remove_node": "remove",
+    "replace_node": "replace",
     "upgrade": "upgrade",
     "full_restart": "full_restart",
     "recover": "full_restart",
@@ -109,6 +110,10 @@ class Plays:
         options = {"recover": True} if play == "recover" else {}
         if "remove" in given:
             options.update(remove=given["remove"].split(","), remove_dead="remove_dead" in given)
+        if "replace" in given:
+            options["replace"] = given["replace"]
+        if "confirm_dead" in given:
+            options["confirmed_dead"] = given["confirm_dead"].split(",")
         with mock.patch.object(self, "validates", given.get("validate_certs") != "false"):
             return self.change(CHANGES[play], **options)
 

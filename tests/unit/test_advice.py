@@ -345,11 +345,106 @@ def new_hosts_in_standby(april):
     april.names = april.names[:3]
 
 
-@case("not_removed", size=5)
-def two_hosts_left_the_inventory(april):
-    april.names = april.names[:3]
+@case("not_in_inventory", size=5)
+def inventory_lacks_the_leader(april):
+    april.names = april.names[1:4]
     yield
     april.names = april.cluster.ids
+
+
+def terminate(april, *names):
+    """As in a cloud, whose inventory lists only hosts that run."""
+    for name in names:
+        april.cluster.kill(name)
+    april.names = [name for name in april.names if name not in names]
+    left = len(april.cluster.running())
+    for name in april.cluster.running():
+        april.cluster.wait(lambda n=name: april.cluster.connected(n) == left - 1, "the loss")
+
+
+def add_hosts(april, *names):
+    for name in names:
+        april.cluster.add_member(name)
+    april.names = [*april.names, *names]
+
+
+def give_old_ids(april, **old_ids):
+    """As aether_node_id does. These new hosts have the old addresses."""
+    april.names = [old_ids.get(name, name) for name in april.names]
+    for name in old_ids.values():
+        del april.peers[name]
+
+
+@case("not_removed")
+def new_hosts_lost_during_a_growth(april):
+    add_hosts(april, "n4", "n5")
+    plan = april.task(plan_info, change="add", hosts=april.hosts(), allow_overload=True)["plan"]
+    for step in plan["steps"][:2]:
+        april.step(step)
+    terminate(april, "n4")
+    april.names = april.names[:3]
+    yield
+
+
+@case("not_removed", size=7)
+def leader_and_another_terminated(april):
+    terminate(april, "n1", "n5")
+    yield
+
+
+@case("not_replaced")
+def one_of_three_and_a_new_host(april):
+    terminate(april, "n2")
+    add_hosts(april, "n4")
+    yield
+    give_old_ids(april, n4="n2")
+
+
+@case("not_replaced")
+def one_of_three_and_no_new_host_yet(april):
+    terminate(april, "n1")
+    yield
+    add_hosts(april, "n4")
+    give_old_ids(april, n4="n1")
+
+
+@case("not_replaced", size=5)
+def one_of_five_and_a_new_host(april):
+    terminate(april, "n2")
+    add_hosts(april, "n6")
+    yield
+
+
+@case("not_replaced", size=5)
+def two_of_five_and_two_new_hosts(april):
+    terminate(april, "n2", "n4")
+    add_hosts(april, "n6", "n7")
+    yield
+    give_old_ids(april, n6="n2", n7="n4")
+
+
+@case("not_replaced", size=5)
+def lost_host_is_still_listed(april):
+    april.drift["n1"] = {"jar_releases": {"current": {"generation": "alpha", "name": "alpha"}}}
+    april.unreachable = {"n2"}
+    terminate(april, "n2")
+    add_hosts(april, "n6")
+    april.names.append("n2")
+    yield
+    april.names.remove("n2")
+
+
+@case("lost_members")
+def two_of_three_terminated(april):
+    terminate(april, "n2", "n3")
+    yield
+    add_hosts(april, "n4", "n5")
+
+
+@case("lost_hosts", size=7)
+def four_of_seven_terminated(april):
+    terminate(april, "n4", "n5", "n6", "n7")
+    yield
 
 
 @case("lost_hosts", size=5)
@@ -899,11 +994,27 @@ def two_more_seats(rc4):
     yield
 
 
-@case("not_removed", Rc4, size=5)
+@case("not_in_inventory", Rc4, size=5)
 def two_seats_left_the_inventory(rc4):
-    everyone, rc4.site.names = rc4.names, rc4.names[:3]
+    everyone, rc4.site.names = rc4.names, rc4.names[2:]
     yield
     rc4.site.names = everyone
+
+
+@case("not_removed", Rc4, size=5)
+def two_seats_terminated(rc4):
+    rc4.site.reboot("n4", "n5")
+    rc4.site.names = rc4.names[:3]
+    rc4.world.advance(60)
+    yield
+
+
+@case("not_replaced", Rc4)
+def seat_terminated_and_a_new_host(rc4):
+    rc4.site.reboot("n2")
+    rc4.site.names = ["n1", "n3", "n4"]
+    rc4.world.advance(60)
+    yield
 
 
 @case("lost_routes", Rc4, size=5)
@@ -998,6 +1109,7 @@ def test_every_finding_is_in_the_table():
     """One that is missing there would be said to have no remedy."""
     source = ROOT / "plugins" / "module_utils"
     codes = set(SYMPTOMS) - {"state_evidence_none", "would_not_survive", "lost_majority"}
+    codes -= {"unconfirmed_majority"}  # status says not_in_inventory
     for path in source.rglob("*.py"):
         makers = {"ToFix", "of_nodes", "EndpointTrouble", "Trouble"}
         makers |= {"Finding"} if path.name == "comparison.py" else set()

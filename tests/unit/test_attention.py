@@ -107,7 +107,7 @@ def test_an_interrupted_change_and_a_host_that_left_the_inventory_too_early():
         "add_node": {"n4", "n5"}
     }
     early = cluster(*(member(i, FIVE) for i in THREE), ids=THREE)
-    assert plays(early) == {"remove_node -e aether_remove=n4,n5": {"n4", "n5"}}
+    assert plays(early) == {"": {"n4", "n5"}}
 
 
 def test_keepers_that_do_not_save_and_nodes_with_a_short_sync_interval():

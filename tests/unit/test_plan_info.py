@@ -157,7 +157,8 @@ def test_hosts_tell_who_is_unreachable_and_who_is_disabled(three):
     )
     assert want.unreachable == ["n4"] and want.disabled == ["n5"] and want.gone == []
     assert want.remove == ["n4", "n5"]
-    want = on_hosts.wanted(parameters_of(remove=["n4", "n5"], remove_dead=True), read_hosts([lost]))
+    hosts = read_hosts([lost, host(three, "n5")])
+    want = on_hosts.wanted(parameters_of(remove=["n4", "n5"], remove_dead=True), hosts)
     assert want.gone == ["n4"], "a host that is reachable is not declared dead"
 
 

@@ -143,5 +143,6 @@ def test_what_is_only_said(options, behind, sentence, remark, check_mode):
 def test_no_reason_is_left_out():
     written = set(symptoms.SYMPTOMS)
     shown = {code for row in FAILING for code, _node, _sentence in row[3]} | {row[4][0] for row in HOLDING}
+    shown.add("unconfirmed_majority")  # by test_changing_inventories.py
     shown.add("runs_twice")  # by test_quorum.py: this takes two nodes
     assert len(written) > 10 and written <= shown

@@ -63,6 +63,9 @@ class Look:
     (docs/product.md 2). ``baseline``: ids of the members that were in sync when the operation
     began. ``without``: check that the cluster survives losing these. ``moved``: members that a peer
     list has at a former address, as only the hosts show.
+
+    ``presumes``: take the word of the others that the members of ``absent_running`` run. That is
+    for reports only, because a node that has died stays connected for a while (docs/product.md 2).
     """
 
     ids: tuple[str, ...]
@@ -72,6 +75,7 @@ class Look:
     baseline: Sequence[str] = ()
     without: Sequence[str] = ()
     moved: Sequence[str] = ()
+    presumes: bool = False
 
     @property
     def listed(self) -> frozenset[str]:
@@ -115,6 +119,28 @@ class Look:
     def lists(self) -> dict[str, list[str]]:
         """For each member that answers, the peer list that it shows, sorted."""
         return {v.id: sorted(v.core_nodes) for v in self.answering}
+
+    @cached_property
+    def absent(self) -> tuple[str, ...]:
+        """Members that the peer lists name, and the inventory lacks. Nobody asks them."""
+        named = frozenset[str]().union(*self.peer_lists.values())
+        answered = {view.node_id for view in self.views}  # under another name in the inventory
+        return tuple(sorted(named - self.listed - answered))
+
+    @cached_property
+    def absent_running(self) -> tuple[str, ...]:
+        """Those of ``absent`` to which a ready member is connected."""
+        ready = [view for view in self.answering if view.ready]
+        return tuple(node for node in self.absent if any(node in view.peers for view in ready))
+
+    @property
+    def presumed_running(self) -> frozenset[str]:
+        return frozenset(self.absent_running if self.presumes else ())
+
+    @cached_property
+    def as_reported(self) -> Look:
+        """The same answers, judged as for a report."""
+        return replace(self, presumes=True) if self.absent_running else self
 
     def with_disk_lists(self, lists: Mapping[str, Sequence[str]]) -> Look:
         """A copy in which views without a peer list get the one from the disk of their host.
@@ -188,7 +214,8 @@ class Look:
         """Also members that answer nonsense, or with another id: they lead if the others say so."""
         views, ids = self.views, self.ids
         found = [v for v in views if v.trouble is None or v.trouble.kind == "not_aether"]
-        return {name for view in found for name in (view.name, view.id) if name in ids}
+        asked = {name for view in found for name in (view.name, view.id) if name in ids}
+        return asked | self.presumed_running
 
     @cached_property
     def leaders(self) -> Counter[str]:
@@ -226,11 +253,13 @@ class Look:
     def members(self) -> dict[str, Member]:
         members = {node: Member(node) for node in self.ids}
         for view in self.answering:
+            standing = self.standings[view.id]
+            seen = standing.seen | (view.peers & self.presumed_running)
             members[view.id] = Member(
                 view.id,
                 answers=True,
                 ready=view.ready,
-                has_quorum=self.standings[view.id].holds_without(set()),
+                has_quorum=standing._replace(seen=seen).holds_without(set()),
                 has_state=view.id in self.with_state,
                 led=not view.has_leader or view.leader is not None and view.leader == self.leader,
                 state=view.lifecycle.get(view.id),
@@ -260,11 +289,18 @@ class Look:
 
         While a cluster grows, some members have a shorter peer list than others. The shortest
         counts only if a second member has one of that size: one wrong answer must not lower the
-        number. If only one member answers, the inventory counts.
+        number. If only one member answers, the inventory counts, unless it lacks members.
         """
         sizes = sorted(v.cluster_size for v in self.answering if v.cluster_size)
-        shortest = sizes[1] if len(sizes) > 1 else len(self.listed)
+        alone = max([len(self.listed), *(sizes if self.absent else ())])
+        shortest = sizes[1] if len(sizes) > 1 else alone
         return majority(len(self.baseline) or shortest)
+
+    @property
+    def is_majority_unconfirmed(self) -> bool:
+        """Whether too few members prove healthy only because the inventory lacks some that run."""
+        healthy = self.as_reported.have
+        return healthy > 0 and self.have < self.needed <= healthy + len(self.absent_running)
 
     @cached_property
     def views_with_quorum(self) -> list[View]:

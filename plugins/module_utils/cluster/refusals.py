@@ -19,7 +19,10 @@ FOREIGN = ("foreign", "wrong_id", "runs_twice")  # nodes that must not run
 
 REFUSALS = {
     # What the operator wants
-    "no_member": "%s is not in the inventory.",
+    "no_member": (
+        "%s is not in aether_nodes, and is no member of the cluster. Check the id: status shows the"
+        " members. A member that was removed already needs no second removal."
+    ),
     "no_name": "Name the member: -e aether_remove=ID, or -e aether_replace=ID.",
     "not_fenced": (
         "Two nodes with one id must never run. Name the old host with -e aether_old_host=NAME,"
@@ -28,15 +31,17 @@ REFUSALS = {
     "all": "This would remove every member. To give up a cluster, stop its services.",
     "grow": (
         "%s is in the inventory and not in the peer lists of the running members. add_node.yml"
-        " adds it. If a removal was interrupted, run remove_node.yml again."
+        " adds it. If it was removed, take it out of the inventory. If its removal was interrupted,"
+        " run remove_node again."
     ),
     "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.yml.",
     # Nodes that must not run
     "not_in_inventory": (
-        "The peer lists of the running members have %s, and the inventory does not. Put each back"
-        " into aether_nodes. remove_node.yml removes a member; replace_node.yml replaces one"
-        " whose host is gone for good, and full_restart.yml leaves out those that"
-        " aether_confirm_dead names."
+        "The inventory lacks %s, which the members' peer lists name and no member is connected to."
+        " If a host can come back, put it back into aether_nodes. If it is gone for good, run"
+        " status, which prints the command that fits: replace_node, for a new host with the old id"
+        " as its aether_node_id, or remove_node with -e aether_remove_dead=true. full_restart and"
+        " recover leave out the members that aether_confirm_dead names."
     ),
     "connected_stranger": (
         "%s is connected to the members and not in aether_nodes. Add it, or stop its service. A"
@@ -112,7 +117,8 @@ REFUSALS = {
     ),
     "no_margin": (
         "The majority needs every member in sync, so none can restart. Start the others with"
-        " site.yml, or replace a dead member under its old id with replace_node.yml."
+        " site. To replace a dead member, set the new host's aether_node_id to the old id, and run"
+        " replace_node."
     ),
     "out_of_sync": (
         "%s is out of sync, and a node that starts could take its state. Run the play again."
@@ -136,6 +142,15 @@ REFUSALS = {
         " it is ready, or stop it."
     ),
 }
+OUTDATED = (
+    "The inventory lacks %s, and may be outdated: the members' peer lists name each, and are"
+    " connected to it. Use the current inventory, or add each host to aether_nodes, also if you"
+    " want to remove it. A host that was lost just now shows as dead within two minutes."
+)
+KEPT_IN_LISTS = (
+    "aether_keep_lists needs the address of %s, which the inventory lacks. Put each host back into"
+    " aether_nodes, or leave that option out."
+)
 # What overrides a refusal.
 OPTIONS = {
     "not_fenced": "aether_confirm_dead",
@@ -174,11 +189,34 @@ def refuse(refusals: Sequence[Finding] = (), **cases: Collection[str] | bool) ->
         raise Refused(*refusals)
 
 
+def causes_first(refusals: Sequence[Finding]) -> list[Finding]:
+    """Begin with an inventory that lacks members, which explains many other refusals."""
+    return sorted(dict.fromkeys(refusals), key=lambda refusal: refusal.code != "not_in_inventory")
+
+
+def not_in_inventory(look: Look, nodes: Collection[str]) -> list[Finding]:
+    """Refuse because of members that only the peer lists have. Those that run are not given up."""
+    if any(node in look.absent_running for node in nodes):
+        return [Finding("not_in_inventory", OUTDATED % ", ".join(look.absent_running))]
+    return found(not_in_inventory=sorted(nodes))
+
+
+def _unknown_names(cluster: Situation) -> list[str]:
+    """Find the ids in the command that name no member."""
+    want = cluster.want
+    known = {*cluster.look.ids, *cluster.not_in_inventory, *want.listed_ids} - {
+        *cluster.look.retired
+    }
+    if want.phase:  # the interrupted full restart may have written the new peer lists
+        known.update(want.gone)
+    return [node for node in (*want.remove, *want.only) if node not in known]
+
+
 def wrong_names(cluster: Situation) -> list[Finding]:
     want, replaces = cluster.want, cluster.want.change == "replace"
     is_named = bool(want.replace if replaces else want.remove or want.change != "remove")
     return found(
-        no_member=[i for i in (*want.remove, *want.only) if i not in cluster.look.ids],
+        no_member=_unknown_names(cluster),
         no_name=not is_named,
         not_fenced=replaces and is_named and want.replace not in want.gone,
         all=not cluster.staying,
@@ -193,12 +231,19 @@ def wrong_nodes(
     ``gone``: peer lists may still name these. ``alive``: those of them that run. ``codes``: of
     findings about members that refuse the change.
     """
-    unknown = sorted(cluster.not_in_inventory.difference(gone))
+    want = cluster.want
+    dead = cluster.not_in_inventory.intersection(want.remove, want.gone)
+    if dead and want.keep_lists:
+        return [Finding("not_in_inventory", KEPT_IN_LISTS % ", ".join(sorted(dead)))]
+    gone = {*gone, *dead}
+    unknown = cluster.not_in_inventory.difference(gone)
     strangers = cluster.connected.difference(cluster.look.ids, unknown, gone)
     reported = _one_for_the_key([r for r in cluster.look.reasons if r.code in codes])
-    return reported + found(
-        not_in_inventory=unknown, connected_stranger=sorted(strangers), still_alive=sorted(alive)
-    )
+    return [
+        *reported,
+        *not_in_inventory(cluster.look, unknown),
+        *found(connected_stranger=sorted(strangers), still_alive=sorted(alive)),
+    ]
 
 
 def _one_for_the_key(findings: Sequence[Finding]) -> list[Finding]:
@@ -236,5 +281,7 @@ def wrong_hosts(cluster: Situation, steps: Sequence[Step]) -> list[Finding]:
 
 def unsafe_to_write(look: Look, allow_starting: bool = False) -> list[Finding]:
     """Refusals of any write to the cluster now."""
+    if look.is_majority_unconfirmed:
+        return not_in_inventory(look, look.absent)
     starting = [view.id for view in look.answering if not view.ready]
     return found(no_majority=look.why_not("majority"), starting=not allow_starting and starting)

@@ -22,7 +22,8 @@ VERSION_LINE = "Aether version: %s."
 
 def slices_per_node(look: Look) -> dict[str, list[str]]:
     """Active slice artifacts per node."""
-    return {i: [a for a in look.layout.on(i) if i in look.layout.active(a)] for i in look.ids}
+    nodes = [*look.ids, *sorted(look.presumed_running)]
+    return {i: [a for a in look.layout.on(i) if i in look.layout.active(a)] for i in nodes}
 
 
 def status_table(look: Look) -> list[str]:
@@ -46,15 +47,30 @@ def status_table(look: Look) -> list[str]:
                 "%d of %d" % (len(view.core_nodes & ids), len(ids)) if view.core_nodes else "-",
             ]
         )
+    rows += [_absent_row(look, node) for node in look.absent]
+    nodes = [*look.members, *look.absent]
     if any(view.processes for view in look.answering):
-        ids_now = [node_id(look.view(node) or View("")) or "-" for node in look.members]
+        ids_now = [node_id(look.view(node) or View("")) or "-" for node in nodes]
         rows = [[row[0], own, *row[1:]] for row, own in zip(rows, ["NODE ID", *ids_now])]
     counts = look.have, len(look.members), look.needed, look.can_lose, _majority(look)
     total = "%d of %d healthy, %d needed; can lose %d%s" % counts
     if all(view.has_leader for view in look.answering):
         total += "; leader %s" % (look.leader or "none")
-    names = [[short(artifact) for artifact in slices[node]] for node in look.members]
+    names = [[short(artifact) for artifact in slices.get(node, ())] for node in nodes]
     return [*_with_slices(rows, names), "", total]
+
+
+def _absent_row(look: Look, node: str) -> list[str]:
+    """Build the row of a member that nobody asks, from what the others show."""
+    seen_by = sum(node in view.peers for view in look.answering)
+    return [
+        f"{node} *" if node == look.leader else node,
+        "?" if node in look.absent_running else "no",
+        "not in the inventory",
+        "-",
+        f"{seen_by} of {len(look.answering)}",
+        "-",
+    ]
 
 
 def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) -> list[str]:
@@ -86,6 +102,7 @@ def _majority(look: Look) -> str:
     if look.holds("majority"):
         return ""
     unasked = sum(bool(view.trouble and view.trouble.kind in UNASKED) for view in look.views)
+    unasked += len(look.absent_running)
     if unasked and len(look.answering) + unasked >= look.needed:
         return " (MAJORITY UNKNOWN: %d cannot be asked)" % unasked
     return " (NO MAJORITY)"

@@ -24,7 +24,7 @@ COMPLETE, BOTH = ("complete",), ("complete", "majority")
 # count only if a second look shows them, too.
 COMPARISONS = {
     *("no_state", "split_views", "two_leaders", "dead_leader", "no_leader"),
-    *("no_quorum", "lost_majority"),
+    *("no_quorum", "lost_majority", "unconfirmed_majority"),
 }
 # Seconds. If two addresses lead to one node, its uptime is the same at both, except for the time
 # between the two questions.
@@ -59,6 +59,10 @@ SYMPTOMS = {
     "lost_majority": (
         "Healthy members: %d, %d needed. Unhealthy: %s. Start those that are down with site.yml. Do"
         " not stop a member in sync: it may have the only copy of the state."
+    ),
+    "unconfirmed_majority": (
+        "The members also count on %s, which this task does not ask, so their majority is not"
+        " confirmed. If the inventory is outdated, update it."
     ),
     "would_not_survive": "Without %s, only %d of %d members in sync would have a quorum (%s).",
 }
@@ -95,7 +99,8 @@ def symptoms(look: Look) -> Iterator[Finding]:
     """All findings about single members and their differences, causes first."""
     yield from _of_endpoints(look)
     for view in look.answering:
-        yield from _of_member(look, view)
+        # A member is not at fault because the inventory lacks its leader or its peers.
+        yield from _of_member(look.as_reported, view)
     yield from _of_cluster(look)
 
 
@@ -154,7 +159,7 @@ def _of_member(look: Look, view: View) -> Iterator[Finding]:
         yield _found("no_quorum", node)
     if view.has_leader and leader is None:
         yield _found("no_leader", node)
-    elif leader and leader not in look.ids:
+    elif leader and leader not in (*look.ids, *look.absent):
         yield _found("foreign", node, leader)
     elif leader and leader not in look.running:
         yield _found("dead_leader", node, leader)
@@ -181,6 +186,8 @@ def _of_cluster(look: Look) -> Iterator[Finding]:
         yield _found("state_evidence_none", None, blocks=())
     if look.is_locked_out:
         yield Finding("lost_majority", "The majority is unknown without a valid key.", blocks=BOTH)
+    elif look.is_majority_unconfirmed:
+        yield _found("unconfirmed_majority", None, ", ".join(look.absent_running), blocks=BOTH)
     elif look.have < look.needed:
         others = ", ".join(member.id for member in look.members.values() if not member.healthy)
         yield _found("lost_majority", None, look.have, look.needed, others, blocks=BOTH)

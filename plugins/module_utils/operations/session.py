@@ -59,7 +59,7 @@ class Session(ABC):
     the hosts' disks (plugin_utils/hosts/disks.py); None without an inventory. ``on_host``: runs a
     module on the host of the task, ``(name, arguments) -> result``; None if there is no such host.
     ``watches``: go on beside a node whose release the collection cannot operate, while another
-    member answers. Otherwise such a node ends the operation.
+    member answers. Otherwise such a node ends the operation. ``presumes``: see Look.
 
     ``sought``: a node that the task names, where neither ``members`` nor the endpoints name any.
     ``disk_lists``: the peer lists on the hosts' disks, for an API that shows none. ``history``:
@@ -77,6 +77,7 @@ class Session(ABC):
     from_host: Callable[[str, Path], None] | None = None  # fetches a file of the task's host
     transport: Any = None
     watches: bool = False
+    presumes: bool = False
     sought: str = ""
     demanded: frozenset[str] = frozenset()  # members that must be in sync when another one stops
     disk_lists: dict[str, list[str]] = field(default_factory=dict)
@@ -247,7 +248,7 @@ class Session(ABC):
         """A look with these views, one for each endpoint."""
         ids = self.members or tuple(sorted({self.sought, *(v.node_id or "" for v in views)} - {""}))
         views = without_passive(self.entries.corrected(views), ids)
-        look = Look(ids, tuple(views), self.dialect.NAME, self.retired)
+        look = Look(ids, tuple(views), self.dialect.NAME, self.retired, presumes=self.presumes)
         look = look.with_disk_lists(self.disk_lists)
         if self.history:
             self.history.saw(look)

@@ -19,6 +19,7 @@ from ..basics.causes import explain
 from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
+from ..cluster.refusals import causes_first
 from ..host.config_rules import KEY_ROLES
 from .session import Question, Session
 
@@ -46,6 +47,7 @@ class WriteFailed(AetherError):
 
 def refused(refusals: Sequence[Finding], **data: Any) -> AetherError:
     """One error with all refusals, before anything is sent."""
+    refusals = causes_first(refusals)
     text = "%s %s" % (REFUSED, explain(refusals))
     return AetherError("refused", text, refusals=[r.as_data() for r in refusals], **data)
 

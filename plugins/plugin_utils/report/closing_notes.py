@@ -36,12 +36,25 @@ def changed_members(
     return ["Changed: %s." % "; ".join(parts)] if parts else []
 
 
+def dry_run_line(steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]) -> str:
+    """Say what the run would have done. A member with several steps is named once."""
+    verbs = {step.node: DONE[step.action] for step in steps}
+    verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
+    sentences = [
+        f"{', '.join(sorted(node for node in verbs if verbs[node] == verb))} would be {verb}."
+        for verb in ("started", "removed", "stopped", "restarted")
+        if verb in verbs.values()
+    ]
+    return " ".join(["This was a dry run.", *sentences])
+
+
+def _node_id(run: RunState, host: str) -> str:
+    return str(HostVariables(run.hostvars, host).get("aether_node_id") or host)
+
+
 def _left_while_down(run: RunState, variables: Variables) -> list[str]:
     """List the nodes that have left the cluster although this run did not reach their hosts."""
-    reached = {
-        str(HostVariables(run.hostvars, host).get("aether_node_id") or host)
-        for host in run.plan.everyone
-    }
+    reached = {_node_id(run, host) for host in run.plan.everyone}
     removed = as_list(variables.get("aether_remove") or [])
     confirmed = as_list(variables.get("aether_confirm_dead") or [])
     return sorted({*removed, *confirmed} - reached - set(run.plan.members))
@@ -77,12 +90,11 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     ``is_paused``: the maintenance window has left some steps for later.
     """
     status = run.own.status
-    starting = sorted({step.node for step in run.plan.steps if step.action in ("join", "form")})
-    if starting and variables.get("ansible_check_mode"):  # the table would raise an alarm for them
-        return [f"This was a dry run. {', '.join(starting)} would be started."]
+    steps = run.plan.steps
+    if steps and variables.get("ansible_check_mode"):  # the table would call them faults
+        return [dry_run_line(steps, run.plan.members, _left_while_down(run, variables))]
     if is_paused or not status.get("table"):
         return list(status.get("table") or ())
-    steps = () if variables.get("ansible_check_mode") else run.plan.steps
     version = shown = status["release"]
     if shown == OF_APRIL.name:  # only their JARs tell them apart
         version = installed_versions(run, steps) or shown
@@ -120,13 +132,36 @@ def unused_capacity(slices: Mapping[str, Sequence[str]], has_counts: bool) -> li
     ]
 
 
+def inventory_to_change(run: RunState, variables: Variables) -> list[str]:
+    """Name the hosts of removed members that are still in the cluster's group."""
+    groups = variables.get("groups") or {}
+    group = variables.get("aether_group") or "aether_nodes"
+    removed = set(as_list(variables.get("aether_remove") or [])) - set(run.plan.members)
+    if not (run.is_planned and removed) or run.steps_left:
+        return []
+    ids = {host: _node_id(run, host) for host in groups.get(group, ())}
+    names = ", ".join(host for host, node in ids.items() if node in removed)
+    if not names:
+        return []
+    line = f"Now take {names} out of {group} in the inventory."
+    if removed.intersection(run.plan.retired or ()):
+        line = f"Now move {names} from {group} to aether_retired in the inventory."
+    if groups.get("aether_monitoring"):
+        line += " Then run pragmatica.aether.monitoring."
+    return [line]
+
+
 def closing_notes(run: RunState, variables: Variables) -> list[str]:
     """Empty until verify.yml has looked at the cluster."""
     status = run.own.status
-    if not (run.plan.steps and "slices" in status) or variables.get("ansible_check_mode"):
+    if "slices" not in status or variables.get("ansible_check_mode"):
         return []
+    inventory = inventory_to_change(run, variables)
+    if not run.plan.steps:
+        return inventory
     probes = [counts for host in run.plan.everyone for counts in run.of(host).application_probes]
     has_counts = bool(run.plan.slice_instances)
     idle = unused_capacity(status["slices"], has_counts) if run.plan.change == "add" else []
     dead = [MAY_RETURN % node for node in _left_while_down(run, variables)]
-    return [*failed_probes(probes, variables.get("aether_check_path") or ""), *idle, *dead]
+    path = variables.get("aether_check_path") or ""
+    return [*failed_probes(probes, path), *idle, *dead, *inventory]

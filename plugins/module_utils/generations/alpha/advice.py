@@ -6,20 +6,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 
 from ...cluster.look import Look
+from ...cluster.plan import Want
 from ...cluster.refusals import MOST, SMALLEST
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
+from ...operations.status.lost_members import (
+    outdated_inventory,
+    removal,
+    replacement,
+    replacement_of_unreachable,
+    replacement_on_new_hosts,
+)
+from .changes import plan_changes
 
 NOT_ADDED = (
-    "The inventory has %s, and not every peer list does. If a removal was interrupted, run"
-    " remove_node again."
+    "The inventory has %s, and not every peer list does. If it was removed, take it out of the"
+    " inventory. If its removal was interrupted, run remove_node again. Otherwise add it."
 )
-NOT_REMOVED = (
-    "The peer lists have %s, and the inventory does not. Put each host back into the inventory,"
-    " and remove the member."
+ABSENT = (
+    "The inventory lacks %s, which the majority needs. If these hosts can come back, put them back"
+    " into aether_nodes and run site: then nothing is lost."
 )
 RECOVER = "If the majority is lost for good, recover what is left."
 NEW_HOSTS = "First put new hosts for %s into the inventory: the others are no cluster alone."
@@ -55,20 +65,18 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     """At most one entry for each member: the first finding, because it causes the others."""
     lists = [view.core_nodes for view in look.answering if view.core_nodes]
     new = [i for i in look.ids if any(i not in peers for peers in lists)]
-    removed = sorted(frozenset().union(*lists) - look.listed)
-    about_lists = [
-        *of_nodes("not_added", [i for i in new if i not in workers], NOT_ADDED),
-        *of_nodes("not_removed", removed, NOT_REMOVED),
-    ]
+    to_add = [i for i in new if i not in workers]
     causes: dict[str | None, ToFix] = {
         node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
     }
     for reason in look.reasons:
-        of_lists = reason.code == "lists_differ" and (about_lists or workers)
+        of_lists = reason.code == "lists_differ" and (to_add or look.absent or workers)
         if reason.code in REMEDIES and reason.node not in new and not of_lists:
             causes.setdefault(reason.node, ToFix(reason.code, reason.sentence))
+    if look.absent_running:  # what else differs from such an inventory means nothing
+        return [outdated_inventory(look.absent_running), *causes.values()]
     if look.holds("majority"):
-        return [*causes.values(), *about_lists]
+        return _with_majority(look, causes, to_add, hosts_up)
     # Only members that are down count: the problems of the others result from that.
     down = [m.id for m in look.members.values() if m.id in causes and not m.answers]
     found = [causes[i] for i in down] or [
@@ -77,15 +85,57 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     ]
     can_recover = len(down) < len(look.members) and all(play_for(entry.code) for entry in found)
     if can_recover and not look.quorate:  # else a new leader is elected within half a minute
-        found.append(_recovery(look, [node for node in down if node not in hosts_up]))
-    return found
+        recovery = _recovery(look, [node for node in down if node not in hosts_up])
+        return [recovery] if look.absent else [*found, recovery]  # site needs all in the inventory
+    return [_of_absent(look, to_add), *found] if look.absent else found
 
 
-def _recovery(look: Look, gone: Sequence[str]) -> ToFix:
-    """The play refuses to leave too few members, or an even number."""
-    left = len(look.ids) - len(gone)
+def _with_majority(
+    look: Look, causes: Mapping[str | None, ToFix], new: Sequence[str], hosts_up: Collection[str]
+) -> list[ToFix]:
+    """Add the change of members that the inventory asks for to the ``causes`` of each member."""
+    if look.absent:
+        return [_of_absent(look, new), *causes.values()]
+    down = [i for i in look.ids if i in causes and causes[i].code == "down"]
+    hostless = [node for node in down if hosts_up and node not in hosts_up]
+    replaced = [node for node in hostless if node in look.moved]
+    if replaced:
+        advice = replacement_on_new_hosts(replaced)
+    elif len(hostless) == len(new) == 1 and len(look.ids) % 2 == 0:
+        replaced = hostless
+        without_it = replace(look, ids=tuple(i for i in look.ids if i not in replaced))
+        advice = replacement_of_unreachable(replaced[0], new[0], not _takes_new_id(without_it))
+    else:
+        return [*causes.values(), *of_nodes("not_added", new, NOT_ADDED)]
+    return [advice, *(entry for node, entry in causes.items() if node not in replaced)]
+
+
+def _of_absent(look: Look, new: Sequence[str]) -> ToFix:
+    """Choose what the planner accepts for dead members that the inventory lacks."""
+    dead = look.absent
+    removing = Want("remove", remove=dead, gone=dead, unreachable=dead)
+    if not (new or plan_changes(look, removing).refusals):
+        return removal(dead)
+    return replacement(dead, new, needs_old_ids=not (new and _takes_new_id(look)))
+
+
+def _takes_new_id(look: Look) -> bool:
+    """Whether the members can spare one of them for the restarts that a new id needs."""
+    dead = look.absent[:1]
+    replacing = Want("replace", replace="".join(dead), gone=dead)
+    return not plan_changes(look, replacing).refusals
+
+
+def _recovery(look: Look, unreachable: Sequence[str]) -> ToFix:
+    """The playbook refuses to leave too few members, or an even number."""
+    left = len(look.ids) - len(unreachable)
+    gone = [*unreachable, *look.absent]
     if not gone:
         return ToFix("lost_for_good", RECOVER)
-    if left < SMALLEST or left % 2 == 0:
-        return ToFix("lost_for_good", f"{RECOVER} {NEW_HOSTS % ', '.join(gone)}")
-    return ToFix("lost_hosts", RECOVER, {"nodes": ",".join(gone)})
+    sentence = f"{ABSENT % ', '.join(look.absent)} {RECOVER}" if look.absent else RECOVER
+    if left >= SMALLEST and left % 2:
+        return ToFix("lost_hosts", sentence, {"nodes": ",".join(gone)})
+    sentence = f"{sentence} {NEW_HOSTS % ', '.join(gone)}"
+    if look.absent:
+        return ToFix("lost_members", sentence, {"nodes": ",".join(gone)})
+    return ToFix("lost_for_good", sentence)

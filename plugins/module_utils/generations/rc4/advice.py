@@ -13,6 +13,7 @@ from ...basics.times import utc
 from ...cluster.look import Look
 from ...cluster.remedies import REMEDIES, play_for
 from ...operations.status.attention import ToFix, of_nodes
+from ...operations.status.lost_members import outdated_inventory, removal, replacement
 from .ids import name_in
 from .node import Node
 from .seats import Seats
@@ -32,10 +33,6 @@ BLOCKS = (
     " ends cannot come back until the next full restart. Plan that downtime, or a switchover."
 )
 NO_SEAT = "%s is in the inventory, and has no seat in the cluster."
-NOT_REMOVED = (
-    "%s has a seat, and is not in the inventory. Put its host back into the inventory, and remove"
-    " the member."
-)
 ENDS = "A drain cannot be undone: the node ends."
 STOP_IT = "If it stays so, stop its service, and run site."
 # No play fixes these on any version.
@@ -65,18 +62,16 @@ class Advice:
             *of_nodes(code, [node for node in gone if node in hosts_up], REBOOTED),
             *of_nodes(code, [node for node in gone if node not in hosts_up], SILENT),
         ]
+        if look.absent_running:
+            outdated = outdated_inventory([name_in(node) for node in look.absent_running])
+            return [outdated, *wrong, *absent, *_unhealthy(look, new)]
         if not look.holds("majority"):
             whole = of_nodes("forming", running, FORMING)
             if voters:
                 whole = of_nodes("halting", [] if wrong or look.quorate else running, HALTS)
             return [*wrong, *whole, *absent] or _unhealthy(look, new)
-        return [
-            *wrong,
-            *absent,
-            *_unhealthy(look, new),
-            *of_nodes("not_added", new, NO_SEAT),
-            *of_nodes("not_removed", sorted(map(name_in, voters - look.listed)), NOT_REMOVED),
-        ]
+        seats = [_of_absent(look, new)] if look.absent else of_nodes("not_added", new, NO_SEAT)
+        return [*wrong, *absent, *_unhealthy(look, new), *seats]
 
     def of_changes(self, look: Look) -> list[ToFix]:
         seats = Seats(look)
@@ -98,6 +93,15 @@ class Advice:
 
     def is_halted(self, look: Look) -> bool:
         return len(_down(look)) == len(look.ids)
+
+
+def _of_absent(look: Look, new: Sequence[str]) -> ToFix:
+    """Advise on dead members that the inventory lacks. A cluster replaces only one of them."""
+    dead = sorted(map(name_in, look.absent))
+    can_replace = len(dead) == len(new) == 1 and not Seats(look).is_used_up()
+    if len(look.ids) in Node.SIZES and not can_replace:
+        return removal(dead)  # the cluster forms anew, with the hosts of the inventory
+    return replacement(dead, new, needs_old_ids=not can_replace)
 
 
 def _down(look: Look) -> list[str]:

@@ -33,6 +33,7 @@ from ...basics.waiting import SOON, Polled
 from ...cluster.libraries import Library
 from ...cluster.look import Look
 from ...cluster.refusals import found as refusals_for
+from ...cluster.refusals import not_in_inventory
 from ...cluster.slice_plan import SlicePlan
 from ...host.disk import Answers, OwnDisks
 from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
@@ -427,7 +428,7 @@ def unlisted_members(session: Session) -> list[Finding]:
     in_lists = set[str]().union(*look.peer_lists.values()) - look.listed
     connected = set[str]().union(*(view.peers for view in look.answering))
     strangers = connected.difference(look.ids, in_lists, session.disks.folders)
-    return refusals_for(not_in_inventory=sorted(in_lists), connected_stranger=sorted(strangers))
+    return not_in_inventory(look, in_lists) + refusals_for(connected_stranger=sorted(strangers))
 
 
 def _plain(artifact: str) -> str:

@@ -17,6 +17,7 @@ from ...basics.causes import by_cause, explain
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import ARTIFACT, base
+from ...cluster.refusals import causes_first
 from ...cluster.report import columns, short, some
 from ...cluster.slice_plan import SlicePlan
 from .. import via_leader
@@ -26,9 +27,9 @@ OFTEN = 3  # from so many times on, a group is said once
 
 def refused(refusals: Sequence[Finding]) -> AetherError:
     """One error with a line for each reason."""
-    lines = ["- " + explain([finding]) for finding in by_cause(refusals)]
+    lines = ["- " + explain([finding]) for finding in by_cause(causes_first(refusals))]
     error = via_leader.refused(refusals)
-    if len(refusals) == 1:
+    if len(causes_first(refusals)) == 1:
         return error
     return AetherError(
         error.kind, "\n".join([via_leader.REFUSED, *group_once(lines)]), **error.data

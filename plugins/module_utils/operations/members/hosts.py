@@ -21,19 +21,21 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
     remove, reached = params["remove"], [h for h in hosts if h.is_reached]
     in_play = [h.id for h in hosts if h.in_play]
     unreachable = [h.id for h in hosts if not h.is_reached]
-    dead = [i for i in remove if i in unreachable and params["remove_dead"]]
+    ids, lists = {h.id for h in hosts}, disk_lists(hosts)
+    # A cloud inventory does not list a host that was terminated.
+    without_host = [i for i in remove if hosts and i not in ids]
+    dead = [i for i in remove if i in (*unreachable, *without_host) and params["remove_dead"]]
     # A removed node needs another step while its unit exists: a purge may be unfinished.
     purged = remove if params["purge"] else ()
     unpurged = [h for h in reached if h.id in purged and h.state.peers]
     idle = [h for h in reached if not (h.state.active or h.state.enabled)]
-    ids, lists = {h.id for h in hosts}, disk_lists(hosts)
     differing = params.get("differing", ())
     return Want(
         **{field.name: params[field.name] for field in fields(Want) if field.name in params},
         only=differing or in_play,
         maintenance={h.id: h.maintenance for h in hosts if h.maintenance is not None},
         outdated=[h.id for h in reached if is_outdated(h) or h.id in differing],
-        unreachable=unreachable,
+        unreachable=[*unreachable, *without_host],
         limited=[i for i in unreachable if i not in in_play],
         gone=[*params["confirmed_dead"], *dead],
         disabled=[h.id for h in idle if h not in unpurged],

@@ -19,11 +19,14 @@ from ...cluster.symptoms import wrong_identity
 from ...host.identity import Identity, explain
 
 # Codes of findings and refusals that follow from another id in a unit.
-ABOUT_LISTS = {"grow", "not_in_inventory", "not_added", "not_removed", "lists_differ"}
+ABOUT_LISTS = {
+    *("grow", "not_in_inventory", "not_added", "not_removed", "not_replaced", "lists_differ"),
+}
 # The same if a node answers with it, and so is not counted as a member.
 ABOUT_HEALTH = {
     *("foreign", "wrong_id", "runs_twice", "connected_stranger", "no_cluster", "no_majority"),
     *("no_quorum", "no_leader", "dead_leader", "lost_hosts", "lost_for_good", "halting"),
+    "lost_members",
 }
 
 

@@ -52,6 +52,7 @@ def run(params: Options, session: Session) -> Data:
     window = params["window"]
     if not 0.1 <= window <= 3600:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
+    session.presumes = True
     look = session.look()
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)

@@ -56,6 +56,7 @@ from .attention import (
 from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
 from .host_history import of_saved_states, of_strangers, with_identities
+from .lost_members import outdated_line, without_effects
 from .peer_lists import with_peer_lists
 
 NOT_STOPPED = (
@@ -92,6 +93,7 @@ def run(params: Options, session: Session) -> Data:
     hosts = read_hosts(params["hosts"])
     looks: list[Any] = []
     session.watches = True
+    session.presumes = not conditions  # what follows a wait may depend on a member that has died
 
     def settled() -> Polled:
         moving = unsettled_line(session.observe())
@@ -254,6 +256,7 @@ def _result(
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
     to_fix += application.findings()  # last, because each other finding may be its cause
     to_fix = with_peer_lists(with_identities(to_fix, look, hosts), look, hosts)
+    to_fix = sorted(without_effects(to_fix), key=lambda entry: entry.code != "not_in_inventory")
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so
@@ -268,6 +271,7 @@ def _result(
         msg=look.why_not("majority")
         or holds(look, "complete" if document["complete"] else "majority"),
         table=[
+            *outdated_line(look),
             *([] if is_stopped else status_table(look)),
             *filter(None, [standby.sentence()]),
             *([VERSION_LINE % release] if release else []),

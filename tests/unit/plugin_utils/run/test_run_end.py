@@ -37,7 +37,7 @@ def test_status_without_a_view_fails_the_run_and_calls_nothing_gone():
 @pytest.mark.parametrize("action", ["form", "join"])
 def test_a_dry_run_raises_no_alarm_for_a_node_that_it_would_start(action):
     step = {"node": "n1", "host": "n1", "action": action}
-    plan = {"steps": [step], "at": 2.5, "everyone": ["n1"]}
+    plan = {"steps": [step], "members": ["n1"], "at": 2.5, "everyone": ["n1"]}
     status = {"table": ["NO MAJORITY"], "release": ""}
     hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}}
     end = build_run_end(RunState(hostvars, "n1"), {"ansible_check_mode": True})
