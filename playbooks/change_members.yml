@@ -56,6 +56,25 @@
         tasks_from: step.yml
       vars: {aether__only_step: true}
 
+# Only where no member is free for a drain. The next play's order depends on the outcome.
+- name: Start a new node before any member stops
+  hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(0) }}"
+  strategy: linear
+  any_errors_fatal: false
+  timeout: 0
+  gather_facts: false
+  become: true
+  serial: 1
+  max_fail_percentage: 0
+  vars:
+    ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
+  tasks:
+    - name: Check the quorum, start the node, and check the quorum again
+      ansible.builtin.include_role:  # few runs get here, and each import is read at the start
+        name: pragmatica.aether.aether_roll
+        tasks_from: step.yml
+      vars: {aether__only_step: true, aether_play: 0}
+
 # In the order of the plan. The play stops at the first host that fails or is unreachable.
 - name: Change the members, one at a time
   hosts: "{{ hostvars | default({}) | pragmatica.aether.planned(anew=false, together=false) }}"

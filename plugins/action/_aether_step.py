@@ -47,7 +47,7 @@ class ActionModule(ActionBase):
         return {"changed": False, "step": plain(step.as_data()) if step else {}}
 
     def _planned_step(self, run: RunState, variables: Variables) -> MemberStep:
-        planned = run.plan.step_of(run.host, int(variables.get("aether_play") or 1))
+        planned = run.plan.step_of(run.host, int(variables.get("aether_play", 1)))
         if run.own.due and (planned is None or run.steps_left):
             return MemberStep(node=variables.get("aether_node_id") or run.host, action="")
         if planned is None:

@@ -10,11 +10,19 @@ module: _aether_counts
 short_description: Private - let the instance counts follow a change of members
 version_added: 0.10.0
 description:
-  - Roles C(aether_plan) and C(aether_verify) run it. Any version may change it.
+  - Roles C(aether_plan), C(aether_roll) and C(aether_verify) run it. Any version may change it.
 options:
   slice_instances:
     description: The value of C(aether_slice_instances).
     type: raw
+  counts:
+    description: Raise the slices to these counts instead, in a step of a plan.
+    type: dict
+    default: {}
+  command:
+    description: The beginning of the commands that messages advise. It comes from the inventory.
+    type: str
+    default: ansible-playbook
   leaving:
     description:
       - Members that are about to leave. The counts are lowered to those for the others.

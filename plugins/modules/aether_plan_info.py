@@ -10,8 +10,10 @@ module: aether_plan_info
 short_description: Part of role aether_plan - plan a change of members in a safe order
 version_added: 0.1.0
 description:
-  - Finds an order of restarts, joins and stops in which every running member keeps its quorum, no partition leaves two sides that both commit,
-    and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
+  - Finds an order of restarts, joins and stops in which every running member keeps its quorum, a network failure cannot split the cluster
+    for good, and new nodes get in sync at their first start. If there is none, it plans a size in between, or refuses.
+  - While the number of members changes, no order can rule out a short split. If the network fails then, both sides may commit different writes
+    until the nodes notice the failure, which takes 18 seconds or more.
   - Changes nothing. Role C(aether_plan) shows the plan, and role C(aether_roll) carries out a host's step.
   - A refusal that often passes, such as a missing leader, is waited for up to 30 seconds.
   - On Aether 1.0.0-rc4, V(start), V(replace) and V(restart) replace one member after the other, each under a fresh id. V(add), V(remove), V(upgrade)
@@ -42,6 +44,14 @@ options:
     elements: str
     default: []
     version_added: 0.9.0
+  new_node_first:
+    description:
+      - For O(change=add), let a new node start before any member restarts, if a slice runs on every member and members are drained.
+        No instance count has to be lowered then.
+      - That node has two steps, and the plan gets a fallback. Only the playbook C(add_node) can follow such a plan.
+    type: bool
+    default: false
+    version_added: 0.11.0
   remove:
     description: Ids of the members that leave.
     type: list

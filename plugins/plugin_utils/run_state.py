@@ -10,7 +10,7 @@ A result that no task has registered is empty.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
@@ -71,6 +71,10 @@ class RegisteredPlan:
     def step_of(self, host: str, play: int = 1) -> Step | None:
         """Find the host's step in this play. A host has at most one in each."""
         return next((step for step in self.steps if (step.host, step.play) == (host, play)), None)
+
+    def with_fallback(self) -> RegisteredPlan:
+        """Return the plan with the steps of its fallback."""
+        return replace(self, data={**self.data, "steps": self.data["fallback"], "fallback": []})
 
 
 @dataclass(frozen=True)
@@ -303,6 +307,12 @@ class HostResults:
     # --- the steps, and the end of a change
 
     @property
+    def given_up_plan(self) -> float | None:
+        """When the plan was made whose first step has failed on this host, so that it falls back."""
+        planned_at = self._variables.get("aether__given_up_plan")
+        return None if planned_at is None else float(planned_at)
+
+    @property
     def steps_left(self) -> Result:
         """What was left to do when aether_window ended the changes at this host."""
         return self._result("aether__left")
@@ -423,7 +433,7 @@ class RunState:
         self.host = host
         self._by_host: dict[str, HostResults] = {}
         self.own = self.of(host)
-        self.plan = self.own.plan() or RegisteredPlan(NO_PLAN)
+        self.plan = self._as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
 
     @classmethod
     def of_newest_plan(
@@ -439,8 +449,14 @@ class RunState:
         if not plans:
             return None
         run = cls(hostvars, max(plans, key=lambda host: plans[host].at))
-        run.plan = plans[run.host]
+        run.plan = run._as_followed(plans[run.host])
         return run
+
+    def _as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
+        """Switch to the fallback if the new node that starts first has not got in sync."""
+        if plan.data.get("fallback") and self.of(plan.steps[0].host).given_up_plan == plan.at:
+            return plan.with_fallback()
+        return plan
 
     def of(self, host: str) -> HostResults:
         if host not in self._by_host:  # each time, Ansible merges all variables of the host

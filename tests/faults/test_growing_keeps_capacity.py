@@ -5,13 +5,16 @@
 """Which instances serve in each step of add_node, behind the manual's HAProxy."""
 
 import contextlib
+import re
 from collections import defaultdict
 
+import pytest
 from client import Repeated, Requests
 from lab import Lab
 from slice_jars import slice_jar
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
+RESTARTS = ["restart n1", "restart n2", "restart n3"]
 CART = "org.example:cart:1.0.0"
 SHOP = f'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "{CART}"\ninstances = 3\n'
 LATEST = 12  # requests, which reach every member that the balancer uses
@@ -44,20 +47,44 @@ class Steps(Repeated):
         return self.loaded[step + 1][0] & self.in_balancer[step + 1][0]
 
 
-def test_only_the_leaders_step_lacks_an_instance(tmp_path):
-    with Lab("t-growing", FIVE, tmp_path, time_factor=0.2, formation="ok") as lab:
-        lab.variables = {"aether_keeper": True, "aether_graceful": True}
+@pytest.fixture
+def lab(tmp_path):
+    """Three members with README's settings, which all run the cart."""
+    with Lab("t-growing", FIVE, tmp_path, time_factor=0.2, formation="ok") as made:
+        made.variables = {"aether_keeper": True, "aether_graceful": True}
+        made.variables["aether_slice_instances"] = "80%"
         (tmp_path / "shop.toml").write_text(SHOP)
         slice_jar(tmp_path / "cart-1.0.0.jar", CART, routes=[("GET", "/cart", "public")])
-        lab.play("site", FIVE[:3])
-        lab.play("deploy", FIVE[:3], "-e", "aether_blueprint=shop.toml")
-        without_n5 = [f"{lab.ips[host]}:8070" for host in FIVE[:4]]
-        with Requests(without_n5, "/cart", rate=24) as requests, Steps(lab, requests) as steps:
-            lab.more["ANSIBLE_LOG_PATH"] = str(steps.log)
-            output = lab.play("add_node", FIVE).text
-    assert [len(steps.serving_after(step)) for step in (1, 2, 3, 4)] == [3, 3, 3, 3]
-    assert [min(map(len, steps.loaded[step])) for step in (1, 2, 3, 4, 5)] == [2, 3, 3, 3, 3]
-    assert "n4" in steps.in_balancer[3][0]
+        made.play("site", FIVE[:3])
+        made.play("deploy", FIVE[:3], "-e", "aether_blueprint=shop.toml")
+        yield made
+
+
+def order_of(output):
+    return re.findall(r"Starting step \d of \d: (\w+ \w+)", output)
+
+
+def test_no_step_lacks_an_instance(lab):
+    assert "n4 starts first" in lab.play("add_node", FIVE, "--check").text
+    members = [f"{lab.ips[host]}:8070" for host in FIVE]
+    with Requests(members, "/cart", rate=24) as requests, Steps(lab, requests) as steps:
+        lab.more["ANSIBLE_LOG_PATH"] = str(steps.log)
+        output = lab.play("add_node", FIVE).text
+    assert order_of(output) == ["start n4", *RESTARTS[:2], "start n5", RESTARTS[2], "restart n4"]
+    assert [len(steps.serving_after(step)) for step in (1, 2, 3, 4, 5)] == [3, 3, 3, 4, 4]
+    assert [min(map(len, steps.loaded[step])) for step in range(1, 7)] == [3, 3, 3, 3, 4, 4]
+    assert "n4" in steps.in_balancer[2][0]
+    assert "n5" in steps.in_balancer[5][0]
+    assert requests.failures == []
+
+
+def test_a_first_node_that_is_out_of_sync_joins_after_the_leaders_restart(lab):
+    lab.switch("n4", out_of_sync_starts=1)
+    without_n5 = [f"{lab.ips[host]}:8070" for host in FIVE[:4]]
+    with Requests(without_n5, "/cart") as requests:
+        output = lab.play("add_node", FIVE).text
+    assert "n4 cannot join before the members restart." in output
+    assert order_of(output) == ["start n4", RESTARTS[0], "start n4", *RESTARTS[1:], "start n5"]
     assert "No load balancer checks n5" in output
-    assert "2 of 3 instances of cart serve: during step 1." in output
+    assert "5 of 5 healthy" in output
     assert requests.failures == []

@@ -61,11 +61,21 @@ class Question(NamedTuple):
 QUESTIONS = (
     Question(
         "Does scaling out add capacity, and keep it meanwhile?",
+        "^busy: ",
+        "With README's settings. Beside `shop`, the slice `work` runs. Each of its instances\n"
+        "serves 10 requests a second, and rejects one that would wait for 2 s. So 24 a second\n"
+        "are 80 % of what three members can serve, and 36 are too many. `shop` gets 5 orders a\n"
+        "second. The client continues for 100 s. At 24 a second, no request may be rejected for\n"
+        "overload, at most 2 may fail for each member that stops, and at most 0.1 % of the\n"
+        "messages may be lost. At 36, the overload must end before the fifth step. At the end,\n"
+        "every instance must get its share.",
+    ),
+    Question(
+        "Do other changes keep the capacity?",
         "under load: ",
         "With `aether_graceful`. An instance of `work` serves 10 requests a second, and rejects\n"
         "one that would wait for 2 s. Its blueprint has 3 instances. At most 2 requests may fail\n"
-        "for each member that stops, except during the leader's step of `add_node`. At the end,\n"
-        "every instance must get its share.",
+        "for each member that stops. At the end, every instance must get its share.",
     ),
     Question(
         "Are the numbers and the alerts true?",

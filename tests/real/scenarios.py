@@ -17,6 +17,7 @@ from typing import List
 
 import applications
 import graceful
+import growing
 import judge
 import large
 import orders
@@ -352,6 +353,7 @@ SCENARIOS = {
         *subscriptions.SCENARIOS,
         *orders.SCENARIOS,
         *under_load.SCENARIOS,
+        *growing.SCENARIOS,
         *signals.SCENARIOS,
         *own_roles.SCENARIOS,
         *restart_handler.SCENARIOS,

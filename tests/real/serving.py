@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import json
 import math
 import time
@@ -333,8 +334,13 @@ class Run:
 
 
 @contextlib.contextmanager
-def measured(cluster: Cluster, what: str, rate: float = REQUESTS_PER_SECOND) -> Iterator[Run]:
-    """Report the block as one run. The client goes on for a while, then every route is asked."""
+def measured(
+    cluster: Cluster, what: str, rate: float = REQUESTS_PER_SECOND, publishing: int = 0
+) -> Iterator[Run]:
+    """Report the block as one run. The client goes on for a while, then every route is asked.
+
+    ``publishing``: requests a second that publish, beside ``rate``. By default half of those do.
+    """
     lab = cluster.lab
     name = time.strftime("%H%M%S ") + what
     lab.more["ANSIBLE_LOG_PATH"] = str(cluster.folder_for(name) / "ansible.log")
@@ -343,6 +349,12 @@ def measured(cluster: Cluster, what: str, rate: float = REQUESTS_PER_SECOND) -> 
     servers = [f"{lab.ips[host]}:{APPLICATION_PORT}" for host in ids(7)]
     messages = new_messages(cluster)
     asks = messages.among(chosen(cluster).requests)
+    if publishing:  # one round of the client is one second
+        asks = [
+            *repeated(chosen(cluster).requests, rate),
+            *repeated(messages.publishers, publishing),
+        ]
+        rate += publishing
     with (
         Requests(servers, asks=asks, rate=rate) as requests,
         Autoscaler(cluster) as autoscaler,
@@ -373,6 +385,10 @@ def measured(cluster: Cluster, what: str, rate: float = REQUESTS_PER_SECOND) -> 
     cluster.settings.report(record)
     if record["ended"] != "well":
         raise ScenarioFailed(record["ended"])
+
+
+def repeated(asks: Sequence, count: float) -> list:
+    return list(itertools.islice(itertools.cycle(asks), round(count)))
 
 
 def _record(run: Run, what: str, lost: Sequence[Lost]) -> dict:

@@ -138,7 +138,7 @@ class CgroupCounts(Repeated):
 
 
 def signals_of_load(cluster: Cluster) -> None:
-    """rate, latency and CPU are true, and advice ends an overload (the slice of loaded-grow)"""
+    """rate, latency and CPU are true, and advice ends an overload (the slice of loaded-peak)"""
     what = "`capacity` and Prometheus at 10, 24 and 40 a second"
     with serving(cluster, 5), watched(cluster, what, {}) as watch, CgroupCounts(cluster) as cgroups:
         watch.check(set(counts(cluster).values()) == {3}, f"instances: {counts(cluster)}")

@@ -5,20 +5,17 @@
 """Scaling while the application is busy. Run it with -e aether_slice_instances=100%.
 
 --application must be one slice of three instances. Each serves ten requests a second, rejects
-what would wait for two seconds, and answers with a name of its own.
+what would wait for two seconds, and answers with a name of its own as "instance".
 """
 
 from __future__ import annotations
 
-import re
 import time
 from collections import Counter
-from datetime import datetime
-from pathlib import Path
 
 from client import Requests
 from cluster import Cluster, ids
-from orders import remove, with_two_empty_hosts
+from orders import remove
 from serving import MOST_FAILED, Run, deploy_options, measured, serving, usual_counts
 from switchover import serving_pair
 
@@ -27,19 +24,6 @@ CALM = 12
 BUSY = 24  # 80 % of three instances
 PEAK = 40  # 80 % of five
 SAMPLE = 10  # seconds
-STEP_BEGINS = re.compile(r"^(\S+ \S+) .*PLAY \[Change the members, one at a time\]", re.M)
-
-
-def loaded_grow(cluster: Cluster) -> None:
-    """add two members to three that are 80 percent busy"""
-    with serving(cluster, 3):
-        grown = with_two_empty_hosts(cluster)
-        with measured(cluster, f"under load: `add_node` 3 -> 5, {BUSY} a second", BUSY) as run:
-            run.change("add_node", grown)
-            failed_early = failed_until_second_step(run)
-            print(f"    {failed_early} requests failed until the leader's step ended", flush=True)
-            run.most_failed = failed_early + 2 * MOST_FAILED
-            require_shares(run)
 
 
 def loaded_peak(cluster: Cluster) -> None:
@@ -69,17 +53,9 @@ def loaded_switchover(cluster: Cluster) -> None:
     pair.measure(what, rate=BUSY, check=lambda requests: missing_shares(requests, 5))
 
 
-def failed_until_second_step(run: Run) -> int:
-    """The first step is the leader's."""
-    log = Path(run.cluster.lab.more["ANSIBLE_LOG_PATH"]).read_text(encoding="utf-8")
-    second_step = datetime.fromisoformat(STEP_BEGINS.findall(log)[1]).timestamp()
-    client_began = time.time() - run.requests.elapsed
-    return sum(client_began + sent < second_step for sent, _why in run.requests.failures)
-
-
 def require_shares(run: Run) -> None:
     time.sleep(SAMPLE)
-    [instances] = usual_counts(run.cluster, len(run.cluster.members)).values()
+    instances = max(usual_counts(run.cluster, len(run.cluster.members)).values())
     run.faults += missing_shares(run.requests, instances)
 
 
@@ -87,10 +63,11 @@ def missing_shares(requests: Requests, instances: int) -> list[str]:
     """An instance serves if it has lately answered at least half of an equal share."""
     since = requests.elapsed - SAMPLE
     answered = Counter(each.answer.text for each in requests.served if each.sent > since)
+    answered = Counter({text: count for text, count in answered.items() if "instance" in text})
     print(f"    requests of each instance: {sorted(answered.values())}", flush=True)
     half_share = answered.total() / instances / 2
     busy = sum(count >= half_share for count in answered.values())
     return [] if busy >= instances else [f"{busy} of {instances} instances serve"]
 
 
-SCENARIOS = (loaded_grow, loaded_peak, loaded_shrink, loaded_switchover)
+SCENARIOS = (loaded_peak, loaded_shrink, loaded_switchover)

@@ -48,7 +48,7 @@ def test_from_nothing_to_five_under_traffic_and_again():
     first = run("ANSIBLE_STDOUT_CALLBACK=pragmatica.aether.progress bin/quickstart")
     assert "without TLS" in first and "5 of 5 healthy" in first, first
     assert "Warning" not in first and len(first.splitlines()) <= 80, first
-    assert "Step 3 of 3" in first and "Step 5 of 5" in first, first
+    assert "Step 3 of 3" in first and "Step 6 of 6" in first, first
     counts = re.match(r"(\d+) of (\d+) requests failed", first.splitlines()[-1])
     assert int(counts[1]) <= MOST_FAILURES and int(counts[2]) > 100, first
     shares = re.findall(r"^Requests served .*", first, re.M)

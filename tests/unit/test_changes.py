@@ -105,9 +105,7 @@ class Model:
         with_quorum = {i for i in in_sync if len(self.lists) > len(self.lists[i]) / 2}
         if step.action == "join":
             assert step.node not in self.lists
-            assert (
-                self.leader not in self.lists or step.node in self.lists[self.leader]
-            ), "the leader's list lacks the new node"
+            assert self.may_join(step), "the leader's list lacks the new node"
         self.stop(step.node)
         assert all(
             len(self.lists) > len(self.lists[i]) / 2 for i in with_quorum - {step.node}
@@ -120,6 +118,9 @@ class Model:
         assert could_split or not self.splits()
         self.now += 30
         self.elect(() if step.action == "stop" else step.peers)
+
+    def may_join(self, step):
+        return self.leader not in self.lists or step.node in self.lists[self.leader]
 
     def stop(self, node):
         self.lists.pop(node, None)

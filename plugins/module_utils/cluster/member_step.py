@@ -91,7 +91,8 @@ class MemberStep(Step):
         leaves_service = self.graceful or self.drains_first or self.reboot
         has_hooks = self.before_hook or self.after_hook
         keeps_records = self.counts_probes or self.ends_paused_restart
-        return not (prepares or leaves_service or has_hooks or keeps_records or self.starts_keeper)
+        adds_capacity = self.starts_keeper or self.has_short_list or self.raised_counts
+        return not (prepares or leaves_service or has_hooks or keeps_records or adds_capacity)
 
     def as_data(self) -> Data:
         graceful = asdict(self.graceful) if self.graceful else {}

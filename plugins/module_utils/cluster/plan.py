@@ -14,6 +14,8 @@ from ..basics.errors import Data
 from ..basics.findings import Finding
 
 AnyStep = TypeVar("AnyStep", bound="Step")
+# The play of a step with a short peer list. Its outcome decides the order of the next play's hosts.
+EARLY_PLAY = 0
 
 
 @dataclass(frozen=True)
@@ -25,6 +27,7 @@ class Step:
     ``peers``: the peer list that the node starts with; when it stops, the one of the others.
     ``earlier``: for ``form``, the ids that the node must connect to. ``all_stopped``: every
     node of the cluster was stopped before, so none holds an old connection.
+    ``has_short_list``: a new node joins before any member restarts, and its list lacks the leader.
 
     What operations/members/steps.py adds: ``number`` in the plan, which has ``count`` steps (0
     without a plan); ``play`` that does it; ``host`` in the inventory. ``new``: the node was no
@@ -34,6 +37,7 @@ class Step:
     that has ``release``, if this one lacks it. ``running``: the members that answer before this
     step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
     this step. ``precedes_stop``: the next step stops or restarts a member.
+    ``raised_counts``: the instance counts that rise once the node has joined.
 
     What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
     node starts with; empty if that is its name.
@@ -45,6 +49,7 @@ class Step:
     reason: str = ""
     earlier: tuple[str, ...] = ()
     all_stopped: bool = False
+    has_short_list: bool = False
     number: int = 1
     count: int = 0
     play: int = 1
@@ -63,6 +68,7 @@ class Step:
     running: tuple[str, ...] = ()
     ran: tuple[str, ...] = ()  # the slices that ran before the first step
 
+    raised_counts: Mapping[str, int] = field(default_factory=dict, hash=False)
     # Each member's peer list before this step, for an API that shows none.
     disk_lists: Mapping[str, list[str]] = field(default_factory=dict, hash=False)
     # Wanted instances and minimum of each slice before the first step.
@@ -103,6 +109,7 @@ class Want:
     ``gone``: these never come back.
     ``hung``: these stop before the first step, and so count as down.
     ``once_drained``: those of ``remove`` that were drained since their start.
+    ``drains``: whether members are drained before they stop.
     ``must_drain``: whether a drain without room fails the change.
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
@@ -124,6 +131,7 @@ class Want:
     allow_small: bool = False
     allow_large: bool = False
     repeated_replacements: bool = False
+    new_node_first: bool = False
     trial_seconds: float = 0.0
     differing: Sequence[str] = ()
     only: Sequence[str] = ()
@@ -135,6 +143,7 @@ class Want:
     gone: Sequence[str] = ()
     hung: Sequence[str] = ()
     once_drained: Sequence[str] = ()
+    drains: bool = False
     must_drain: bool = False
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
@@ -152,10 +161,12 @@ class Plan:
     ``save``: save the state before the first step. ``restore``: an interrupted full restart has
     saved it, and it must be restored after the last one. ``anew``: all nodes stop before the first
     step, and the state is put back after the last one.
+    ``fallback``: the steps to make instead, if a node with a short peer list does not get in sync.
     """
 
     change: str
     steps: tuple[Step, ...] = ()
+    fallback: tuple[Step, ...] = ()
     refusals: tuple[Finding, ...] = ()
     notes: tuple[str, ...] = ()
     story: tuple[str, ...] = ()

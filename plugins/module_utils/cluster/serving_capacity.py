@@ -10,6 +10,7 @@ A member runs one instance of a slice at most, so a drain needs a member without
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from .load import is_overloaded
 from .plan import Step
@@ -23,14 +24,35 @@ def restores_counts(step: Step, steps: Sequence[Step]) -> bool:
 
     Without one, the next drain would lower them again. After the last step, the playbook does it.
     """
-    later = steps[step.number :]
-    if not (step.numbers and later and any(each.action == "join" for each in steps)):
+    is_last = step.number >= len(steps)
+    if is_last or not (step.numbers and any(each.action == "join" for each in steps)):
         return False
-    room = len(step.running_after)
-    next_drain = next((each for each in later if each.drain), None)
-    if next_drain:
-        room = min(room, len(next_drain.running) - 1)
+    room = room_after(step, steps)
     return all(count <= room for count, _minimum in step.numbers.values())
+
+
+def room_after(step: Step, steps: Sequence[Step]) -> int:
+    """Count the instances that a slice can have after this step, so that no drain lowers them."""
+    during_drains = [len(later.running) - 1 for later in steps[step.number :] if later.drain]
+    return min([len(step.running_after), *during_drains[:1]])
+
+
+def with_raised_counts(
+    steps: Sequence[Step], running: Mapping[str, int], final: Mapping[str, int]
+) -> tuple[Step, ...]:
+    """Let the counts rise toward ``final`` with each new node, as far as later drains allow.
+
+    After the last step, the playbook raises them anyway.
+    """
+    counts = dict(running)
+    raising = []
+    for step in steps:
+        room = room_after(step, steps) if step.new and step.number < len(steps) else 0
+        possible = {artifact: min(count, room) for artifact, count in final.items()}
+        raised = {a: count for a, count in possible.items() if count > counts[a]}
+        counts.update(raised)
+        raising.append(replace(step, raised_counts=raised))
+    return tuple(raising)
 
 
 def worst_moment(
@@ -49,7 +71,7 @@ def worst_moment(
         return ["Every slice keeps its number of instances during all steps."]
     names = some(sorted(short(artifact) for artifact in counts if counts[artifact] >= usual))
     numbers = [step.number for step, count in zip(steps, serving) if count == fewest]
-    lines = [f"At worst, {fewest} of {usual} instances of {names} serve: {_during(numbers)}."]
+    lines = [f"{_during(numbers)}, only {fewest} of the {usual} instances of {names} serve."]
     if fewest and cpus:
         cpu = sum(cpus) / fewest
         lines.append(f"At the present load, their nodes would need up to {100 * cpu:.0f} % CPU.")
@@ -76,7 +98,7 @@ def _serving(steps: Sequence[Step], usual: int, is_graceful: bool) -> Iterator[i
 def _during(numbers: Sequence[int]) -> str:
     first, last = numbers[0], numbers[-1]
     if first == last:
-        return f"during step {first}"
+        return f"During step {first}"
     if len(numbers) == last - first + 1:
-        return f"during steps {first} to {last}"
-    return f"during steps {', '.join(map(str, numbers))}"
+        return f"During steps {first} to {last}"
+    return f"During steps {', '.join(map(str, numbers))}"

@@ -46,7 +46,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     after_hook = _hook(run, "aether_after_member", variables)
     hook_action = _hook_action(planned, variables)
     reboot = hook_action == "reboot"
-    drains_first = planned.drain and _drains_first(variables)
+    runs_now = planned.node in plan.baseline or not variables.get("ansible_check_mode")
+    drains_first = planned.drain and runs_now and _drains_first(variables)
     stops_soon = not (waits or tries_scratch_node or reboot or before_hook or drains_first)
     noted_parts = UnfinishedStep.from_line(run.own.state.unfinished_step).parts
     own_parts = _parts(after_hook, waits_for_balancer)
@@ -54,7 +55,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     starts_keeper = _starts_keeper(run, planned, variables)
     keeps_capacity = graceful is not None and restores_counts(planned, plan.steps)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
-    leaves_during_drain = leaves_balancer and keeps_capacity and drains_next
+    is_busy = keeps_capacity or (plan.change == "add" and bool(planned.numbers))
+    leaves_during_drain = leaves_balancer and is_busy and drains_next
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),

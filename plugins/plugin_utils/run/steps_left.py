@@ -82,8 +82,8 @@ def planned(
 ) -> list[str]:
     """``hostvars | default({}) | planned`` -> the hosts with a step in the newest plan, in order.
 
-    ``which``: 1, 2 or 3, the number of the play (a host has one step in each), or ``all`` for every
-    host that was reached. Empty as long as there is no plan, as in a syntax check.
+    ``which``: the number of the play (a host has one step in each), or ``all`` for every host that
+    was reached. Empty as long as there is no plan, as in a syntax check.
     ``steps``: kinds such as ``to_add``. Only release 0.1.0 had these, and ``variable``.
     ``anew``: empty, too, unless the plan says the same about forming anew.
     ``together``: likewise, about nodes that must start at the same time.
@@ -101,7 +101,8 @@ def planned(
     if which == "all":
         return list(plan.everyone)
     hosts = [step.host for step in plan.steps if step.play == which]
-    if hosts and which != 1 and run.steps_left:  # aether_window has ended the changes
+    is_later_play = bool(hosts) and plan.steps[0].play != which
+    if is_later_play and run.steps_left:  # aether_window has ended the changes
         return []
     return hosts
 

@@ -5,4 +5,4 @@
 # For role aether_roll. The other keepers learn of the member after the last step.
 - name: Start the keeper, which answers the load balancer
   pragmatica.aether._aether_keeper:
-    peers: "{{ aether__member_step.peers }}"
+    peers: "{{ aether__member_step.peers + aether__member_step.running }}"  # a short peer list lacks the leader

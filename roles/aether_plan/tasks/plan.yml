@@ -27,6 +27,7 @@
     change: "{{ aether__change }}"
     differing: "{{ aether__own_play.differing | default([]) }}"
     order: "{{ aether__own_play.order | default([]) }}"
+    new_node_first: "{{ aether__own_play is falsy }}"
     endpoints: "{{ aether__endpoints | default(omit) }}"
     confirmed_dead: "{{ aether__host_plan.confirmed_dead }}"
     to_fence: "{{ aether__host_plan.hands_over or (aether__host_plan.fences and ansible_check_mode) }}"

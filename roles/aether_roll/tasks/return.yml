@@ -16,6 +16,10 @@
   ansible.builtin.include_tasks: restore_counts.yml
   when: aether__member_step.restores_counts_among is truthy
 
+- name: Let the new member add capacity
+  ansible.builtin.include_tasks: raise_counts.yml
+  when: aether__member_step.raised_counts is truthy and not ansible_check_mode
+
 - name: Put the member back into the load balancer
   pragmatica.aether._aether_balancer:
     name: "{{ aether__member_step.node }}"

@@ -84,6 +84,10 @@
       ansible.builtin.include_tasks: reboot.yml
       when: aether__member_step.reboot
 
+    - name: Continue in the other order if the new node cannot join first
+      ansible.builtin.include_tasks: fall_back.yml
+      when: aether__member_step.has_short_list and aether__changed.falls_back is defined
+
     - name: Start the keeper of a new member
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_keeper

@@ -21,3 +21,12 @@ def test_its_own_instances_serve_requests(member):
     before = served()
     assert [member.status_of("/cart"), member.status_of("/checkout")] == [200, 200]
     assert served() > before
+
+
+def test_n4_has_joined_before_any_member_stopped(member):
+    """Its first peer list lacks the leader, and it restarts last to get the complete one."""
+    journal = member.host.check_output("journalctl --unit=aether --output=cat")
+    lists = [line for line in journal.splitlines() if "Peers: [" in line]
+    names_leader = ["id=n1]" in line for line in lists]
+    is_first = member.ask("/api/status")["nodeId"] == "n4"
+    assert (names_leader[0], names_leader[-1]) == (not is_first, True)

@@ -32,9 +32,10 @@ from ...cluster.refusals import (
     wrong_size,
 )
 from ...cluster.situation import Situation, shown_only_by
+from .growth import NotFirst, lacks_room, with_new_node_first
 from .leaving import connected_steps, leaving_during
 from .lost_majority import oldest_without_leader, regain_majority, started_together
-from .ordering import Change, unsafe
+from .ordering import Change, members_of, short_lists, unsafe
 
 
 def plan_changes(look: Look, want: Want) -> Plan:
@@ -44,7 +45,8 @@ def plan_changes(look: Look, want: Want) -> Plan:
         if want.change == "full_restart":
             return plan_full_restart(cluster)
         _refuse_wrong_nodes(cluster)
-        if cluster.lists and look.holds("majority"):
+        has_majority = bool(cluster.lists) and look.holds("majority")
+        if has_majority:
             steps = _change(cluster)
         elif cluster.lists:
             steps = regain_majority(cluster)
@@ -63,7 +65,22 @@ def plan_changes(look: Look, want: Want) -> Plan:
     if left < size:
         text = "%d of the %d nodes in the peer lists run: the cluster can lose %d."
         notes.append(text % (left, size, left - majority(size)))
-    return Plan(want.change, steps=tuple(steps), notes=tuple(notes))
+    plan = Plan(want.change, steps=tuple(steps), notes=tuple(notes))
+    if want.change == "add" and has_majority and lacks_room(cluster, steps):
+        return _keeping_capacity(cluster, plan)
+    return plan
+
+
+def _keeping_capacity(cluster: Situation, plan: Plan) -> Plan:
+    """Begin with a new node, and keep the given steps as the fallback. Or say why not."""
+    new = tuple(i for i in cluster.staying if i not in cluster.running)
+    try:
+        steps = with_new_node_first(cluster, Change(cluster.peers, join=new))
+    except NotFirst as reason:
+        note = f"No new node can start before a member restarts: {reason}."
+        return replace(plan, notes=(*plan.notes, note))
+    explained = _with_reasons(cluster, steps, min(cluster.running))
+    return replace(plan, steps=tuple(explained), fallback=plan.steps)
 
 
 def _refuse_wrong_nodes(cluster: Situation) -> None:
@@ -86,17 +103,20 @@ def _change(cluster: Situation) -> list[Step]:
         refuse(grow=[i for i in staying if i not in named])
     if want.remove or any(peers != set(cluster.peers) for peers in running.values()):
         refuse(wrong_size(cluster))
-    members = listed_by_all.union(cluster.look.out_of_sync)  # also those that are down
+    members = members_of(running, cluster.peers).union(cluster.lists)  # also those that are down
     present = [i for i in staying if i not in cluster.left_out]
 
     chosen = {"restart": want.only or staying, "upgrade": want.outdated, "replace": want.misled}
     chosen["adopt"] = want.only
     if want.maintenance:
         chosen["restart"] = [i for i in chosen["restart"] if want.maintenance.get(i) != ""]
+    # A size in between has to take the nodes first that the peer lists name already.
+    down = [i for i in present if i not in running]
+    down.sort(key=lambda node: sum(node not in listed for listed in running.values()))
     change = Change(
         cluster.peers,
         restart=tuple(i for i in chosen.get(want.change, ()) if i not in cluster.restarted),
-        join=tuple(i for i in present if i not in running),
+        join=tuple(down),
         stop=tuple(i for i in want.remove if i in running),
     )
     # Each node that starts proposes the lowest id of its own peer list (docs/product.md 2).
@@ -105,8 +125,15 @@ def _change(cluster: Situation) -> list[Step]:
     steps = connected_steps(cluster, change, leader) if spare >= 0 else None
     if steps is None:
         raise Refused(*found(no_order=spare > 0, no_margin=spare <= 0))
-    steps = [replace(step, reason=_reason(cluster, step, leader, steps)) for step in steps]
-    return _stops_first(cluster, steps)
+    return _stops_first(cluster, _with_reasons(cluster, steps, leader))
+
+
+def _with_reasons(cluster: Situation, steps: Sequence[Step], leader: str) -> list[Step]:
+    return [replace(s, reason=s.reason or _reason(cluster, s, leader, steps)) for s in steps]
+
+
+def _has_short_list(cluster: Situation, steps: Sequence[Step]) -> bool:
+    return steps[0].has_short_list or bool(short_lists(cluster.running, cluster.peers))
 
 
 def _stops_first(cluster: Situation, steps: list[Step]) -> list[Step]:
@@ -137,7 +164,10 @@ def _reason(cluster: Situation, step: Step, leader: str, steps: Sequence[Step]) 
         return "%s%s: stop, %s, start." % (node, role, cluster.want.maintenance[node])
     if step.action == "join":
         return "%s starts with %s, and joins." % (node, peers)
-    if node == leader and any(s.action == "join" and s.node not in listed for s in steps):
+    if node not in cluster.running or node in short_lists(cluster.running, cluster.peers):
+        return "%s restarts with %s, like the others." % (node, peers)
+    is_ahead_of_join = any(s.action == "join" and s.node not in listed for s in steps)
+    if node == leader and is_ahead_of_join and not _has_short_list(cluster, steps):
         why = "it leads, and new nodes get in sync only when the leader's list names them"
         return "%s restarts with %s: %s." % (node, peers, why)
     if listed != set(step.peers):

@@ -30,7 +30,8 @@ from ...cluster.extra_instances import wanted_counts
 from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
-from ...cluster.placement import unsettled
+from ...cluster.placement import NEXT_SLICE_AFTER, unsettled
+from ...cluster.report import short
 from ...cluster.unasked import lacking_endpoints
 from ...operations.session import Session, common_result
 from ...operations.via_leader import WriteFailed, ask, key_refusals, refused
@@ -47,6 +48,7 @@ LOADS = ("LOAD", "LOADING")
 
 MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
 RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
+NOT_RESTORED = "Not restored: {}. When status shows a healthy cluster, run the playbook site."
 CANNOT = (
     "The API '%s' can neither scale slices nor put a node back on duty. Restart %s, and it is on"
     " duty again."
@@ -361,8 +363,7 @@ class Drain:
                 text += " %s has %d wanted instances." % (artifact, now)
             if restore and not self.check_mode:
                 self._wait_for_starts(node, restore)
-            for artifact, count in wanted.items():  # many starts at once leave stale entries
-                self._scale(artifact, count)
+            self._raise_each(wanted)
             extras = self.guard.extras()
             if extras.keys() & restore.keys():  # they were added to the lowered counts
                 self.guard.want({a: restore[a]["from"] for a in extras if a in restore})
@@ -377,6 +378,25 @@ class Drain:
             self.intents.drop(node)
             self.intent = self.intents.get(self.node) or {}
         return text
+
+    def _raise_each(self, counts: Mapping[str, int]) -> None:
+        """One at a time, as many starts at once leave stale entries. None holds back the others."""
+        failures = {}
+        for artifact, count in counts.items():
+            try:
+                self._scale(artifact, count, NEXT_SLICE_AFTER)
+            except AetherError as error:
+                failures[artifact] = error
+        restored = [artifact for artifact in counts if artifact not in failures]
+        if failures:
+            reasons = dict.fromkeys(error.message for error in failures.values())
+            achieved = [f"Restored: {', '.join(map(short, restored))}."] if restored else []
+            missing = ", ".join(f"{short(artifact)} to {counts[artifact]}" for artifact in failures)
+            first = next(iter(failures.values()))
+            first.message = " ".join([*reasons, *achieved, NOT_RESTORED.format(missing)])
+            raise first
+        if restored and not self.check_mode and unsettled(self.look, restored):
+            self.moves.until(lambda: unsettled(self.look, restored), PATIENCE - NEXT_SLICE_AFTER)
 
     def _held_counts(self, artifact: str, without: str) -> list[Mapping[str, int]]:
         """List how other members, which stay drained on purpose, have lowered a slice."""
@@ -420,9 +440,9 @@ class Drain:
             raise AetherError("not_active", text % (node, waited.seconds, waited.last))
         return "%s is back on duty." % node
 
-    def _scale(self, artifact: str, count: int) -> None:
+    def _scale(self, artifact: str, count: int, timeout: float = PATIENCE) -> None:
         self.expected[artifact] = f"{count} wanted"
-        self.moves.scale(artifact, count, PATIENCE)
+        self.moves.scale(artifact, count, timeout)
         if not self.check_mode and self.look.layout.targets.get(artifact) != count:
             raise AetherError("not_active", f"{artifact} does not get {count} instances.")
 

@@ -54,8 +54,18 @@ def leaving_during(look: Look, step: Step) -> list[str]:
 
     None with the runbook's API, where only peer lists make connections.
     """
+    if step.has_short_list:  # it lacks the leader, which stays
+        return []
     running = [view.id for view in look.views_with_state if view.has_lifecycle and view.ready]
     return [i for i in running if step.peers and i not in (step.node, *step.peers)]
+
+
+def found_by_address(look: Look) -> set[str]:
+    """Find the nodes that a member dials although its peer list lacks them. Do not drain those."""
+    lists = look.peer_lists
+    return {
+        node for node in lists for i, listed in lists.items() if i < node and node not in listed
+    }
 
 
 def connected_steps(cluster: Situation, change: Change, leader: str) -> list[Step] | None:

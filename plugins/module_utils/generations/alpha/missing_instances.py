@@ -96,14 +96,20 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
     """
     done: list[str] = []
     try:
-        for document in read_documents(session) if reasons else ():
-            said = once_each(reasons[a] for a in sorted(document.slices) if a in reasons)
-            if said:
-                why = " ".join(said)
-                _apply(session, former_blueprint(session, document, numbers), why)
-                done.append(why + " The blueprint is applied again.")
+        documents = read_documents(session) if reasons else []
     except AetherError as error:
         session.say(error.message)
+        return done
+    for document in documents:
+        why = " ".join(once_each(reasons[a] for a in sorted(document.slices) if a in reasons))
+        if not why:
+            continue
+        try:
+            _apply(session, former_blueprint(session, document, numbers), why)
+        except AetherError as error:  # it must not hold back the other blueprints
+            session.say(error.message)
+        else:
+            done.append(why + " The blueprint is applied again.")
     return done
 
 

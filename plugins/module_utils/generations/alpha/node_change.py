@@ -62,6 +62,7 @@ from .autoscaling import undo_autoscaling
 from .changes import check_step
 from .eviction import Eviction
 from .leaving import leaving_during
+from .ordering import proposed_leader
 from .route_guard import RouteGuard
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
@@ -79,6 +80,11 @@ SETTLE_TIMEOUT = 30.0
 ACTIONS = {"started": "join", "restarted": "restart", "stopped": "stop"}
 NO_LEADER = "%s No member has a leader. The end of this run restarts members until one leads."
 NOT_DRAINED = "%s stops without a complete drain, so some requests may fail. %s"
+FALLS_BACK = (
+    "{node} cannot join before the members restart. {reason} It is stopped, and the playbook"
+    " continues in the other order: a member restarts first, and its slices run with one instance"
+    " less meanwhile."
+)
 RESTART_IT = "Restart the service of the member that leaves, and run the playbook again."
 ADVICE = (
     "%s has its previous configuration and JAR again (%s), and is in sync. To continue, correct"
@@ -86,6 +92,10 @@ ADVICE = (
     " upgrade.yml -e aether_release=%s for the previous JAR, or rolling_restart.yml with the old"
     " configuration. If all members must change at once, such as their ports, use full_restart.yml."
 )
+
+
+class ShortListFailed(Exception):
+    """A new node cannot join before the members restart. The argument says why."""
 
 
 class NodeChange:
@@ -112,6 +122,22 @@ class NodeChange:
             self.service["release"] = self.wanted["release"] = self.step.release
 
     def run(self) -> Data:
+        try:
+            return self.change()
+        except ShortListFailed as reason:
+            return self.fall_back(str(reason))
+
+    def fall_back(self, reason: str) -> Data:
+        """Leave the cluster as the plan found it. The playbook continues with its fallback."""
+        session = self.session
+        if self.starts:
+            self.as_it_is("stopped", enabled=False)
+            wait_until_gone(session, self.name, GATE_TIMEOUT)
+        text = FALLS_BACK.format(node=self.name, reason=reason)
+        session.say(text)
+        return common_result(session, None, msg=text, changed=self.starts > 0, falls_back=True)
+
+    def change(self) -> Data:
         """The check that the cluster survives this comes directly before the stop."""
         session, step, node, state = self.session, self.step, self.name, self.state
         session.disk_lists, arrival = dict(step.disk_lists), Arrival()
@@ -196,6 +222,8 @@ class NodeChange:
         if step.action in ("restart", "stop") and self.repairs_subscriptions():
             leads = self.check()
         is_unplanned = not step.count
+        if step.action == "join" and self.eviction and self.changes_leader():
+            self.eviction.before_leader_changes()
         if step.graceful and step.leaves_during_drain and not session.check_mode:
             self.drain_while_leaving(PlaceInBalancer(session, self.name, step.graceful))
         elif not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
@@ -208,10 +236,17 @@ class NodeChange:
             self.eviction.guard.before_drain(self.name, keep_room=False)
         if self.not_drained:
             session.say(NOT_DRAINED % (self.name, self.not_drained))
-        # A node that starts proposes a leader from its own peer list.
-        if self.eviction and (leads or session.last.leader in leaving_during(session.last, step)):
+        if self.eviction and (leads or self.changes_leader()):
             self.eviction.before_leader_changes()
         return self.check()
+
+    def changes_leader(self) -> bool:
+        """A node that starts proposes a leader from its own peer list."""
+        look = self.session.last
+        starts_in_plan = bool(self.step.peers) and self.step.action != "stop"
+        if not (starts_in_plan and look.leader and look.witness.targets):
+            return False
+        return proposed_leader(look.with_state, self.step) != look.leader
 
     def drain_while_leaving(self, place: PlaceInBalancer) -> None:
         """Keep the member's instances in use while room is made for them."""
@@ -279,6 +314,8 @@ class NodeChange:
             # Without a plan the node keeps its peer list. If it is down, the inventory's counts.
             peers = look.peer_lists.get(node, look.listed)
             refusals = check_step(look, replace(step, peers=step.peers or tuple(peers)))
+            if step.has_short_list and look.leader in step.peers and not session.check_mode:
+                raise ShortListFailed(f"{look.leader} leads now.")
             if step.action != "join":  # a member that is down may start at any time
                 refusals += migrating(session)
             if left := sorted(i for i in session.demanded if not look.members[i].in_sync):
@@ -441,6 +478,9 @@ class NodeChange:
                 return arrival
             verify_access(self.session, node)  # a slow node may answer only now
             reason = arrival.waited.last
+            # The leader knows the node now, and would spoil its next start.
+            if self.step.has_short_list and arrival.look and arrival.look.members[node].ready:
+                raise ShortListFailed(reason)
             if arrival.look and self.lacks_only_a_leader(arrival.look):
                 # Another restart of this node does not end that (docs/product.md 2).
                 self.session.say(NO_LEADER % reason)
@@ -480,7 +520,7 @@ class NodeChange:
             unlisted = step.count > 0 and not led
             timeout = timeout if self.had_leader else min(timeout, FORMING_AFTER)
             leaving = leaving_during(session.last, step)
-            members = (*step.peers, *leaving)
+            members = (*step.peers, *(step.running if step.has_short_list else leaving))
             return wait_for_sync(session, node, timeout, members, None, unlisted, leaving)
         patience = self.params["timeout"] or CONNECTED_TIMEOUT
         arrival = wait_for_peers(session, node, step.earlier, patience)

@@ -11,6 +11,7 @@ members, their peer lists and the leader count.
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from functools import cache, reduce
 from itertools import product
@@ -18,8 +19,6 @@ from itertools import product
 from ...cluster.plan import Step
 from ...cluster.quorum import needed
 from ...cluster.situation import Lists
-
-# The peer list of each member that runs and is in sync.
 
 
 @dataclass(frozen=True)
@@ -40,26 +39,33 @@ class Change:
 
     def new(self, running: Lists) -> list[str]:
         """The nodes that join and are no members yet."""
-        members = frozenset.intersection(*running.values())
+        members = members_of(running, self.peers)
         return [i for i in self.join if i not in members]
 
     def steps(self, running: Lists, leader: str) -> tuple[Step, ...]:
         """The preferred order: members that are down, restarts, joins, the leader, stops.
 
         So there are always as many members as possible. If the leader's peer list does not name a
-        new node, the leader restarts first. Then nodes join until at most one is missing, in a
-        cluster that does not grow until none is: it has lost a member and none to spare.
+        node that starts, the leader restarts first. Then nodes join until at most one is missing,
+        in a cluster that does not grow until none is: it has lost a member and none to spare.
+
+        Beside a node with a short peer list, the cluster is busy. Then all nodes join as early as
+        they can. That node restarts last, because its drain would erase the address by which
+        members with the old list dial it.
         """
         new, peers = self.new(running), set(self.peers)
         restart = [i for i in self.turns or self.peers if i in running and i not in self.stop]
         restart = [i for i in restart if i in self.restart or running[i] != peers]
         missing = len([i for i in self.peers if i not in running])
         grows = len(self.peers) > min(map(len, running.values()))
-        early = max(0, missing - grows)
+        short = short_lists(running, self.peers)
+        early = missing if short else max(0, missing - grows)
+        restart.sort(key=lambda node: node in short)
         join = [Step(i, "join", self.peers) for i in new]
         steps = [Step(i, "restart", self.peers) for i in restart]
         steps = join[:early] + steps + join[early:]
-        leader_first = leader in restart and not running[leader].issuperset(self.join)
+        starting = {*self.join, *restart}
+        leader_first = leader in restart and (bool(short) or not running[leader] >= starting)
         steps.sort(key=lambda step: (step.node == leader) != leader_first)
         back = [Step(i, "join", self.peers) for i in self.join if i not in new]
         stop = sorted(self.stop, key=lambda node: node == leader)
@@ -67,6 +73,27 @@ class Change:
         if self.turns:
             steps.sort(key=lambda step: step.node == leader)
         return (*back, *steps)
+
+
+def short_lists(running: Lists, peers: Collection[str]) -> dict[str, frozenset[str]]:
+    """Find the nodes that have joined with a short peer list (growth.py), and whom each list lacks.
+
+    Such a list has an even length, and lacks one of ``peers`` that all other lists name.
+    """
+    lacking = {}
+    for node, listed in running.items():
+        others = [other for i, other in running.items() if i != node]
+        if others and len(listed) % 2 == 0:
+            lacking[node] = frozenset(peers).intersection(*others) - listed
+    return {node: members for node, members in lacking.items() if members}
+
+
+def members_of(running: Lists, peers: Collection[str]) -> frozenset[str]:
+    """Return the nodes that every peer list names, also those that are down.
+
+    A short list counts as if it were complete.
+    """
+    return frozenset.intersection(*running.values()).union(*short_lists(running, peers).values())
 
 
 def find_order(running: Lists, change: Change, leader: str) -> list[Step] | None:
@@ -102,7 +129,9 @@ def find_steps(running: Lists, change: Change, leader: str) -> list[Step] | None
         if later is None and steps is not None:
             return steps
         if later and steps:
-            rest = find_steps(reduce(after, steps, running), later, leader)
+            then = reduce(after, steps, running)
+            # A node that has joined may have the lowest id, and leads then.
+            rest = find_steps(then, later, min(then.keys() & later.peers, default=leader))
             if rest is not None:
                 return steps + rest
     return None
@@ -126,11 +155,12 @@ def after(lists: Lists, step: Step) -> dict[str, frozenset[str]]:
 def unsafe(lists: Lists, step: Step, leader: str) -> str:
     """Why this step cannot be the next one: ``leader_list``, ``no_margin`` or ``split``, or empty.
 
-    The leader's peer list must name a node that joins. While the node is down, every member with a
-    quorum keeps it, and more than half of the members run. Afterwards the cluster cannot split.
+    The leader's peer list must name a node that joins, unless that node stays away from the leader.
+    While the node is down, every member with a quorum keeps it, and more than half of the members
+    run. Afterwards the cluster cannot split.
     """
-    if step.action == "join":
-        named = lists[leader] if leader in lists else frozenset.intersection(*lists.values())
+    if step.action == "join" and not avoids_leader(lists, step, leader):
+        named = lists[leader] if leader in lists else members_of(lists, step.peers)
         if step.node not in named:
             return "leader_list"
     others = [needed(peers) for i, peers in lists.items() if i != step.node]
@@ -143,6 +173,19 @@ def unsafe(lists: Lists, step: Step, leader: str) -> str:
     ):
         return "no_margin"
     return "split" if can_split(then) and not can_split(lists) else ""
+
+
+def avoids_leader(lists: Lists, step: Step, leader: str) -> bool:
+    """Tell whether the node gets in sync from the followers, and then lets one of them lead.
+
+    If it led itself, its short list would spoil the sync of the member that the list lacks.
+    """
+    return leader not in step.peers and proposed_leader(lists, step) != step.node
+
+
+def proposed_leader(running: Collection[str], step: Step) -> str:
+    """Return who leads once the node has started: the lowest id of its peer list that runs."""
+    return min({*running}.intersection(step.peers) | {step.node})
 
 
 def can_split(lists: Lists) -> bool:

@@ -30,6 +30,7 @@ from ...operations.via_leader import WriteFailed, write_through
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import note_of
 from .intents import Intents, intents_of
+from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
 from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
@@ -384,7 +385,7 @@ class RouteGuard:
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
-        drainable = untried - self._spared if may_drain else set()
+        drainable = untried - self._spared - found_by_address(look) if may_drain else set()
         return self._tables.planner(look.layout.on_duty & drainable, leaving)
 
     def _follow(

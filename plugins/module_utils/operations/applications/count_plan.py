@@ -75,6 +75,13 @@ def plan_counts(session: Session, rule: CountRule, members: int) -> CountPlan:
     return CountPlan(counts_for(rule, slices, members, session.dialect.FLOOR, running), running)
 
 
+def plan_given_counts(session: Session, counts: Mapping[str, int]) -> CountPlan:
+    """Compare counts that a plan has fixed with the last look."""
+    running = _running_counts(session)
+    deployed = {artifact: count for artifact, count in counts.items() if artifact in running}
+    return CountPlan(RuledCounts(deployed), running)
+
+
 def with_ruled_counts(
     session: Session, rule: CountRule, blueprint: Blueprint, policy: Policy
 ) -> tuple[Blueprint, Policy, list[str]]:

@@ -6,26 +6,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import time
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
+from dataclasses import replace
 
 from ...basics.causes import once_each
-from ...basics.errors import Data, Options
+from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...cluster.count_rule import VARIABLE, CountRule, describe_changes
+from ...cluster.placement import NEXT_SLICE_AFTER
 from ...cluster.refusals import unsafe_to_write
-from ...cluster.slice_plan import Policy, SlicePlan
+from ...cluster.report import short
+from ...cluster.slice_plan import Policy, SlicePlan, running_on
 from ..generation import Rollout
 from ..session import Session, common_result
 from ..via_leader import failing_with
-from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, rule_of
+from .count_plan import RULE_SPEC, CountPlan, count_members, plan_counts, plan_given_counts, rule_of
 from .messages import refused
 from .planning import layout_of, plan_scaling
 from .rollback import carry_out_or_roll_back
 
-ARGUMENT_SPEC = {**RULE_SPEC, **options(leaving=[])}
+ARGUMENT_SPEC = {
+    **RULE_SPEC,
+    **options(leaving=[], command="ansible-playbook"),
+    "counts": {"type": "dict", "default": {}},
+}
 # As at the end of any change of members, an instance that the product withholds is only reported.
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
+WAIT_THEN_RUN = (
+    "Aether usually replaces a stuck instance by itself within six minutes. Wait for that, and then"
+    " run the playbook site, which starts what is still missing"
+)
 
 
 def run(params: Options, session: Session) -> Data:
@@ -34,12 +46,17 @@ def run(params: Options, session: Session) -> Data:
     look = session.look()
     leaving = params["leaving"]
     members = len(set(look.ids).difference(leaving))
-    plan = plan_counts(session, rule, members)
+    given = {artifact: int(count) for artifact, count in params["counts"].items()}
+    plan = plan_given_counts(session, given) if given else plan_counts(session, rule, members)
     scaling = _Scaling(session, plan, AFTER_CHANGE)
+    scaling.advice = f"{WAIT_THEN_RUN}:\n{params['command']} pragmatica.aether.site"
+    if given:
+        scaling.advice = "The playbook continues, and looks at the counts again at its end."
     with failing_with(scaling.result):
         if not leaving:
             scaling.lower_where_easy(plan.to_lower(above=members), [])
-            scaling.scale_together(plan.to_raise(len(look.layout.on_duty)))
+            scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
+            scaling.require_all()
         elif not unsafe_to_write(look):  # else the end of the change lowers them
             scaling.lower_where_easy(plan.to_lower(), leaving)
     # The plan has refused these, unless the cluster was down then.
@@ -67,22 +84,28 @@ def apply_exactly(
         # In turns: a slice that stayed on every member would block the drains that others need.
         scaling.lower_where_easy(lower_counts, [])
         for artifact, count in lower_counts.items():
-            scaling.scale_together({artifact: count})
-        scaling.scale_together(higher_counts)
+            scaling.lower(artifact, count)
+        scaling.raise_each(higher_counts)
+        scaling.require_all()
     return {**scaling.result(), "warnings": list(plan.ruled.warnings)}
 
 
 class _Scaling:
-    """Changes the counts of several slices, and reports them as one change."""
+    """Changes the counts of several slices, and reports them as one change.
+
+    A slice that does not reach its count holds back no other. ``advice``: what to do about it.
+    """
 
     def __init__(self, session: Session, plan: CountPlan, policy: Policy, rolls_back: bool = False):
         self.remarks: list[str] = []
+        self.advice = f"{WAIT_THEN_RUN}."
         self._session = session
         self._policy = policy
         self._rolls_back = rolls_back
         self._before = {a: session.last.layout.targets[a] for a in plan.ruled.counts}
         self._requested: dict[str, int] = {}
         self._rollouts: list[Rollout] = []
+        self._failures: dict[str, AetherError] = {}
 
     def planned(self, counts: Mapping[str, int]) -> list[SlicePlan]:
         """Plan each slice. Raises AetherError (``refused``)."""
@@ -98,27 +121,87 @@ class _Scaling:
             self._session.say(f"Scaling down: {describe_changes(self._before, counts)}.")
             self._session.slices.lower_where_easy(counts, leaving)
 
-    def scale_together(self, counts: Mapping[str, int]) -> None:
-        """Judge the routes after the last slice: each start may make a drain unnecessary."""
+    def lower(self, artifact: str, count: int) -> None:
+        """Raises AetherError if routes forbid it, which concerns the other slices, too."""
+        self._requested[artifact] = count
+        (plan,) = self.planned({artifact: count})
+        with ExitStack() as guards:
+            self._carry_out(plan, guards)
+
+    def raise_each(self, counts: Mapping[str, int]) -> None:
+        """One at a time, because many starts at once leave stale entries.
+
+        Judge the routes after the last slice: each start may make a drain unnecessary.
+        """
         self._requested.update(counts)
+        deadline = time.monotonic() + self._policy.timeout
+        # A rollback needs the verdict at once, and so the whole timeout.
+        waits_later = len(counts) > 1 and not self._rolls_back
+        patience = min(self._policy.timeout, NEXT_SLICE_AFTER) if waits_later else None
         with ExitStack() as guards:
             for plan in self.planned(counts):
-                rollout = self._session.slices.rollout(plan)
-                self._rollouts.append(rollout)
-                guards.enter_context(rollout.guarding_routes())
-                carry_out_or_roll_back(self._session, rollout, plan, always=self._rolls_back)
+                policy = replace(plan.policy, timeout=patience or plan.policy.timeout)
+                self._carry_out(replace(plan, policy=policy), guards)
+            for artifact in self._slow_slices(counts) if waits_later else ():
+                self._wait_for(artifact, max(deadline - time.monotonic(), NEXT_SLICE_AFTER))
+
+    def require_all(self) -> None:
+        """Raise AetherError with what was achieved, if a slice has failed."""
+        if self._failures:
+            first = next(iter(self._failures.values()))
+            raise AetherError(first.kind, self.result()["msg"], **first.data)
+
+    def _carry_out(self, plan: SlicePlan, guards: ExitStack) -> None:
+        rollout = self._session.slices.rollout(plan)
+        self._rollouts.append(rollout)
+        guards.enter_context(rollout.guarding_routes())
+        try:
+            carry_out_or_roll_back(self._session, rollout, plan, always=self._rolls_back)
+        except AetherError as error:
+            self._failures[plan.artifact] = error
+
+    def _slow_slices(self, artifacts: Iterable[str]) -> list[str]:
+        failed = [artifact for artifact in artifacts if artifact in self._failures]
+        return [artifact for artifact in failed if self._failures[artifact].kind == "not_settled"]
+
+    def _wait_for(self, artifact: str, seconds: float) -> None:
+        policy = replace(self._policy, timeout=min(seconds, self._policy.timeout))
+        try:
+            self._session.slices.scale(artifact, self._requested[artifact], policy)
+        except AetherError as error:
+            self._failures[artifact] = error
+        else:
+            del self._failures[artifact]
+
+    def _shortfalls(self) -> dict[str, str]:
+        """Say for each slice that has not reached its count what it lacks."""
+        sentences = {}
+        for artifact, error in self._failures.items():
+            running = len(running_on(self._session.last, artifact))
+            wanted = self._requested[artifact]
+            sentences[artifact] = (
+                f"{short(artifact)} runs {running} instances, and should run {wanted}."
+                f" {error.message}"
+            )
+        return sentences
 
     def result(self) -> Data:
         session = self._session
         shown = self._requested if session.check_mode else session.last.layout.targets
         after = {artifact: shown.get(artifact, count) for artifact, count in self._before.items()}
         changed = {a: count for a, count in after.items() if count != self._before[a]}
-        verdict = f"{VARIABLE} changes no count."
-        if changed:
+        shortfalls = self._shortfalls()
+        reached = {a: count for a, count in changed.items() if a not in shortfalls}
+        verdict = (
+            "No slice has reached its count." if shortfalls else f"{VARIABLE} changes no count."
+        )
+        if reached:
             verb = "Would scale" if session.check_mode else "Scaled"
-            verdict = f"{verb}: {describe_changes(self._before, changed)}."
+            verdict = f"{verb}: {describe_changes(self._before, reached)}."
         of_rollouts = [remark for rollout in self._rollouts for remark in rollout.outcome.remarks]
         remarks = once_each([*self.remarks, *of_rollouts])
+        if shortfalls:
+            remarks += [*shortfalls.values(), self.advice]
         is_stuck = self._rollouts and any(after[a] > count for a, count in self._requested.items())
         return common_result(
             session,

@@ -36,6 +36,7 @@ def wanted(params: Options, everyone: Sequence[Host]) -> Want:
         maintenance={h.id: h.maintenance for h in hosts if h.maintenance is not None},
         outdated=[h.id for h in reached if is_outdated(h) or h.id in differing],
         unreachable=[*unreachable, *without_host],
+        drains=all(h.graceful or h.must_drain for h in reached),
         limited=[i for i in unreachable if i not in in_play],
         gone=[*params["confirmed_dead"], *dead],
         disabled=[h.id for h in idle if h not in unpurged],

@@ -66,7 +66,7 @@ ARGUMENT_SPEC: Data = {
     **options(remove=[], remove_dead=False, keep_lists=False, purge=False, replace=""),
     **options(confirmed_dead=[], to_fence=False, since="", phase="", recover=False),
     **options(allow_even=False, allow_small=False, allow_large=False, allow_overload=False),
-    **options(repeated_replacements=False, differing=[], order=[]),
+    **options(repeated_replacements=False, new_node_first=False, differing=[], order=[]),
     **options(trial_seconds=0.0, key_role=KEY_ROLES, on_refusal=("fail", "report")),
     **options("path", state_dir=""),
 }
@@ -109,7 +109,10 @@ def run(params: Options, session: Session) -> Data:
     order = replace(order, steps=in_order(order.steps, look, params["order"]))
     counts = planned_counts(session, rule, want, order.steps)
     scaled = counts.during_steps(look)
-    steps = steps_for(generation.members, order.steps, scaled, want, hosts)
+    steps, fallback = (
+        counts.in_steps(steps_for(generation.members, ordered, scaled, want, hosts), want)
+        for ordered in (order.steps, order.fallback)
+    )
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
@@ -144,10 +147,11 @@ def run(params: Options, session: Session) -> Data:
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
     has_only_drift = not steps and (drifted.copies or drifted.remaining or counts.last)
-    changes = [*changed_jars(steps), *drifted.applied, *counts.lines]
+    changes = [*changed_jars(steps), *drifted.applied, *counts.lines(steps)]
     plan = Plan(
         want.change,
         steps=() if refusals else steps,
+        fallback=() if refusals else fallback,
         refusals=tuple(refusals),
         notes=(*changes, *standby_notes(hosts), *drifted.copies, *remaining),
         story=order.story or (("No member changes.",) if has_only_drift else ()),
@@ -276,6 +280,7 @@ def _as_data(
             "api": look.api,
             "at": time.time(),
             "steps": [step.as_data() for step in plan.steps],
+            "fallback": [step.as_data() for step in plan.fallback],
             "members": [i for i in look.ids if i not in want.remove],
             "retired": [*look.retired, *(want.remove if want.keep_lists else ())],
             "new": [s.node for s in plan.steps if s.new or forms and s.action == "form"],

@@ -13,6 +13,7 @@ from ...basics.errors import AetherError
 from ...cluster.count_rule import CountRule, RuledCounts, describe_changes
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
+from ...cluster.serving_capacity import with_raised_counts
 from ..applications.count_plan import CountPlan, plan_counts
 from ..session import Session
 
@@ -22,7 +23,27 @@ class PlannedCounts:
     ruled: RuledCounts
     first: Mapping[str, int]  # set before the first step
     last: Mapping[str, int]  # set when no drain needs the room any more
-    lines: Sequence[str]  # for the plan's summary
+    running: Mapping[str, int]
+
+    def in_steps(self, steps: Sequence[Step], want: Want) -> tuple[Step, ...]:
+        """Let a cluster that grows gracefully raise its counts as the new nodes join."""
+        rises_early = want.change == "add" and want.drains and all(s.numbers for s in steps)
+        return with_raised_counts(steps, self.running, self.last) if rises_early else tuple(steps)
+
+    def lines(self, steps: Sequence[Step]) -> list[str]:
+        """Say when the counts change, for the plan's summary."""
+        moments = [
+            ("before the first step", self.first),
+            *((f"in step {step.number}", step.raised_counts) for step in steps),
+            ("at the end", self.last),
+        ]
+        counts = dict(self.running)
+        lines = []
+        for when, wanted in moments:
+            if changed := {a: count for a, count in wanted.items() if count != counts[a]}:
+                lines.append(f"Instances {when}: {describe_changes(counts, changed)}.")
+                counts.update(changed)
+        return [*lines, *self.ruled.notes]
 
     def during_steps(self, look: Look) -> Look:
         """Return the look with the counts that the steps begin with, and have to keep."""
@@ -51,9 +72,4 @@ def planned_counts(
     last = plan.to_raise(len(on_duty))
     if not first:
         last.update(plan.to_lower(above=len(staying)))
-    lines = [
-        f"Instances {when}: {describe_changes(plan.running, counts)}."
-        for when, counts in (("before the first step", first), ("at the end", last))
-        if counts
-    ]
-    return PlannedCounts(plan.ruled, first, last, [*lines, *plan.ruled.notes])
+    return PlannedCounts(plan.ruled, first, last, plan.running)

@@ -13,7 +13,7 @@ from statistics import mode
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.placement import active_counts
-from ...cluster.plan import Step, Want
+from ...cluster.plan import EARLY_PLAY, Step, Want
 from ..generation import Members
 from .resume import canary
 
@@ -30,10 +30,12 @@ def steps_for(
     running = {v.id for v in look.answering}
     tried, untried = canary(order, want, hosts)
     steps, play, plays = list[Step](), 1, dict[str, int]()
+    in_sync = set(look.with_state)
     for number, step in enumerate(order, 1):
         node, stops = step.node, step.action == "stop"
         host = by_id.get(node) or Host(node, node)
-        play = plays[node] = max(play, plays.get(node, 0) + 1)  # a host has one step in each play
+        if not step.has_short_list:  # a host has one step in each play
+            play = plays[node] = max(play, plays.get(node, 0) + 1)
         release = "" if stops else release_to_start(host, hosts, want.change, step.action == "form")
         next_action = order[number].action if number < len(order) else ""
         steps.append(
@@ -41,10 +43,10 @@ def steps_for(
                 step,
                 number=number,
                 count=len(order),
-                play=play,
+                play=EARLY_PLAY if step.has_short_list else play,
                 host=host.host,
                 new=step.new or step.action == "join" and node not in known,
-                drain=step.action in ("restart", "stop") and node in look.with_state,
+                drain=step.action in ("restart", "stop") and node in in_sync,
                 precedes_stop=next_action in ("restart", "stop"),
                 trial=want.trial_seconds if step is tried else 0.0,
                 untried=untried if step is tried else "",
@@ -57,6 +59,7 @@ def steps_for(
             )
         )
         running = running - {node} if stops else running | {node}
+        in_sync = in_sync - {node} if stops else in_sync | {node}
     return tuple(members.with_peer_lists(steps, look, hosts, want.replace))
 
 

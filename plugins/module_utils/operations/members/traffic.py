@@ -32,7 +32,8 @@ SERVES_WITHIN = 30.0  # seconds after the member is in sync
 def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> list[str]:
     """Lines for a plan in which members stop one at a time."""
     stops = {s.node for s in plan.steps if s.action in ("restart", "stop") and s.node in s.running}
-    stopping = [host for host in hosts if host.id in stops]
+    new = {step.node for step in plan.steps if step.new}  # their keepers do not run yet
+    stopping = [host for host in hosts if host.id in stops - new]
     if plan.anew or not stopping:
         return []
     if not all(host.graceful for host in stopping):
@@ -82,7 +83,8 @@ def with_traffic(params: Options, session: Session, change: Callable[[], Data]) 
     others = [endpoint for endpoint in members if endpoint.name != node]
     with Requests(session.client, others, path, headers) as probes:
         result = change()
-        if step.graceful and params["state"] != "stopped" and session.last.leader:
+        runs = params["state"] != "stopped" and not result.get("falls_back")
+        if step.graceful and runs and session.last.leader:
             # A path that fails everywhere, as with a database that is down, is not its fault.
             works = any(not a.problem for a in probes.between(time.monotonic() - 2.0))
             _wait_until_serving(session, node, path if works else "", headers)

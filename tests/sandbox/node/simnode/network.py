@@ -101,7 +101,8 @@ class Network(asyncio.DatagramProtocol):
             self.node.say("Cannot resolve %s of peer %s" % (host, peer))
 
     def in_peer_list(self, peer: str) -> bool:
-        return peer in self.node.settings.peers or peer in self.called.values()
+        """A node that it has found by its lifecycle entry is not in the list."""
+        return any(peer in (entry, self.called.get(entry)) for entry in self.node.settings.peers)
 
     def tick(self) -> None:
         """Twice a second."""

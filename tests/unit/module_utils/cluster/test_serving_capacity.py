@@ -52,12 +52,12 @@ def test_counts_come_back_unless_the_next_drain_needs_the_room(change, count, nu
 @pytest.mark.parametrize(
     ("change", "count", "words"),
     [
-        (TO_FIVE, 3, "2 of 3 instances of cart serve: during step 1."),
+        (TO_FIVE, 3, "During step 1, only 2 of the 3 instances of cart serve."),
         (TO_FIVE, 2, "keeps its number of instances"),
-        (TO_FOUR, 3, "2 of 3 instances of cart serve: during steps 1 to 3."),
-        (TO_THREE, 3, "2 of 3 instances of cart serve: during steps 1 to 5."),
-        (RESTART, 3, "2 of 3 instances of cart serve: during steps 1 to 3."),
-        (REPLACE, 3, "2 of 3 instances of cart serve: during steps 2 to 3."),
+        (TO_FOUR, 3, "During steps 1 to 3, only 2 of the 3 instances of cart serve."),
+        (TO_THREE, 3, "During steps 1 to 5, only 2 of the 3 instances of cart serve."),
+        (RESTART, 3, "During steps 1 to 3, only 2 of the 3 instances of cart serve."),
+        (REPLACE, 3, "During steps 2 to 3, only 2 of the 3 instances of cart serve."),
     ],
 )
 def test_the_plan_names_the_worst_moment(change, count, words):
