@@ -308,7 +308,7 @@ class HostResults:
 
     @property
     def given_up_plan(self) -> float | None:
-        """When the plan was made whose first step has failed on this host, so that it falls back."""
+        """When the plan was made that falls back, because this host's node could not join first."""
         planned_at = self._variables.get("aether__given_up_plan")
         return None if planned_at is None else float(planned_at)
 

@@ -189,7 +189,10 @@ def proposed_leader(running: Collection[str], step: Step) -> str:
 
 
 def can_split(lists: Lists) -> bool:
-    """True if a partition of these nodes can have two sides that both commit."""
+    """True if a partition of these nodes can have two sides that both commit for good.
+
+    Until the nodes notice the partition, no order rules that out (docs/product.md 2).
+    """
     return _can_split(tuple(sorted(needed(peers) for peers in lists.values())))
 
 

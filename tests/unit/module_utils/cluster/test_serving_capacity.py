@@ -65,7 +65,7 @@ def test_the_plan_names_the_worst_moment(change, count, words):
 
 
 def test_without_a_drain_each_stop_can_cost_an_instance():
-    assert "during steps 1, 3, 4." in plan_says(TO_FIVE, 3, is_graceful=False)
+    assert "During steps 1, 3, 4, only" in plan_says(TO_FIVE, 3, is_graceful=False)
 
 
 @pytest.mark.parametrize(("cpu", "then", "advises"), [(0.6, "90 %", False), (0.8, "120 %", True)])
