@@ -9,23 +9,28 @@ module: aether_application
 short_description: Show what is released, and repair migrations of databases
 version_added: 0.4.0
 description:
-  - Returns the released applications, and the versions of their databases. Changes nothing unless
-    O(retry) or O(baseline) is given.
+  - Returns the deployed applications, and the migration version of each of their databases. The
+    task changes nothing unless you give O(retry) or O(baseline).
+  - Use O(retry) to run a failed migration again. Use O(baseline) to end a migration that hangs.
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
+    options.
 options:
   retry:
-    description: The database whose failed migration is to run again, such as V(database.stock).
+    description: >-
+      Run the failed migration of this database again. Name its configuration section, such as
+      V(database.stock).
     type: str
   baseline:
     description:
-      - The database whose migrations count as done, up to O(version). The database itself is not
-        changed.
-      - This ends a migration that hangs, which keeps every slice from starting.
+      - Mark the migrations of this database as done, up to O(version), without running them. The
+        database itself is not changed.
+      - Use this to end a migration that hangs. As long as it hangs, no slice can start.
     type: str
   version:
     description:
-      - The version for O(baseline). By default the one that the cluster shows, whose migration is
-        then skipped.
-      - With the version before that, the next deployment runs the migration again.
+      - The version up to which O(baseline) marks migrations as done. The default is the version
+        that the cluster shows, so that this migration is skipped.
+      - If you give the version before that one, the next deployment runs the migration again.
     type: int
   timeout:
     description: Seconds that the migration may take.
@@ -35,6 +40,11 @@ attributes:
   diff_mode:
     support: none
     description: Has no differences to show.
+seealso:
+  - module: pragmatica.aether.aether_deploy
+    description: Deploy an application, and run its migrations.
+  - module: pragmatica.aether.aether_database_info
+    description: Test whether a host can use its databases.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

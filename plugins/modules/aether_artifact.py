@@ -10,13 +10,15 @@ module: aether_artifact
 short_description: Put the JAR of a slice where the members look for it
 version_added: 0.1.0
 description:
-  - Copies the JAR to the disk of each host of the cluster. Changes nothing where it is already, with the same SHA-1.
-  - Uploads it to the cluster's own repository, too, if a member looks there first, as in a cluster of an older collection. Such an upload must have less
-    than 10 MB.
-  - >-
-    With C(async), without ssh, or with O(endpoints) that are not in the inventory, the task only uploads the JAR. The members find it if
+  - Copies the JAR of a slice to the disk of each host of the cluster, so that the members can start
+    the slice. The task skips a host that already has the file with the same SHA-1.
+  - If a member looks in the cluster's built-in repository first, the task also uploads the JAR
+    there. That is the case in a cluster that an older version of the collection has formed. An
+    uploaded JAR must be smaller than 10 MB.
+  - The task cannot copy to the hosts if it has C(async), if ssh is not available, or if
+    O(endpoints) are not in the inventory. It then only uploads the JAR. The members find it if
     their setting C(slice.repositories) begins with C(builtin).
-  - Does not work with O(api=runbook), which has no repository.
+  - The module does not work with O(api=runbook), because that API has no repository.
 options:
   artifact:
     description: The name of the artifact, as GROUP:ARTIFACT:VERSION.
@@ -28,7 +30,9 @@ options:
     type: path
     required: true
   overwrite:
-    description: Replace an artifact that has the same name and other content. Running instances keep the old content until they restart.
+    description: >-
+      Replace a JAR that has the same name but different content. Running instances keep the old
+      content until they restart.
     type: bool
     default: false
   allow_starting:
@@ -43,6 +47,11 @@ attributes:
   diff_mode:
     support: full
     description: Shows the SHA-1 before and after.
+seealso:
+  - module: pragmatica.aether.aether_blueprint
+    description: Apply the blueprint that uses the JAR.
+  - module: pragmatica.aether.aether_deploy
+    description: Copy the JARs and deploy the blueprint in one task.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

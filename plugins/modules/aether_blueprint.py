@@ -16,13 +16,16 @@ module: aether_blueprint
 short_description: Scale a slice, or apply or delete a blueprint, and wait until that is done
 version_added: 0.1.0
 description:
+  - Scales a slice, or applies or deletes a blueprint. A slice is one part of an application, and a
+    blueprint lists the slices of an application with their instance counts.
   - To scale a slice, give O(artifact) and O(instances). The task waits until exactly that many
-    instances are active. It changes nothing if they are already.
-  - A blueprint lists the slices of an application. To apply one, give O(src), O(content), or O(id)
-    with O(slices). To delete one, give O(id) and O(state=absent). To deploy JARs with a health
-    check, use M(pragmatica.aether.aether_deploy).
-  - An invalid or unsafe change is refused with all reasons, and the options that override them.
-  - The cluster and its credentials come from the inventory, so the task needs no connection
+    instances are active. If they already are, it changes nothing.
+  - To apply a blueprint, give O(src), O(content), or O(id) with O(slices). To delete one, give
+    O(id) and O(state=absent). This module copies no JARs and makes no health check. For both, use
+    M(pragmatica.aether.aether_deploy).
+  - The task refuses an invalid or unsafe change. It then lists all reasons, and the options that
+    override them.
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
   - O(artifact), O(id), O(src) and O(content) are mutually exclusive.
@@ -32,18 +35,24 @@ notes:
   - With O(api=runbook), the module scales slices with C(aether-cli), and refuses whole blueprints.
 options:
   artifact:
-    description: The slice to scale to O(instances), as GROUP:ARTIFACT:VERSION. Its blueprint does not change, and sets its own number when it is applied again.
+    description: >-
+      The slice to scale to O(instances), as GROUP:ARTIFACT:VERSION. Scaling does not change the
+      slice's blueprint. If you apply that blueprint again, the slice gets the blueprint's count
+      back.
     type: str
   instances:
-    description: The number of instances of O(artifact), and required with it. Each needs its own node on duty.
+    description: >-
+      The number of instances that O(artifact) should have. It is required with O(artifact). Each
+      instance needs a node of its own that is on duty.
     type: int
   slice_instances:
     description:
-      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
-        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
-      - With a blueprint, these counts replace its own. With O(artifact), they have no effect.
-      - Alone, it scales the slices that run to exactly these counts. The result then describes no
-        single blueprint, and its diff has the counts.
+      - How many instances each slice runs. Give a number, a share of the members such as V(80%), or
+        a dictionary of these by GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances) here.
+      - With a blueprint, these counts replace those in the blueprint. With O(artifact), they have
+        no effect.
+      - With neither, the task scales all running slices to exactly these counts. Its result then
+        describes no single blueprint, and its diff shows the counts.
     type: raw
     version_added: 0.10.0
   id:
@@ -85,12 +94,17 @@ options:
     default: false
   prune:
     description:
-      - Remove slices that are not in the new version of the blueprint. Without this option such a blueprint is refused, because the slices would run on.
-      - Aether can only remove a slice with its whole blueprint. So the blueprint is deleted and applied again, which needs O(allow_downtime), too.
+      - Remove slices that are deployed with this blueprint but are not in its new version. Without
+        this option, the task refuses such a blueprint, because Aether would keep running those
+        slices.
+      - Aether can remove a slice only together with its whole blueprint. The task therefore deletes
+        the blueprint and applies it again, which also needs O(allow_downtime).
     type: bool
     default: false
   allow_downtime:
-    description: Allow that all slices of the blueprint are down for some seconds, for O(prune) or O(rollback_on_failure).
+    description: >-
+      Allow all slices of the blueprint to be down for some seconds. O(prune) needs that, and
+      O(rollback_on_failure) may need it.
     type: bool
     default: false
   allow:
@@ -106,13 +120,17 @@ options:
     version_added: 0.8.0
   allow_lost_routes:
     description:
-      - Lower a count even if members may lose routes. Requests then fail until one more instance has repaired them.
-      - Without it, the task stops at the last safe count. On the way it may drain members and add instances for a while.
+      - Lower a count even if members may lose routes, and so answer 404 for a slice that runs. Such
+        requests fail until one more instance has started and repaired the routes.
+      - Without this option, the task stops at the last count that is safe. To get there, it may
+        drain members and add instances for a while.
     type: bool
     default: false
     version_added: 0.7.0
   allow_swap:
-    description: Allow to replace all instances of a slice by another version at once, not one after the other.
+    description: >-
+      Allow a new version of a slice to replace all running instances at once, which interrupts the
+      slice.
     type: bool
     default: false
   allow_unplaceable:
@@ -120,18 +138,25 @@ options:
     type: bool
     default: false
   allow_starting:
-    description: Allow the change while a member is starting. That member may come up out of sync.
+    description: >-
+      Make the change even while a member is still starting. That member may then come up out of
+      sync.
     type: bool
     default: false
   rollback_on_failure:
     description:
-      - Restore the previous number or blueprint if an instance fails, or if the task times out. Not if something else has changed the number.
-      - If a slice cannot start, the cluster removes its whole blueprint. Then the previous one is restored also without this option.
-      - New slices are only removed with O(allow_downtime), because the blueprint is deleted and applied again for that.
+      - Restore the previous count or blueprint if an instance fails, or if the task times out. The
+        task does not do that if something else has changed the count in the meantime.
+      - If a slice cannot start, Aether removes its whole blueprint. The task then restores the
+        previous blueprint even without this option.
+      - The rollback removes slices that were new only with O(allow_downtime), because it has to
+        delete the blueprint and apply it again for that.
     type: bool
     default: false
   timeout:
-    description: Seconds to wait in each step. If no member shows a blueprint by then, the task waits 10 more to recognise a rejected one.
+    description: >-
+      Seconds to wait at each stage. If no member shows the blueprint by then, the task waits 10
+      more seconds to find out whether Aether has rejected it.
     type: float
     default: 60.0
   stable_for:
@@ -146,6 +171,13 @@ attributes:
   diff_mode:
     support: full
     description: Shows the slices concerned with counts and minimums, before and after.
+seealso:
+  - module: pragmatica.aether.aether_deploy
+    description: Deploy a new version with its JARs, a health check and a rollback.
+  - module: pragmatica.aether.aether_artifact
+    description: Copy the JAR of a slice to the members before you apply a blueprint.
+  - module: pragmatica.aether.aether_info
+    description: See which slices run on which members.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

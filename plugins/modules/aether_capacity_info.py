@@ -10,38 +10,64 @@ module: aether_capacity_info
 short_description: Measure the load of the members, and advise whether to scale
 version_added: 0.2.0
 description:
-  - Reads every member's counters of calls and processor time several times within O(window). Changes nothing.
-  - The needed number of nodes is n = ceil(sum of cpu / 0.7), rounded up to odd, at least 3 (with O(profile=development) 1), at most 15.
-  - A slice is slow if its latency rises by more than 20 % within the window, or to more than twice its mean before it, each by more than 20 ms.
-    It is also slow if a call takes more than 500 ms while each instance has more than two at a time.
-  - A slice that is slow, or that takes the most time on a member above 70 %, gets more instances if members are free, at most twice as many.
-  - Otherwise the advice is to add nodes if n is higher than their number, if a slice is slow, or if one wants more instances than there are nodes.
-  - It is to size up if there are 15 nodes already, if hosts are smaller than O(profile), or if heaps are above 80 % on average.
-    The same action stands for busy members beside idle ones where no slice is known to need instances.
-  - A heap that is too small for the history of metrics comes before all of that, because more nodes need more of it.
-  - It is to scale in if processors are below 30 % on average, every member was measured and none is above 70 %, and the next smaller odd number
-    of nodes stays below 70 %, and at or below 90 % if it loses one.
-  - A member without a result in half of the samples or more counts as not measured, and never as idle.
-  - With O(api=runbook) the members do not show counters and the wanted number of instances. Their CPU is then that of their hosts.
+  - Measures the CPU usage, heap and calls of every member for O(window) seconds, and advises
+    whether to scale. The task changes nothing. The notes explain how it reaches its advice.
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
+    options.
+notes:
+  - The number of nodes that the load needs is the sum of the members' CPU usage, divided by 0.7 and
+    rounded up to an odd number. It is at most 15, and at least 3, or 1 with O(profile=development).
+  - A slice counts as slow if its latency rises by more than 20 % within the window, or to more than
+    twice its earlier mean. In both cases, the rise must exceed 20 ms. A slice is also slow if a
+    call takes more than 500 ms while each instance handles more than two calls at a time.
+  - If the heap is too small for the history of metrics that Aether keeps, the task advises a larger
+    heap before anything else, because more nodes would need even more heap.
+  - The task advises more instances for a slice that is slow, or that takes the most time on a
+    member with more than 70 % CPU usage. This needs members that do not run the slice yet. It
+    advises at most twice the present count.
+  - Otherwise, it advises more nodes if the load needs more than there are, if a slice is slow, or
+    if a slice wants more instances than there are nodes.
+  - It advises to size up if the cluster already has 15 nodes, if the hosts are smaller than
+    O(profile), or if the heaps are more than 80 % full on average. It gives the same advice if some
+    members are busy while others are idle, and no slice is known to need more instances.
+  - It advises fewer nodes if the average CPU usage is below 30 %, every member was measured, and
+    none is above 70 %. The next smaller odd number of nodes must also stay below 70 %, and at or
+    below 90 % if it loses a member.
+  - A member that gives no result in half of the samples or more counts as not measured. It never
+    counts as idle.
+  - With O(api=runbook), the members show neither counters of calls nor the wanted number of
+    instances. The CPU usage is then that of their hosts.
 options:
   window:
-    description: Seconds to measure, from 0.1 to 3600. There are eight samples.
+    description: >-
+      How many seconds to measure, from 0.1 to 3600. The task takes eight samples in that time.
     type: float
     default: 30.0
   profile:
-    description: The row of the runbook's sizing table that the hosts must have. By default, any size for production.
+    description: >-
+      The smallest size that the hosts must have, from the sizing table of Aether's scaling runbook.
+      By default, any size that the table has for production is enough.
     type: str
     choices: [development, small, medium, large]
   fail_on:
-    description: The level of RV(advice) at which the task fails, for pipelines.
+    description: Fail if RV(advice) has this level or a higher one. This is useful in a pipeline.
     type: str
     choices: [none, warning, critical]
     default: none
   command:
-    description: The beginning of the commands in RV(table), before the name of the playbook. By default it has the inventory of the run.
+    description: >-
+      RV(table) recommends commands. This is their beginning, up to the name of the playbook. By
+      default, it names the inventory of the run.
     type: str
     default: ansible-playbook
     version_added: 0.10.0
+seealso:
+  - module: pragmatica.aether.aether_blueprint
+    description: Give a slice more instances.
+  - module: pragmatica.aether.aether_info
+    description: Read the present metrics once.
+  - module: pragmatica.aether.aether_threshold
+    description: Set the levels at which Aether itself raises an alert.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.hosts

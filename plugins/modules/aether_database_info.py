@@ -10,10 +10,11 @@ module: aether_database_info
 short_description: Test whether a host can use the databases of its node
 version_added: 0.2.0
 description:
-  - Signs in to each PostgreSQL database once, as the node would, and changes nothing there.
-  - >-
-    The roles of this collection run it before they change a node. Aether itself does not say
-    that a database is unreachable. Only the requests to the application fail.
+  - Logs in once from the task's host to each PostgreSQL database, as the node would. The task
+    changes nothing in the database.
+  - Aether itself does not report an unreachable database. You would only see that requests to the
+    application fail. The roles of this collection therefore run this check before they change a
+    node.
 options:
   databases:
     description:
@@ -64,7 +65,7 @@ options:
         default: ""
         version_added: 0.5.0
   passwords:
-    description: The password for each section.
+    description: The passwords of the databases, with the name of each section as the key.
     type: dict
     default: {}
   seconds:
@@ -73,16 +74,22 @@ options:
     default: 3
   config_dir:
     description:
-      - Folder of the node's configuration. If the node has a database already, with the same user
-        and password, an error is only a warning.
+      - The folder with the node's present configuration. If the node already uses a database with
+        the same user and password, an error for that database is only a warning.
     type: path
   on_errors:
     description:
       - What to do if the host cannot use a database.
-      - V(warn) shows a warning, and V(report) only returns RV(refused).
+      - V(fail) fails the task, V(warn) shows a warning, and V(report) only returns the errors in
+        RV(refused).
     type: str
     choices: [fail, warn, report]
     default: fail
+seealso:
+  - module: pragmatica.aether.aether_application
+    description: Show and repair the migrations of the databases.
+  - module: pragmatica.aether.aether_deploy
+    description: Deploy an application, and migrate its databases.
 extends_documentation_fragment:
   - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -10,18 +10,23 @@ module: aether_deploy
 short_description: Deploy a new version of an application, and roll back if it is bad
 version_added: 0.3.0
 description:
-  - Finds the JARs of the blueprint's slices, and reads what they need. Refuses everything that
-    cannot run on this cluster, with all reasons at once.
-  - Names the routes and subscriptions that go or come, and the topics that lose messages while
-    their subscriber is replaced. Refuses a version that loses all routes.
-  - Copies the JARs to the disks of the hosts, migrates the databases, replaces the previous
-    version, and follows the new one until every member runs it.
-  - Then it asks the application itself, on every member, and compares the answers with those of
-    the previous version.
-  - A new version that does not start, answers with errors, or has become slow, is replaced by
-    the previous one.
-  - A new version of a blueprint may have a new id. The cluster keeps the id that runs, because
-    it would not give the slices to another one.
+  - Deploys a blueprint together with the JARs of its slices, checks that the new version works, and
+    rolls back if it does not. Give the blueprint in O(src), and a path for the health check in
+    O(check_path).
+  - First, the task reads from the JARs what the slices need. If something cannot run on this
+    cluster, it refuses, and lists all reasons at once. It also refuses a version that would lose
+    all routes.
+  - It reports which routes and subscriptions the new version adds or removes, and which topics lose
+    messages while their subscriber is replaced.
+  - It copies the JARs to the hosts, migrates the databases, replaces the previous version, and
+    waits until the new one runs.
+  - It then requests O(check_path) on every member, and compares the answers with those of the
+    previous version. If the new version does not start, answers with errors, or has become slow,
+    the task brings the previous one back.
+  - A new version of a blueprint may have a new id. The task keeps the id that is deployed, because
+    Aether would not hand the slices over to another id.
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
+    options.
 options:
   src:
     description:
@@ -39,55 +44,59 @@ options:
     elements: path
   check_path:
     description:
-      - A path of the application, such as V(/notes/count), that the task asks with GET on every
+      - A path of the application, such as V(/notes/count). The task requests it with GET on every
         member, before and after the change.
-      - Without it, only the members tell whether the new version runs. They do not notice one
+      - Without it, the task knows only that the slices have started. It cannot notice a version
         that answers every request with an error.
     type: str
   check_headers:
     description: Headers for these requests, such as C(Authorization). The API key is always sent.
     type: dict
   min_healthy_time:
-    description: Seconds for which the new version must answer as well as the previous one.
+    description: >-
+      The new version counts as healthy when it has answered as well as the previous one for this
+      many seconds.
     type: float
     default: 10.0
   healthy_deadline:
-    description: Seconds until the new version must be healthy.
+    description: The deployment fails if the new version is not healthy after this many seconds.
     type: float
     default: 60.0
   revert_after:
-    description:
-      - Seconds for which a member may give no good answer at all. After that, the new version
-        is bad, and O(healthy_deadline) does not count.
+    description: >-
+      The deployment fails before O(healthy_deadline) if a member gives no good answer at all for
+      this many seconds.
     type: float
     default: 3.0
   auto_revert:
-    description:
-      - Roll back if the new one is bad. If the cluster has removed the previous
-        one, it comes back in any case.
+    description: >-
+      Roll back if the new version is bad. If Aether itself has removed the blueprint, the task
+      restores the previous version even with V(false).
     type: bool
     default: true
   has_clients:
-    description:
-      - Whether to announce an outage and lost messages, and to count failed requests in the
-        message. The target of a switchover has no clients yet.
+    description: >-
+      Whether clients use this cluster. With V(false), the task does not warn of an outage or of
+      lost messages, and its message counts no failed requests. The playbook C(switchover) sets that
+      for its target.
     type: bool
     default: true
     version_added: 0.7.0
   slice_instances:
     description:
-      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
-        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
-      - These counts replace those of the blueprint.
+      - How many instances each slice runs. Give a number, a share of the members such as V(80%), or
+        a dictionary of these by GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances) here.
+      - These counts replace those in the blueprint.
     type: raw
     version_added: 0.10.0
   stand_in:
     description:
-      - Let a copy of the previous version serve while the new one replaces it, so that hardly any
-        request fails. It needs memory for both versions. There is no copy on 1.0.0-rc4.
-      - Slices that also do something without requests, such as subscribers, get no copy. Nor do
-        slices that call others which are replaced, too. There is none either unless every slice of
-        the cluster has an instance on every member.
+      - Let a temporary copy of the previous version serve while the new one replaces it, so that
+        hardly any request fails. The nodes need memory for both versions.
+      - The task makes copies only if every slice of the cluster has an instance on every member,
+        and never on 1.0.0-rc4.
+      - It makes no copy of a slice that also works without requests, such as a subscriber. Nor does
+        it copy a slice that calls another slice which is being replaced.
     type: bool
     default: true
   migration_timeout:
@@ -95,11 +104,14 @@ options:
     type: float
     default: 600.0
   prune:
-    description: Remove slices that the new version does not have. Needs O(allow_downtime).
+    description: >-
+      Remove slices that are deployed with this blueprint but are not in its new version. This also
+      needs O(allow_downtime).
     type: bool
     default: false
   allow_downtime:
-    description: Allow that all slices of the blueprint are down for some seconds, for O(prune).
+    description: >-
+      Allow all slices of the blueprint to be down for some seconds, which O(prune) needs.
     type: bool
     default: false
   allow_unplaceable:
@@ -107,12 +119,15 @@ options:
     type: bool
     default: false
   allow_starting:
-    description: Allow the change while a member is starting.
+    description: >-
+      Make the change even while a member is still starting. That member may then come up out of
+      sync.
     type: bool
     default: false
   allow_closed_routes:
-    description:
-      - Allow routes that the application's port closes to their users, or opens to everybody.
+    description: >-
+      Deploy even if the access control of the application's port would lock the users of a route
+      out, or would open a protected route to everybody.
     type: bool
     default: false
   allow:
@@ -131,6 +146,14 @@ attributes:
   diff_mode:
     support: full
     description: Shows the slices before and after, as YAML.
+seealso:
+  - module: pragmatica.aether.aether_blueprint
+    description: >-
+      Scale a slice, or apply a blueprint without copying JARs or checking the application.
+  - module: pragmatica.aether.aether_application
+    description: List the deployed applications, and repair a failed migration.
+  - module: pragmatica.aether.aether_artifact
+    description: Only copy the JAR of a slice.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

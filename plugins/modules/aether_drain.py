@@ -16,13 +16,16 @@ module: aether_drain
 short_description: Drain a node, or put it back on duty
 version_added: 0.1.0
 description:
-  - Before maintenance, give O(name). The task moves that member's slices to the others, and waits
-    until it has none. Add O(make_room=true) if a slice runs on every member. Afterwards,
-    O(state=active) puts the member back on duty.
-  - An unsafe drain is refused with all reasons, each with the option that overrides it. A drain
-    that cannot be finished is undone, and the task fails with the reason for each slice.
-  - The node keeps running. B(On Aether 1.0.0-rc4 a drain ends its process, and cannot be undone.)
-  - The cluster and its credentials come from the inventory, so the task needs no connection
+  - Moves all slice instances from one member to the others, so that you can do maintenance on it.
+    Give the member in O(name). The task waits until the member runs no instance. Afterwards,
+    O(state=active) puts the member back on duty, so that it takes instances again.
+  - A member runs at most one instance of a slice. If a slice runs on every member, its instance has
+    nowhere to go, and you need O(make_room=true).
+  - The task refuses an unsafe drain. It then lists all reasons, each with the option that overrides
+    it. If a drain cannot be finished, the task undoes it, and fails with the reason for each slice.
+  - The drained node keeps running. B(On Aether 1.0.0-rc4, however, a drain ends the node's process,
+    and cannot be undone.)
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
   - The hosts of a play take turns, and that wait uses up no timeout. With C(poll=0),
@@ -48,61 +51,66 @@ options:
     type: str
   state:
     description:
-      - V(drained) moves every slice to another node.
-      - V(active) puts the node back on duty, also during a drain, and restores the numbers of
-        instances that O(make_room) has lowered.
-      - V(settled) only finishes or undoes interrupted drains of any node. Nodes that were drained
-        with O(hold=true) stay drained. Without a majority and a leader it does nothing, and does
-        not fail.
+      - V(drained) moves every slice instance to another node.
+      - V(active) puts the node back on duty, even during a drain. It also restores the instance
+        counts that O(make_room) has lowered.
+      - V(settled) only cleans up. It finishes or undoes the interrupted drains of all nodes. Nodes
+        that were drained with O(hold=true) stay drained. If the cluster has no majority or no
+        leader, it does nothing, and does not fail.
     type: str
     choices: [drained, active, settled]
     default: drained
   make_room:
     description:
-      - If every node on duty has an instance of a slice, run one instance less of it while the node
-        is drained, but never less than its minimum.
-      - A drain that is stuck because no other node can take a slice is cancelled and started again,
-        once.
-      - O(state=active) restores the number of instances, and so does a drain that fails.
+      - If a slice has an instance on every node on duty, lower its count by one while the node is
+        drained. The count never goes below the slice's minimum.
+      - If a drain gets stuck because no other node can take an instance, the task cancels it and
+        starts it again, once.
+      - O(state=active) restores the count. The task also restores it if the drain fails.
     type: bool
     default: false
   allow:
     description:
-      - Refusals to override, by their code in RV(ignore:failure.refusals).
-      - V(majority), the other members would lose the majority. V(only_instance), the node runs the
-        only active instance of a slice. V(deployment), a deployment is in progress. V(unhealthy),
-        not every member is healthy. V(unsettled), a slice on the node does not have the wanted
-        number of active instances. V(no_room), no other node can take a slice. You can override
-        that with O(api=runbook) only; with other APIs such a drain never ends.
-        V(lost_routes), making room could cost a slice its routes for some seconds. That is
-        only a warning while slices have extra instances that a play has left.
+      - Drain in spite of these refusals. A refused task lists their codes in
+        RV(ignore:failure.refusals).
+      - V(majority) means that the other members would have no majority.
+      - V(only_instance) means that the node runs the only active instance of a slice.
+      - V(deployment) means that a deployment is in progress.
+      - V(unhealthy) means that not every member is healthy.
+      - V(unsettled) means that a slice on the node does not have its wanted number of active
+        instances.
+      - V(no_room) means that no other node can take an instance. You can override this only with
+        O(api=runbook), because with the other APIs such a drain never ends.
+      - V(lost_routes) means that making room could make the routes of a slice unreachable for some
+        seconds. This is only a warning while slices have extra instances that a playbook has left
+        behind.
     type: list
     elements: str
     choices: [majority, only_instance, deployment, unhealthy, unsettled, no_room, lost_routes]
     default: []
   hold:
     description:
-      - Whether the node stays drained after the task.
-      - Use V(false) if your play puts the node back on duty itself. If the play is interrupted, the
-        next drain does it.
+      - Whether the node is meant to stay drained until you put it back on duty.
+      - Use V(false) if the drain is only one step of a play that puts the node back on duty later.
+        If that play is interrupted, the next drain then puts the node back on duty.
     type: bool
     default: true
   timeout:
     description:
-      - Seconds to wait in each step. By default 30, and with V(drained) 5 more for each slice on
-        the node. On 1.0.0-rc4, 60.
+      - Seconds to wait at each stage. The default is 30. With O(state=drained), it is 5 more for
+        each slice on the node. On 1.0.0-rc4, the default is 60.
     type: float
   intent_path:
     description:
-      - The directory for the files about drains, on the machine where the task runs. The task
-        creates it if it is missing. Only its owner can read it.
-      - By default C(pragmatica.aether) in E(XDG_STATE_HOME), else in C(~/.local/state).
+      - The directory in which the task records how to undo each drain, on the machine where the
+        task runs. The task creates it if it is missing. Only its owner can read it.
+      - The default is C(pragmatica.aether) in E(XDG_STATE_HOME), or else in C(~/.local/state).
     type: path
   intents:
     description:
-      - Copies of RV(intent) that you keep elsewhere. A file in
-        O(intent_path) for the same node is used first.
-      - If RV(intent) is null, nothing is left to undo for the node, and you can delete your copy.
+      - Copies of the result RV(intent) that you have stored yourself, for a controller that loses
+        its files. If O(intent_path) has a record for the same node, the task uses that one.
+      - When RV(intent) is null, nothing is left to undo for the node, and you can delete your copy.
     type: list
     elements: dict
     default: []
@@ -110,6 +118,13 @@ attributes:
   diff_mode:
     support: full
     description: Shows the node's state, its slices, and the wanted number of instances of each.
+seealso:
+  - module: pragmatica.aether.aether_node
+    description: Restart or stop the member after the drain.
+  - module: pragmatica.aether.aether_blueprint
+    description: Scale a slice, so that a drain has room.
+  - module: pragmatica.aether.aether_info
+    description: See which slices run on which members.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

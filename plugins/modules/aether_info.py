@@ -10,45 +10,63 @@ module: aether_info
 short_description: Look at the members, the leader, the slices and the load of a cluster, and wait for conditions
 version_added: 0.1.0
 description:
-  - Asks every member, and judges each by its own answers. Does not fail if the cluster is unhealthy, only if a condition of O(wait_for) is not met.
+  - Returns the status of the cluster, with its members, its leader and its slices. O(gather) adds
+    more, such as the load. The task changes nothing.
+  - The task asks every member, and judges each by its own answers. It succeeds even if the cluster
+    is unhealthy, and lists the problems in RV(attention).
+  - Use O(query) to pick a value from the result. Use O(wait_for) to wait for a condition. The task
+    fails if that condition does not become true in time.
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
+    options.
 options:
   settle_timeout:
-    description: Seconds to wait until every slice has the wanted number of active instances in every view, before reporting. V(0) does not wait.
-      With O(keeper_port), keepers then get up to 6 more seconds to confirm the saved state.
+    description: >-
+      Before reporting, wait up to this many seconds until every member shows the wanted number of
+      active instances of every slice. V(0) does not wait. With O(keeper_port), the keepers then get
+      up to 6 more seconds to confirm that they have saved the state.
     type: float
     default: 0.0
   keeper_port:
-    description: The port of the keepers on the members' hosts, to ask for the saved states. V(0) does not ask them.
+    description: >-
+      The port of the keepers, the services that save the cluster's state on the members' hosts. The
+      task asks them what they have saved. With V(0), it does not ask them.
     type: int
     default: 0
   command:
-    description: The beginning of the commands in RV(table), before the name of the play. Plays set it to C(ansible-playbook) with their own inventory.
+    description: >-
+      RV(table) recommends commands. This is their beginning, up to the name of the playbook. The
+      collection's playbooks set it to C(ansible-playbook) with the inventory of the run.
     type: str
     default: ansible-playbook
   compare:
     description:
-      - Compare what runs on the hosts with the inventory, and add the differences to RV(attention).
-      - It needs O(hosts). RV(table) names the hosts that were not compared.
-      - Also check that the heap holds the history of metrics.
+      - Look for configuration drift. The task compares what runs on the hosts with the inventory,
+        and adds the differences to RV(attention).
+      - This needs O(hosts). RV(table) names the hosts that were not compared.
+      - The task then also checks that the heap is large enough for the history of metrics that
+        Aether keeps.
     type: bool
     default: false
     version_added: 0.5.0
   hosts:
-    description: What the hosts showed of themselves, for O(compare). By default what M(pragmatica.aether.aether_host_info) returned in this play,
-      registered as C(aether__host).
+    description: >-
+      The facts about the hosts that O(compare) needs. The default is the result of
+      M(pragmatica.aether.aether_host_info), if this play has registered it as C(aether__host).
     type: list
     elements: dict
     default: []
     version_added: 0.5.0
   slice_instances:
     description:
-      - A number of instances, a share of the members such as V(80%), or a dictionary of these by
-        GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances).
-      - A slice with a lower count needs attention.
+      - How many instances each slice runs. Give a number, a share of the members such as V(80%), or
+        a dictionary of these by GROUP:ARTIFACT. The playbooks pass C(aether_slice_instances) here.
+      - The task reports a slice that has a lower count in RV(attention).
     type: raw
     version_added: 0.10.0
   moved:
-    description: Members that a peer list has at an old address, as a plan has found them. The cluster cannot count on them.
+    description: >-
+      The members for which a plan has found an old address in a peer list. The task does not count
+      on them when it works out how many members the cluster can lose.
     type: list
     elements: str
     default: []
@@ -65,20 +83,26 @@ options:
     version_added: 0.10.0
   gather:
     description:
-      - The parts of RV(document). Parts that O(query) or O(wait_for) names are gathered, too.
-      - V(members), V(lifecycle) and V(slices) take no extra time. The others need one more request to a member, V(certificate) one to each member.
+      - The parts that RV(document) should contain. The task also gathers every part that O(query)
+        or O(wait_for) names.
+      - V(members), V(lifecycle) and V(slices) take no extra time. V(certificate) needs one more
+        request to each member, and every other part needs one more request in all.
     type: list
     elements: str
     choices: [members, lifecycle, slices, blueprints, metrics, thresholds, alerts, certificate, events, deployments, all]
     default: [members, lifecycle, slices]
   query:
-    description: A JMESPath expression over RV(document). Its value is RV(answer). Unknown values are null. If the expression cannot handle null, use
-      C(not_null).
+    description: >-
+      A JMESPath expression that the task evaluates on RV(document). It returns the value as
+      RV(answer). A value that the task could not read is null, so use C(not_null) where your
+      expression cannot handle null.
     type: str
   wait_for:
     description:
-      - JMESPath expressions over RV(document). The task waits until all are true at the same moment.
-      - An expression that is neither true nor false is an error. Null counts as "not yet" while values cannot be read, or without a leader.
+      - JMESPath expressions on RV(document). The task waits until all of them are true at the same
+        moment.
+      - An expression whose value is neither true nor false is an error. The exception is null,
+        which counts as false as long as values cannot be read or the cluster has no leader.
     type: list
     elements: str
     default: []
@@ -86,6 +110,13 @@ options:
     description: Seconds to wait for O(wait_for).
     type: float
     default: 60.0
+seealso:
+  - module: pragmatica.aether.aether_quorum_check
+    description: Fail unless the cluster has a majority, or is complete.
+  - module: pragmatica.aether.aether_capacity_info
+    description: Measure the load over some time, and get advice on scaling.
+  - module: pragmatica.aether.aether_application
+    description: List the deployed applications and their database migrations.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

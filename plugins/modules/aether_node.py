@@ -16,42 +16,53 @@ module: aether_node
 short_description: Restart, start or stop a node safely, or wait until it is a member
 version_added: 0.1.0
 description:
-  - To restart a member, run the task on its host with O(name), O(state=restarted) and C(become). It
-    checks that the cluster survives the stop, restarts the service, and waits until the member is
-    in sync, which means that it has the cluster's state. Without O(state), it starts nothing and
-    waits for that.
-  - Members change one at a time, also without C(serial), so the task can be a handler. After a
-    member that does not come back, no other stops.
-  - To move the slices away first, use M(pragmatica.aether.aether_drain). To add or remove members,
-    use the playbooks C(add_node) and C(remove_node).
-  - The cluster and its credentials come from the inventory, so the task needs no connection
+  - Restarts, starts or stops one node without risking the cluster's majority. To restart a member,
+    run the task on its host with O(name), O(state=restarted) and C(become). The task checks that
+    the cluster survives the stop, restarts the service, and waits until the member is in sync,
+    which means that it has the cluster's state.
+  - Without O(state), the task starts and stops nothing. It only waits until the node is a member in
+    sync.
+  - Only one member changes at a time, even in a play without C(serial), so you can use the task as
+    a handler. If a member does not come back, no other member is stopped.
+  - To move the slices away before the stop, use M(pragmatica.aether.aether_drain). To add or remove
+    members, use the playbooks C(add_node) and C(remove_node).
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
-  - A node can be ready and out of sync. Then it is restarted, up to O(attempts) times.
-  - If a member does not get in sync with a new configuration or Aether version, it is rolled back.
-    A new node is stopped again.
-  - On Aether 1.0.0-rc4 a node starts only with O(step), which has its fresh id. The task reserves that id, ends the old process, starts the new one,
-    and waits until the cluster has closed the replacement. Nothing is undone there. If the replacement stays open, the last step of a plan warns,
-    and any other fails. This is built from the sources of rc4, and not yet run on a real node.
+  - A node can report that it is ready although it lacks the cluster's state. The task restarts such
+    a node, up to O(attempts) times.
+  - If a member does not get in sync with a new configuration or Aether version, the task restores
+    the previous one. If a new node does not get in sync, the task stops it again.
+  - On Aether 1.0.0-rc4, every start needs a fresh node id, so the task starts a node only with
+    O(step), which has that id. It reserves the id, ends the old process, starts the new one, and
+    waits until the cluster has closed the replacement. It cannot undo any of this. If the
+    replacement stays open, the task warns in the last step of a plan, and fails in any other. This
+    follows the sources of rc4, and has not run on a real node.
 options:
   name:
-    description: The id of the node, usually C(inventory_hostname). On 1.0.0-rc4 its name in the inventory, without the number of its process.
+    description: >-
+      The id of the node, which is usually C(inventory_hostname). On 1.0.0-rc4, give the member's
+      permanent name, such as V(n3), and not the id of its process, such as V(n3-7).
     type: str
     required: true
   state:
     description:
-      - V(restarted), V(started) and V(stopped) change the node on the host of the task. They need C(become), and refuse C(async) and C(delegate_to).
-      - V(present) waits until the node is a member in sync. B(It can write to the cluster), to put a decommissioned node back on duty.
-      - V(absent) waits until no member sees the node. At least one member must answer.
-      - V(connected) waits until the node is connected to as many members as O(earlier) names, while a cluster forms.
+      - V(restarted), V(started) and V(stopped) change the node on the task's host. They need
+        C(become), and cannot be used with C(async) or C(delegate_to).
+      - V(present) waits until the node is a member in sync. B(This can write to the cluster),
+        because the task puts a decommissioned node back on duty.
+      - V(absent) waits until no member sees the node any more. At least one member must answer.
+      - V(connected) is for a cluster that is forming. It waits until the node is connected to as
+        many members as O(earlier) names.
     type: str
     choices: [present, absent, connected, started, restarted, stopped]
     default: present
   timeout:
     description:
-      - Seconds to wait after each start, or for the state. The time in which other members change
-        counts neither here nor for the keyword C(timeout).
-      - By default 60 for a member in sync, 30 for V(absent) and 20 for V(connected). On 1.0.0-rc4, a node that was started has 120 to get its seat.
+      - Seconds to wait after each start, or until O(state) is reached. The time that the task
+        spends waiting for other members counts neither here nor for the task keyword C(timeout).
+      - The default is 60 for a member to get in sync, 30 for V(absent), and 20 for V(connected). On
+        1.0.0-rc4, a started node has 120 seconds to become a member.
     type: float
   earlier:
     description: For O(state=connected), the members that were started before.
@@ -70,7 +81,8 @@ options:
     type: dict
     default: {}
   attempts:
-    description: How often to restart a node that comes up out of sync. Has no effect on 1.0.0-rc4.
+    description: >-
+      How many times to restart a node that comes up out of sync. This has no effect on 1.0.0-rc4.
     type: int
     default: 8
   artifacts:
@@ -79,15 +91,18 @@ options:
     default: {}
   trial_seconds:
     description:
-      - After a restart, watch the member for so many seconds. It must be as good as the others.
-      - If it is out of sync, a slice does not run on it, its answers are worse or its heap is fuller, it is rolled back.
+      - After a restart, watch the member as a canary for this many seconds, and compare it with the
+        other members.
+      - The task rolls the member back if it is out of sync, if a slice does not run on it, if it
+        answers worse than the others, or if its heap is fuller.
     type: float
     default: 0.0
     version_added: 0.3.0
   check_path:
     description:
-      - A path of your application, such as V(/shop/health). It is asked on the other members during the change, see RV(probes).
-      - With O(trial_seconds), the member must answer it without an error.
+      - A path of your application, such as V(/shop/health). The task requests it on the other
+        members during the change, and counts the failures in RV(probes).
+      - With O(trial_seconds), the restarted member must also answer it without an error.
     type: str
     version_added: 0.3.0
   check_headers:
@@ -98,6 +113,13 @@ attributes:
   diff_mode:
     support: full
     description: Shows what changes in the files of the node. Files with secrets are left out.
+seealso:
+  - module: pragmatica.aether.aether_drain
+    description: Move the slices away from a member before you stop it.
+  - module: pragmatica.aether.aether_quorum_check
+    description: Check that the cluster would survive the loss of a member, without stopping it.
+  - module: pragmatica.aether.aether_info
+    description: Read the status of all members.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

@@ -15,39 +15,47 @@ module: aether_quorum_check
 short_description: Fail unless the cluster has a majority, or is complete
 version_added: 0.1.0
 description:
-  - Without options, the task fails unless more than half of the members are healthy. Before you
-    stop a member, name it in O(without). Afterwards, wait for all members with O(require=complete)
-    and O(timeout).
-  - Every member is asked. It is healthy if it is ready, has a quorum by its own peer list, is in
-    sync, and follows the leader. RV(quorum) has a code and a sentence for each finding.
-  - The check only reads, except with O(settle_timeout).
-  - The cluster and its credentials come from the inventory, so the task needs no connection
+  - Checks that the cluster is safe to change. Without options, the task fails unless more than half
+    of the members are healthy.
+  - Before you stop a member, name it in O(without) to check that the cluster survives that. After
+    you have started it again, wait for all members with O(require=complete) and O(timeout).
+  - The task asks every member, and does not rely on Aether's own health flag. A member is healthy
+    if it is ready, is connected to the majority of its own peer list, has the cluster's state, and
+    follows the leader. RV(quorum) has a code and a sentence for each problem.
+  - The task changes nothing, unless you set O(settle_timeout).
+  - The task finds the cluster and its credentials in the inventory, so it needs no connection
     options.
 notes:
-  - On Aether 1.0.0-rc4 the majority is that of the members with a seat, dead ones included, and a process without a seat does not count.
-    RV(restart) is empty there.
+  - On Aether 1.0.0-rc4, the cluster has a fixed list of seats for its members. The majority is
+    counted over all seats, including those of dead members, and a process without a seat does not
+    count. RV(restart) is always empty there.
 options:
   require:
     description:
-      - V(majority) - more than half of the members are healthy, and they agree on one leader. O(baseline) says which members count.
-      - V(complete) - every member is healthy, and peer lists, views and state are equal everywhere.
+      - V(majority) requires that more than half of the members are healthy, and that they agree on
+        one leader. O(baseline) says which members count.
+      - V(complete) requires that every member is healthy, and that all have the same peer list, see
+        the same members, and show the same state.
     type: str
     choices: [majority, complete]
     default: majority
   without:
-    description: Require that the cluster survives losing these members now. Ask this right before you stop them.
+    description: >-
+      Also require that the cluster would survive the loss of these members. Check this directly
+      before you stop them.
     type: list
     elements: str
     default: []
   baseline:
     description:
-      - The members that were in sync when the operation began. More than half of them are needed.
-      - Without this option, more than half of the nodes in the shortest peer list are needed.
+      - The members that were in sync when your operation began. More than half of them must be
+        healthy.
+      - By default, more than half of the nodes in the shortest peer list must be healthy.
     type: list
     elements: str
     default: []
   timeout:
-    description: Seconds to wait for the requirement. V(0) asks once.
+    description: Seconds to wait until the requirement is met. With V(0), the task checks once.
     type: float
     default: 0.0
   stable_for:
@@ -56,13 +64,22 @@ options:
     default: 0.0
   settle_timeout:
     description:
-      - When the requirement is met, wait so many seconds until every slice has all its instances. The task does not fail if one is missing.
-      - B(With this option the task can write to the cluster), except in check mode. If Aether does not start a missing instance any more,
-        its blueprint is applied again. The task then reports a change, and lists the writes in RV(actions).
-      - If an instance is still missing, the task tests whether writes hang. It deletes the threshold C(aether.none), which does not exist.
+      - When the requirement is met, wait up to this many seconds until every slice has all its
+        instances. The task does not fail if an instance is still missing.
+      - B(With this option, the task can write to the cluster), except in check mode. If Aether has
+        given up starting a missing instance, the task applies its blueprint again. It then reports
+        a change, and lists the writes in RV(actions).
+      - If an instance is still missing after that, the task tests whether the cluster accepts
+        writes at all. For that it deletes the threshold C(aether.none), which changes nothing
+        because no such threshold exists.
     type: float
     default: 0.0
     version_added: 0.4.0
+seealso:
+  - module: pragmatica.aether.aether_info
+    description: Read the status of a cluster without failing when it is unhealthy.
+  - module: pragmatica.aether.aether_node
+    description: Restart or stop a member. That module makes this check itself.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

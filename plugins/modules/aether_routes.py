@@ -10,17 +10,26 @@ module: aether_routes
 short_description: Repair lost routes and subscriptions
 version_added: 0.7.0
 description:
-  - Compares the routes of the running slices with the route table of each member. It sends no
-    request to an application.
-  - On 1.0.0-alpha and the April candidate, a slice with lost routes or a lost subscription gets one
-    more instance. Topic names that a killed play has left overridden are restored. The task
-    then removes extra instances where that is safe. For that it may drain members, and put them
-    back on duty.
-  - Fails if one of them stays lost. M(pragmatica.aether.aether_info) only reports them.
+  - When an instance unloads, Aether 1.0.0-alpha and the April candidate can forget the routes or
+    subscriptions of slices that still run. Members then answer 404, or messages are lost. This
+    module finds such losses and repairs them.
+  - The task compares the routes of the running slices with the route table of each member. It sends
+    no request to your application.
+  - An instance that starts registers its routes and subscriptions again. So on these Aether
+    versions, the task gives each affected slice one more instance. It then removes the extra
+    instances where that is safe. For that, it may drain members and put them back on duty.
+  - While an instance unloads, the playbooks override the names of its topics. If a killed playbook
+    has left such an override behind, the task restores the name.
+  - The task fails if a route or subscription is still lost at the end.
 attributes:
   diff_mode:
     support: none
     description: The message names the routes that were lost.
+seealso:
+  - module: pragmatica.aether.aether_info
+    description: Report lost routes and subscriptions without repairing them.
+  - module: pragmatica.aether.aether_blueprint
+    description: Scale a slice down without losing routes.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

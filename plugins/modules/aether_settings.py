@@ -10,19 +10,18 @@ module: aether_settings
 short_description: List, set or remove configuration overrides and logging levels
 version_added: 0.2.0
 description:
-  - Changes what slices and nodes read at run time, without a restart. Sends only what differs, and
-    waits until every member shows it.
-  - An override counts more than the configuration file. A slice reads most values once, when it is
-    loaded.
+  - Sets configuration overrides and logging levels through Aether's API, without a restart. The
+    task sends only what differs, and waits until every member shows it.
+  - An override takes precedence over the configuration file. A slice reads most values only once,
+    when it is loaded, so a running instance may keep the old value.
   - Without O(config) and O(logging), the task lists the settings and changes nothing.
-  - Does not work with O(api=runbook), which has no settings.
+  - The module does not work with O(api=runbook), because that API has no settings.
 options:
   config:
     description:
-      - Configuration overrides, each key with its value. V(null) removes the override.
-      - If the key contains C(password), C(secret), C(key) or C(token), the cluster hides the value.
-        It
-        cannot be compared then, and is set each time.
+      - The configuration overrides to set, as keys with their values. V(null) removes an override.
+      - Aether hides the value of a key that contains C(password), C(secret), C(key) or C(token).
+        The task cannot compare such a value, so it sets it on every run.
     type: dict
     default: {}
   logging:
@@ -33,12 +32,14 @@ options:
     default: {}
   node:
     description:
-      - The id of the node that O(config) is for. By default, it is for all nodes.
-      - Refused on 1.0.0-rc4, where such an override ends with its process. Use C(aether_config) of
-        that host.
+      - The id of the one node that O(config) applies to. By default, it applies to all nodes.
+      - This is refused on 1.0.0-rc4, where such an override is lost when the node's process ends.
+        Set C(aether_host_config) for that host instead.
     type: str
   allow_starting:
-    description: Allow the change while a member is starting. That member may come up out of sync.
+    description: >-
+      Make the change even while a member is still starting. That member may then come up out of
+      sync.
     type: bool
     default: false
   timeout:
@@ -49,6 +50,11 @@ attributes:
   diff_mode:
     support: full
     description: Shows the settings before and after. Values that the cluster hides are left out.
+seealso:
+  - module: pragmatica.aether.aether_threshold
+    description: Set an alert threshold.
+  - module: pragmatica.aether.aether_state
+    description: Save and restore the settings with the rest of the cluster's state.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

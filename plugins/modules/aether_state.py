@@ -10,13 +10,18 @@ module: aether_state
 short_description: Save the state of a cluster to a directory, and restore it
 version_added: 0.2.0
 description:
-  - A cluster keeps its state in memory, and loses it when every node stops. The saved state has the blueprints, the wanted numbers of instances,
-    thresholds, logging levels, configuration overrides, and the JARs of the blueprints' artifacts in the cluster's repository.
-  - The API does not return everything. The task refuses to save without the missing parts, and lists them. Give hidden values of configuration overrides in
-    O(overrides), and whole blueprint files in O(blueprint_files), or allow the loss with O(allow).
-  - The saved state is verified before its directory gets its name. So a directory is complete, or does not exist.
-  - V(restored) sends only what is missing. If the cluster has newer state, the task is refused, and lists it.
-  - Does not work with O(api=runbook), which shows no blueprints.
+  - Aether keeps a cluster's state in memory, and loses it when all nodes stop. This module saves
+    the state to a directory, and restores it from there. A saved state has the blueprints, the
+    instance counts, the thresholds, the logging levels, the configuration overrides, and the JARs
+    of the slices.
+  - Aether's API hides the values of secret overrides, and returns only the slices of a blueprint.
+    Give the rest in O(overrides) and O(blueprint_files), or accept its loss with O(allow).
+    Otherwise the task refuses to save, and lists what is missing.
+  - The task verifies a saved state before it gives the directory its name. The directory is
+    therefore either complete, or does not exist.
+  - O(state=restored) sends only what the cluster lacks. If the cluster has something newer, the
+    task refuses, and lists it.
+  - The module does not work with O(api=runbook), because that API shows no blueprints.
 options:
   path:
     description: The directory of this saved state, on the machine where the task runs.
@@ -24,10 +29,13 @@ options:
     required: true
   state:
     description:
-      - V(saved) writes the directory, unless it has the same state already. Another state is not overwritten.
-      - V(restored) restores the state, and waits until every slice is active.
-      - V(noted) records O(phase) of a full restart. The phase V(stopping) is refused if the cluster has changed after the save.
-      - V(fetched) copies the state from the file O(copy) on the host, which a full restart from another controller has written, to O(path).
+      - V(saved) writes the state to O(path). If the directory already has the same state, the task
+        changes nothing. It never overwrites a different one.
+      - V(restored) restores the state from O(path), and waits until every slice is active.
+      - V(noted) is for the playbook C(full_restart), and records its O(phase). The phase
+        V(stopping) is refused if the cluster has changed since the state was saved.
+      - V(fetched) is for resuming a full restart that another controller began. It copies the state
+        from the file O(copy) on the host to O(path).
     type: str
     choices: [saved, restored, noted, fetched]
     default: restored
@@ -45,26 +53,36 @@ options:
     elements: path
     default: []
   overrides:
-    description: The values of configuration overrides that the API hides, by their keys. They are not saved, so give them to save and to restore.
+    description: >-
+      The values of the configuration overrides that the API hides, by their keys. They are not
+      written to the saved state, so give them both when you save and when you restore.
     type: dict
     default: {}
   allow:
     description:
-      - What may be lost. V(blueprint), everything in a blueprint's file except its slices; V(counts), the wanted numbers of instances, if no member shows them;
-        V(override), the hidden value of an override; V(artifact), a JAR that cannot be read; V(orphan), a slice in no blueprint; V(dormant), a blueprint that
-        the cluster has rejected; V(nothing), everything, if no member that answers is ready or shows any state.
+      - The parts of the state whose loss you accept when they cannot be saved.
+      - V(blueprint) is everything in a blueprint's file except its slices.
+      - V(counts) is the wanted numbers of instances, if no member shows them.
+      - V(override) is the hidden value of a configuration override.
+      - V(artifact) is a JAR that cannot be read.
+      - V(orphan) is a slice that belongs to no blueprint.
+      - V(dormant) is a blueprint that the cluster has rejected.
+      - V(nothing) is the whole state, if no member that answers is ready or shows any state.
     type: list
     elements: str
     choices: [blueprint, counts, override, artifact, orphan, dormant, nothing]
     default: []
   overwrite:
-    description: Overwrite newer state of the cluster. State that the saved one does not have stays.
+    description: >-
+      Restore even if the cluster has something newer, and overwrite that. Whatever exists only in
+      the cluster stays.
     type: bool
     default: false
   max_instances:
     description:
-      - Restore a slice that was scaled up with at most so many instances, as for a smaller cluster. V(0) sets no limit.
-      - This never goes below the count in its blueprint.
+      - Restore each slice that was scaled up with at most this many instances, for example into a
+        smaller cluster. V(0) sets no limit.
+      - A slice never gets fewer instances than its blueprint has.
     type: int
     default: 0
     version_added: 0.7.0
@@ -95,13 +113,20 @@ options:
     default: 0.0
     version_added: 0.4.0
   timeout:
-    description: Seconds to wait until every slice is active. After them, the minimum of each slice is enough, and the message has a warning.
+    description: >-
+      Seconds to wait until every slice has all its instances. After that time, the task succeeds
+      with a warning if each slice has at least its minimum.
     type: float
     default: 60.0
   stable_for:
     description: Seconds for which every slice must stay active.
     type: float
     default: 0.5
+seealso:
+  - module: pragmatica.aether.aether_blueprint
+    description: Apply a single blueprint.
+  - module: pragmatica.aether.aether_settings
+    description: Set configuration overrides and logging levels.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results

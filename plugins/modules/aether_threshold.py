@@ -10,28 +10,36 @@ module: aether_threshold
 short_description: Set, change or remove an alert threshold of the cluster
 version_added: 0.2.0
 description:
-  - Sends nothing if the cluster has the threshold already. Waits until every member in sync shows the new one.
-  - Refuses a warning level above the critical level, which the product accepts.
-  - The April builds evaluate thresholds only while a dashboard is open. The playbook C(monitoring) gives alerts at any time.
-  - Does not work with O(api=runbook), which has no thresholds.
+  - Sets the levels of a metric at which Aether itself raises an alert, and waits until every member
+    in sync shows them. If the cluster already has these levels, the task changes nothing.
+  - The task refuses a warning level above the critical level, although Aether would accept it.
+  - Aether 1.0.0-alpha and the April candidate check their thresholds only while a dashboard is
+    open. For alerts at any time, use the playbook C(monitoring).
+  - The module does not work with O(api=runbook), because that API has no thresholds.
 options:
   metric:
     description: The metric, for example V(cpu.usage).
     type: str
     required: true
   warning:
-    description: The level for a warning. Without both levels, those of the runbook are used, V(0.7) for C(cpu.usage) and V(0.8) for C(heap.usage).
+    description: >-
+      The level for a warning. If you give neither level, it is V(0.7) for C(cpu.usage) and V(0.8)
+      for C(heap.usage), as Aether's scaling runbook recommends.
     type: float
   critical:
-    description: The critical level. Without both levels, V(0.9) for C(cpu.usage) and V(0.85) for C(heap.usage).
+    description: >-
+      The level for a critical alert. If you give neither level, it is V(0.9) for C(cpu.usage) and
+      V(0.85) for C(heap.usage).
     type: float
   state:
-    description: V(absent) removes the threshold, also a default one of the product.
+    description: V(absent) removes the threshold, even if it is one of Aether's defaults.
     type: str
     choices: [present, absent]
     default: present
   allow_starting:
-    description: Allow the change while a member is starting. That member may come up out of sync.
+    description: >-
+      Make the change even while a member is still starting. That member may then come up out of
+      sync.
     type: bool
     default: false
   timeout:
@@ -42,6 +50,11 @@ attributes:
   diff_mode:
     support: full
     description: Shows the levels before and after.
+seealso:
+  - module: pragmatica.aether.aether_info
+    description: Read the thresholds and the alerts of the cluster.
+  - module: pragmatica.aether.aether_capacity_info
+    description: Measure the load, and get advice on scaling.
 extends_documentation_fragment:
   - pragmatica.aether.connection
   - pragmatica.aether.results
