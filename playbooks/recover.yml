@@ -2,9 +2,32 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Recover a cluster that has lost its majority for good: shows what each member still has and what is lost, asks, and does a full restart.
-# Members whose hosts are gone: -e aether_remove=ID -e aether_remove_dead=true, or, when they are not in the inventory any more,
-# -e aether_confirm_dead=ID. When the hosts are back, run site.yml instead: the majority returns, and nothing is lost.
+# Recover a cluster that has lost its majority for good, with a full restart of the hosts that are
+# left. If the lost hosts are back, run site instead.
+#
+# Name the lost members with -e aether_remove=ID -e aether_remove_dead=true. If the inventory no
+# longer has them, use -e aether_confirm_dead=ID.
+#
+# Phases, each with its files:
+# 1. Check the inventory and the options.
+#      playbooks/full_restart.yml
+#      playbooks/check_inventory.yml
+# 2. Lock the cluster, and show what the members and the keepers still have of the state. Refuse if
+#    the cluster has its majority.
+#      roles/aether_plan/tasks/for_playbook.yml
+#      roles/aether_plan/tasks/state.yml
+# 3. Ask for a confirmation, and save the state.
+#      roles/aether_plan/tasks/confirm.yml
+# 4. Stop all nodes at once. No quorum check comes first, because the quorum is already lost.
+#      "Stop every node" in playbooks/form_anew.yml
+# 5. Start the nodes as a new cluster, with serial: 1 (on 1.0.0-rc4 all together), and restore the
+#    state.
+#      playbooks/form_anew.yml
+#      roles/aether_roll/tasks/step.yml
+# 6. Install or update the keepers, which save the cluster's state.
+#      playbooks/keeper.yml
+# 7. Check that all members are healthy and all slices active, and release the lock.
+#      playbooks/verify.yml
 - name: Recover the cluster
   ansible.builtin.import_playbook: full_restart.yml
   vars:

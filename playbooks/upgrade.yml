@@ -2,8 +2,31 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Restart the members that run another release than the inventory names (aether_jar), one at a time, the leader last.
-# To 1.0.0-rc4 and from there on, all nodes stop and the cluster forms anew. The play asks first.
+# Upgrade the members to the Aether version in aether_jar, one at a time, the leader last.
+#
+# For an upgrade to 1.0.0-rc4, and from there on, playbooks/form_anew.yml does a full restart
+# instead of the steps on single hosts. The playbook asks for a confirmation first.
+#
+# Phases, each with its files:
+# 1. Check the inventory and the options.
+#      playbooks/check_inventory.yml
+# 2. Lock the cluster, ask every member, and plan the order of the restarts, or refuse.
+#      roles/aether_plan/tasks/for_playbook.yml
+#      roles/aether_plan/tasks/plan.yml
+# 3. Copy the new JAR to the hosts, while the members keep running.
+#      roles/aether_plan/tasks/prepare_host.yml
+# 4. Restart the members that run another version. The first one is a canary, and is rolled back if
+#    it does worse than the others. This play has serial: 1, and stops at the first host that fails.
+#      "Change the members, one at a time" in playbooks/change_members.yml
+#      roles/aether_roll/tasks/step.yml
+# 5. In each step, check the quorum before the drain, directly before the stop, and after the step.
+#      roles/aether_roll/tasks/sequence.yml (before the drain)
+#      roles/aether_roll/tasks/node.yml (before the stop)
+#      roles/aether_roll/tasks/step.yml (after)
+# 6. Install or update the keepers, which save the cluster's state.
+#      playbooks/keeper.yml
+# 7. Check that all members are healthy and all slices active, and release the lock.
+#      playbooks/verify.yml
 - name: Upgrade the members
   ansible.builtin.import_playbook: change_members.yml
   vars:
