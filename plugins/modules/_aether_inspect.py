@@ -21,6 +21,7 @@ options:
       seconds: {description: Seconds until the lock expires., type: float, required: true}
       path: {description: The file with the lock., type: path, required: true}
       instead_of: {description: Runs to take over from., type: list, elements: str, default: []}
+      leaving: {description: Members that the run stops., type: list, elements: str, default: []}
       run: {description: Set by the action plugin., type: str, default: ""}
       owner: {description: Set by the action plugin., type: str, default: ""}
   keeper:
@@ -66,7 +67,7 @@ from ..module_utils.host.locking import change_lock
 
 LOCK = {
     **required(doing="str", seconds="float", path="path"),
-    **options(instead_of=[], run="", owner=""),
+    **options(instead_of=[], leaving=[], run="", owner=""),
 }
 ARGUMENT_SPEC = {**OPTIONS, **options(keeper=""), "lock": {"type": "dict", "options": LOCK}}
 

@@ -46,6 +46,13 @@ options:
     type: list
     elements: str
     default: []
+  leaving:
+    description: Ids of the members that the run removes or replaces. While it holds the lock, their
+      stop raises no alert.
+    type: list
+    elements: str
+    default: []
+    version_added: 0.11.0
   boot:
     description: RV(boot) from when the lock was taken, to recognise a reboot. Any other text for a
       host that was unreachable then.
@@ -135,7 +142,7 @@ from ..module_utils.host.locking import DEFAULT_PATH, change_lock
 
 ARGUMENT_SPEC = {
     **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),
-    **options(doing="", boot="", run="", owner=""),
+    **options(doing="", leaving=[], boot="", run="", owner=""),
     **options("path", path=DEFAULT_PATH),
 }
 

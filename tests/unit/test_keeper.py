@@ -20,6 +20,7 @@ from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import locking
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     keeper_files,
 )
@@ -69,7 +70,9 @@ def test_the_program_answers_and_ends_when_its_files_change(program, tmp_path, m
     written = {file["path"]: file for file in keeper_files(settings, members, "n1")}
     config = json.loads(written["/etc/aether-keeper/keeper.json"]["content"])
     path = tmp_path / "keeper.json"
-    path.write_text(json.dumps(dict(config, folder=str(tmp_path))), encoding="utf-8")
+    (tmp_path / "run").mkdir()
+    config.update(folder=str(tmp_path), lock=str(tmp_path / "run" / "lock"))
+    path.write_text(json.dumps(config), encoding="utf-8")
     keeper = threading.Thread(target=program.main, args=(str(path),), daemon=True)
     keeper.start()
     said = {}
@@ -77,6 +80,14 @@ def test_the_program_answers_and_ends_when_its_files_change(program, tmp_path, m
         with suppress(OSError), urlopen("http://127.0.0.1:%d" % port, timeout=5) as answer:
             said = json.load(answer)
     assert (said["cluster"], said["member"], said["versions"]) == ("shop", "n1", [])
+    assert (said["endpoints"], said["locked"], said["leaving"]) == ([endpoint], False, [])
+    request = {"run": "here/1/1", "seconds": 60, "leaving": ["n5"]}
+    lock = locking.decide({}, "taken", request, "boot", time.time())
+    renewed = locking.decide(lock, "kept", {**request, "leaving": []}, "boot", time.time())
+    (tmp_path / "run" / "lock").write_text(json.dumps(renewed), encoding="utf-8")
+    with urlopen(f"http://127.0.0.1:{port}", timeout=5) as answer:
+        said = json.load(answer)
+    assert (said["locked"], said["leaving"]) == (True, ["n5"])
     (Path(program.__file__).parent / "keeper" / "new.py").touch()
     keeper.join(10)
     assert not keeper.is_alive()

@@ -541,7 +541,7 @@ def test_a_member_that_says_what_no_aether_says_is_told_as_such(exporter, three)
             text = json.dumps(
                 []
                 if "lifecycle" in self.path
-                else {"nodeId": "n4", "metrics": "none", "cluster": 7}
+                else {"nodeId": "n3", "metrics": "none", "cluster": 7}
             ).encode()
             self.send_response(200)
             self.send_header("Content-Length", str(len(text)))
@@ -554,7 +554,11 @@ def test_a_member_that_says_what_no_aether_says_is_told_as_such(exporter, three)
     server = ThreadingHTTPServer(("127.0.0.1", 0), Nonsense)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
-        endpoints = [*three.endpoint_list(), "n4=http://127.0.0.1:%d" % server.server_port]
+        three.stop("n3")
+        endpoints = [
+            *three.endpoint_list(["n1", "n2"]),
+            f"n3=http://127.0.0.1:{server.server_port}",
+        ]
         numbers = scrape(
             exporter,
             asking(exporter, endpoints, api="v1"),
@@ -563,8 +567,8 @@ def test_a_member_that_says_what_no_aether_says_is_told_as_such(exporter, three)
         server.shutdown()
         server.server_close()
     assert (
-        numbers.of_nodes("aether_member_up") == {"n1": 1, "n2": 1, "n3": 1, "n4": 0}
-        and numbers("aether_member_trouble", node="n4", kind="not_aether") == 1
+        numbers.of_nodes("aether_member_up") == {"n1": 1, "n2": 1, "n3": 0}
+        and numbers("aether_member_trouble", node="n3", kind="not_aether") == 1
     )
 
 

@@ -7,8 +7,8 @@
 Each host has a file that names the run which changes the cluster::
 
     {"format": 1, "run": "host/0a1b2c3d-4026531836/4711/123", "owner": "ann@host",
-     "doing": "add_node.yml", "since": "2026-01-31T12:00:00Z", "until": 1769860800.0,
-     "heartbeat": 90.0}
+     "doing": "remove_node.yml", "since": "2026-01-31T12:00:00Z", "until": 1769860800.0,
+     "heartbeat": 90.0, "leaving": ["n5", "n4"]}
 
 Other runs wait ``until`` these seconds since the epoch, by that host's clock. The keeper and the
 node's service stand back while the run lives: it touches the file within ``heartbeat`` seconds.
@@ -63,6 +63,8 @@ def decide(record: Record, state: str, lock: Mapping[str, Any], boot: str, now: 
         }
     if state == "freed":
         return {}
+    if lock.get("leaving"):  # the keeper tells the exporter, so that their stop raises no alert
+        record = {**record, "leaving": lock["leaving"]}
     return {**record, "format": FORMAT, "until": max(record["until"], now + lock["seconds"])}
 
 

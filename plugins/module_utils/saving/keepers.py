@@ -20,7 +20,7 @@ from . import stored
 from .versions import Keepers, Report, mark, version_from
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 1.0, 2.0
-MOST = 100  # versions or balancers that one keeper can tell
+MOST = 100  # versions, balancers or members that one keeper can tell
 FORM = {
     "cluster": str,
     "versions": ([{}],),
@@ -31,6 +31,9 @@ FORM = {
     "confirmed_seconds_ago": (float,),
     "trouble": (bool,),
     "short_interval": (bool,),
+    "endpoints": ([str],),
+    "locked": (bool,),
+    "leaving": ([str],),
 }
 BALANCER_FORM = {
     "name": str,
@@ -105,6 +108,9 @@ def report_from(data: Any) -> Report | None:
         is_old="versions" not in data,
         generation=data.get("generation") or "",
         standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
+        endpoints=tuple((data.get("endpoints") or ())[:MOST]),
+        is_locked=bool(data.get("locked")),
+        leaving=tuple((data.get("leaving") or ())[:MOST]),
     )
 
 

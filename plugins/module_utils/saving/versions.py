@@ -70,6 +70,8 @@ class Report:
     ``short_interval``: did the node start with a shorter sync interval than usual (booting.py)?
     ``is_old``: it is one of the first keepers, which may leave the restore to another one.
     ``generation``: of the node's JAR on its host, as basics/release.py calls it. Empty if unknown.
+    ``endpoints``: of the members that it knows, each as ID=URL. Empty before collection 0.11.0.
+    ``is_locked``: a playbook holds its host's lock. ``leaving``: whom that removes or replaces.
     """
 
     versions: tuple[Version, ...] = ()
@@ -83,6 +85,9 @@ class Report:
     is_old: bool = False
     generation: str = ""
     standby: Standby | None = None  # None from a keeper that is too old for a switchover
+    endpoints: tuple[str, ...] = ()
+    is_locked: bool = False
+    leaving: tuple[str, ...] = ()
 
     @property
     def version(self) -> Version | None:

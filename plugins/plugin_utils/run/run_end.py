@@ -22,7 +22,10 @@ from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import RunState
 
 SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
-WATCH = "Now run pragmatica.aether.monitoring, so that Prometheus watches the right members."
+WATCH = (
+    "Prometheus follows this change by itself. Once the inventory lists the present members, run"
+    " pragmatica.aether.monitoring, so that the exporter also finds them after a restart."
+)
 WITHHELD = "Warning: each slice has its minimum, but not every instance is active."
 
 
@@ -160,9 +163,13 @@ def left_to_do(run: RunState, variables: Variables) -> list[str]:
     if left_down(run):
         names = ", ".join(left_down(run))
         sentences.append(f"Warning: this run has left out {names}, so the cluster is not complete.")
-    if changes_members(run) and (variables.get("groups") or {}).get("aether_monitoring"):
-        sentences.append(WATCH)
     return sentences
+
+
+def monitoring_notes(run: RunState, variables: Variables) -> list[str]:
+    is_watched = (variables.get("groups") or {}).get("aether_monitoring")
+    is_done = changes_members(run) and not variables.get("ansible_check_mode")
+    return [WATCH] if is_watched and is_done else []
 
 
 def repairs(run: RunState) -> list[str]:
@@ -178,4 +185,5 @@ def last_notes(run: RunState, variables: Variables) -> list[str]:
         *closing_notes(run, variables),
         *smaller_slices(run),
         *repairs(run),
+        *monitoring_notes(run, variables),
     ]

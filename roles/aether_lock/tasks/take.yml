@@ -10,6 +10,7 @@
     doing: "{{ aether__lock_request.doing }}"
     seconds: "{{ aether__lock_request.seconds }}"
     instead_of: "{{ aether__lock_request.instead_of }}"
+    leaving: "{{ aether__lock_request.leaving }}"
     path: "{{ aether__lock_request.path }}"
   become: true
   ignore_unreachable: true

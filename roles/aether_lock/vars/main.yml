@@ -20,6 +20,7 @@ aether__lock_request:
   doing: "{{ aether_doing }}"
   seconds: "{{ aether_lock_planning_seconds | float + aether__extra_lock_seconds | default(0) }}"
   instead_of: "{{ [aether_break_lock] | select }}"
+  leaving: "{{ (aether__leaving + [aether_replace | default('') | string]) | select }}"
   path: "{{ aether_lock_path }}"
 aether__lock_answers:
   - "{{ aether__cluster_hosts }}"

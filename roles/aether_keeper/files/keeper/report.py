@@ -12,6 +12,8 @@ from http.server import BaseHTTPRequestHandler
 from typing import Any
 from urllib.parse import urlsplit
 
+from aether.basics.files import read_json
+from aether.host.booting import is_locked
 from aether.host.machine import read_text
 from aether.saving.keepers import MOST
 
@@ -24,6 +26,7 @@ from .readiness import Readiness
 def report(host: Host) -> dict[str, Any]:
     """The other keepers, the plays and the exporter read this (aether/saving/keepers.py)."""
     found = host.shelf.report(host.run_of_node())
+    lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
     return {
         **(found.version._asdict() if found.version else {}),
         "versions": [version._asdict() for version in found.versions[:MOST]],
@@ -38,6 +41,10 @@ def report(host: Host) -> dict[str, Any]:
         "trouble": host.has_trouble or host.cannot_copy,
         # What booting.py has noted about the start of the node.
         "short_interval": "=" in read_text(host.config.start_environment),
+        # With these, the exporter follows a change of members.
+        "endpoints": host.config.options["endpoints"],
+        "locked": bool(lock),
+        "leaving": lock.get("leaving", []),
     }
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 BY_LABELS = {
     "node": {
         "aether_member_up": "1: the member answers all questions in time",
+        "aether_member_unasked": "1: it counts as up only because the others are connected to it",
         "aether_member_ready": "1: the member says that it is ready",
         "aether_member_has_quorum": "1: it is connected to a majority of its peer list",
         "aether_member_has_state": "1: the member is in sync",
@@ -45,7 +46,7 @@ BY_LABELS = {
         "aether_certificate_renewal": "1 for the state of its renewal, such as FAILED or DUE",
     },
     "": {
-        "aether_cluster_members": "Number of members in the inventory",
+        "aether_cluster_members": "Number of members, by their peer lists",
         "aether_cluster_needed_members": "Number of healthy members that make a majority",
         "aether_cluster_healthy_members": "Number of healthy members",
         "aether_cluster_on_duty_members": "Number of members that can take slices",

@@ -10,9 +10,10 @@ import contextvars
 import sys
 import time
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
+from statistics import mode
 from typing import Any
 
 from aether.api.application import ask_each_once
@@ -24,6 +25,7 @@ from aether.basics.errors import AetherError
 from aether.basics.standby import Standby
 from aether.cluster.answers import Answered
 from aether.cluster.failures import Event
+from aether.cluster.look import Look
 from aether.cluster.model import Trouble, View
 from aether.cluster.routes import MemberRoutes, routing_of
 from aether.cluster.standby import prevailing
@@ -31,12 +33,15 @@ from aether.generations.session import Session
 from aether.operations.routes import with_delivery
 from aether.saving.keepers import ask_keepers
 
+from .addresses import Addresses
 from .load import Meter, of_counters, of_gauges
+from .roster import KeepersWord, Roster, with_hearsay
 from .values import Samples, of_certificate, of_keepers, of_look, of_probe, of_routing
 
 # Seconds until the connection is renewed: a client certificate from the secret is only valid for an
 # hour, and one in a file may have been replaced.
 RENEWAL = 600.0
+HEARSAY = "The exporter has no address at which it answers. The other members are connected to it."
 
 
 @dataclass(frozen=True)
@@ -75,10 +80,12 @@ class Side:
         self._meters: dict[Endpoint, Meter] = defaultdict(Meter)
         self._logged: dict[str, str] = {}
         self._connect()
+        self._addresses = Addresses(self.session.endpoints)
+        self._roster = Roster(self.session.members, self.session.retired)
 
-    def _connect(self) -> None:
+    def _connect(self, **changed_options: Any) -> None:
         """A connection that cannot write. Raises AetherError for wrong options."""
-        self.session = Session(self._options, check_mode=True)
+        self.session = Session({**self._options, **changed_options}, check_mode=True)
         self._born = time.monotonic()
 
     def observe(self) -> Observation:
@@ -93,9 +100,10 @@ class Side:
         return observation
 
     def _ask(self) -> Observation:
-        if time.monotonic() - self._born > RENEWAL:
+        endpoints = self._addresses.endpoints
+        if time.monotonic() - self._born > RENEWAL or {*endpoints} != {*self.session.endpoints}:
             self.session.client.close()
-            self._connect()
+            self._connect(endpoints=list(map(str, endpoints)), members=None, retired=None)
         session, client, dialect = self.session, self.session.client, self.session.dialect
         samples, troubles = Samples(), {}
         events: list[Event] = []
@@ -127,15 +135,21 @@ class Side:
             in_time = contextvars.copy_context().run  # with the deadline of this thread
             keepers = pool.submit(in_time, ask_keepers, session.endpoints, port) if port else None
             probes = pool.submit(contextvars.copy_context().run, self._ask_application)
-            look = session.gathered(client.ask_all(ask))
+            views = client.ask_all(ask)
+        reports = keepers.result() if keepers else {}
+        keepers_word = KeepersWord.of(reports.values())
+        asked, look = self._follow_members(views, keepers_word)
+        members, leader = look.members, look.leader
+        reports = {node: report for node, report in reports.items() if node in members}
+        heard = {view.id for view in look.answering} - {view.id for view in asked.answering}
+        troubles.update(dict.fromkeys(heard, HEARSAY))
         for answer in probes.result():
             samples.extend(of_probe(answer))
             troubles[f"The application on {answer.member}"] = answer.problem
         self._report(troubles)
-        members, leader = look.members, look.leader
         samples = [sample for sample in samples if sample[2] in members]
-        samples += of_look(look, events)
-        samples += of_routing(with_delivery(session, routing_of(look, routes, unread={})))
+        samples += of_look(look, events, heard)
+        samples += of_routing(with_delivery(session, routing_of(asked, routes, unread={})))
         if dialect.HAS_LEADER:
             samples += [("aether_member_leads", node == leader, node) for node in members]
             since = None if leader else self._leaderless_since or time.time()
@@ -143,20 +157,31 @@ class Side:
             samples.append(("aether_cluster_leaderless_since_timestamp_seconds", since))
         for path in client.own_files:
             samples += of_certificate(by_hand(times_of(path)), file=path)
-        reports = keepers.result() if keepers else {}
         note = prevailing(report.standby for report in reports.values()) if reports else None
         if note and not note.gets_traffic:
             self._leaderless_since = None
         if keepers:
-            samples += of_keepers(look.ids, reports)
+            samples += of_keepers(
+                [str(v.name) for v in asked.views if v.name not in heard], reports
+            )
         if look.answering:
             self._generation = session.generation.name
         known = [report.generation for report in reports.values() if report.generation]
         advice = session.generation_also_if_down(look, known or [self._generation]).advice
-        ended = advice.ended(look, reports)
+        ended = advice.ended(asked, reports.keys() - heard)
         samples += [("aether_member_ended", is_so, node) for node, is_so in ended.items()]
-        samples.append(("aether_cluster_halted", advice.is_halted(look)))
+        samples.append(("aether_cluster_halted", advice.is_halted(asked)))
         return Observation(samples, note, look.have)
+
+    def _follow_members(self, views: Sequence[View], keepers: KeepersWord) -> tuple[Look, Look]:
+        """Find out who the members are now. Returns their own answers, and those with hearsay."""
+        roster = self._roster
+        roster.follow(views, keepers)
+        self._addresses.follow(views, keepers.endpoints, roster.listed)
+        self.session.members = roster.members
+        self.session.retired = roster.others
+        asked = self.session.gathered([view for view in views if view.name in roster.members])
+        return asked, with_hearsay(asked, self._addresses.unknown(asked, keepers.leaving))
 
     def _ask_load(self, endpoint: Endpoint, view: View) -> tuple[Samples, Trouble | None]:
         """Read the counters and the gauges of a member. One may fail without the other."""
@@ -178,8 +203,9 @@ class Side:
     def _ask_application(self) -> list[Answered]:
         if not self._probe:
             return []
+        usual_port = mode(self._application_ports.values())  # for a member that has joined since
         endpoints = [
-            at_port(endpoint, self._application_ports[endpoint.name])
+            at_port(endpoint, self._application_ports.get(endpoint.name, usual_port))
             for endpoint in self.session.endpoints
         ]
         return ask_each_once(self.session.client, endpoints, **self._probe)

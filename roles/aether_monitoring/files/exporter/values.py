@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any
 
@@ -43,10 +43,14 @@ def of_certificate(found: Mapping[str, Any], node: str = "", file: str = "") -> 
         yield "aether_certificate_renewal", 1, node, file, found["renewal"]
 
 
-def of_look(look: Look, events: Sequence[Event]) -> Iterator[Sample]:
-    """What follows from the answers of all members."""
+def of_look(look: Look, events: Sequence[Event], heard: Collection[str]) -> Iterator[Sample]:
+    """What follows from the answers of all members. Of those ``heard`` of, only others tell."""
     layout, witness = look.layout, look.witness
     for node, member in look.members.items():
+        yield "aether_member_unasked", node in heard, node
+        if node in heard:
+            yield "aether_member_up", True, node
+            continue
         yield from ((metric, getattr(member, name), node) for name, metric in OF_MEMBER.items())
         view = look.view(node)
         if view and view.trouble:
