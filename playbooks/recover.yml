@@ -5,8 +5,8 @@
 # Recover a cluster that has lost its majority for good, with a full restart of the hosts that are
 # left. If the lost hosts are back, run site instead.
 #
-# Name the lost members with -e aether_remove=ID -e aether_remove_dead=true. If the inventory no
-# longer has them, use -e aether_confirm_dead=ID.
+# Name the lost members with -e aether_remove=ID -e aether_remove_dead=true. Their hosts need not be
+# in the inventory any more.
 #
 # Phases, each with its files:
 # 1. Check the inventory and the options.

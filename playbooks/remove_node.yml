@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Remove members: -e aether_remove=n5,n4. Keep their hosts in the inventory for this run, and take
-# them out afterwards. If a host is lost for good, add -e aether_remove_dead=true. To delete the
-# node's files from its host, add -e aether_purge=true.
+# them out afterwards. If a host is lost for good, add -e aether_remove_dead=true. Such a host need
+# not be in the inventory. To delete the node's files from its host, add -e aether_purge=true.
 #
 # On 1.0.0-rc4, playbooks/form_anew.yml does a full restart instead of the steps on single hosts.
 # The playbook asks for a confirmation first.

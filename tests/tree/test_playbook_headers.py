@@ -12,6 +12,8 @@ import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
 PLAYBOOKS = (
+    "add_node",
+    "change_members",
     "recover",
     "remove_node",
     "replace_node",
