@@ -228,6 +228,24 @@ def test_the_command_opens_all_blocked_ports():
     assert found.level == ERROR and found.sentence.endswith("--permanent --add-port=8090/udp --add-port=8080/tcp --add-port=9186/tcp")
 
 
+@pytest.mark.parametrize(
+    ("closed", "silent", "opened"),
+    [
+        ({8090, 8190, 8080, 9186}, [], {8090, 8190, 8080, 9186}),
+        ({8090, 8190}, [], {8090, 8190}),
+        ({8090, 8190, 8080}, [("n2", "cluster")], {8090, 8190, 8080}),
+        ({8080}, [], {8080}),
+        ({9186}, [("n2", "cluster")], {9186}),
+    ],
+)
+def test_the_command_also_opens_the_ports_of_a_running_node_that_answer_no_test(closed, silent, opened):
+    members_and_new = with_keepers([*hosts(3, "service"), entry("n4")])
+    network = Network(lambda a, b, protocol, port: (a, b) == ("n4", "n2") and port in closed, silent)
+    message, _, command = one(reach_findings(network.carry(members_and_new)), "blocked").sentence.partition("firewall-cmd")
+    assert {port for port in (8090, 8190, 8080, 9186) if f"--add-port={port}/" in command} == opened
+    assert ("gossip 8190/udp" in message) is (8190 in opened)
+
+
 def test_no_trouble_with_the_port_of_a_keeper_refuses():
     silent = Network(lambda *packet: False, silent=[("n2", "keeper")]).carry(with_keepers(hosts(3), "service"))
     assert [(f.code, f.level) for f in check_hosts(silent)] == [("no_answer", WARNING)]

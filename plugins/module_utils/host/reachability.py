@@ -11,7 +11,7 @@ is not the cause.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -81,8 +81,26 @@ def reach_findings(entries: Sequence[Entry]) -> Iterator[Finding]:
     for source, probe in failed:
         if source != probe["host"] and (probe["host"], probe["name"]) not in not_blocked:
             pairs[source, probe["host"]].append(probe)
-    for pair, blocked in pairs.items():
-        yield _of_pair(*pair, blocked)
+    ports = {entry["host"]: entry["facts"]["ports"] for entry in entries}
+    for (source, target), blocked in pairs.items():
+        untested = [port for port in ports[target] if _is_untested(target, port, not_blocked)]
+        yield _of_pair(source, target, blocked, _likely_blocked(blocked, untested))
+
+
+def _is_untested(host: str, port: Entry, silent: Collection[tuple[str, str]]) -> bool:
+    """Tell whether it is a port between running nodes that answers no test."""
+    if port["state"] != "service":
+        return False
+    return port["name"] == "gossip" or port["name"] == "cluster" and (host, "cluster") in silent
+
+
+def _likely_blocked(blocked: Sequence[Entry], untested: Sequence[Entry]) -> Sequence[Entry]:
+    """The untested ports, unless the test of the cluster port shows that nodes are let in.
+
+    Once the blocked ports are open, nothing would show that these are still closed.
+    """
+    cluster_passes = all(port["name"] != "cluster" for port in (*blocked, *untested))
+    return () if cluster_passes or _level(blocked) == WARNING else untested
 
 
 def _silent(probe: Entry) -> Finding:
@@ -93,7 +111,9 @@ def _silent(probe: Entry) -> Finding:
     return Finding("no_answer", text, node=host, level=_level([probe]))
 
 
-def _of_pair(source: str, target: str, probes: Sequence[Entry]) -> Finding:
+def _of_pair(
+    source: str, target: str, probes: Sequence[Entry], untested: Sequence[Entry]
+) -> Finding:
     first, pair = probes[0], (source, target, probes[0]["address"])
     level = _level(probes)
     if first["result"] in ("unresolved", "error"):
@@ -101,12 +121,17 @@ def _of_pair(source: str, target: str, probes: Sequence[Entry]) -> Finding:
         is_unresolved = first["result"] == "unresolved"
         finding = Finding("unresolved" if is_unresolved else "probe", text, level=level)
         return replace(finding, node=source, peer=target)
-    ports = ", ".join("%(name)s %(port)d/%(protocol)s" % probe for probe in probes)
-    text = BLOCKED % (*pair, ports)
+    text = BLOCKED % (*pair, _named(probes))
+    if untested:
+        text += f" Also open {_named(untested)}, which cannot be tested while the node runs."
     if level == WARNING:  # the same for each source, so that one line names them all
         text = KEEPER_BLOCKED % (first["port"], target, first["address"])
-    text += f" With firewalld, run on {target}: {_firewall_command(probes)}"
+    text += f" With firewalld, run on {target}: {_firewall_command([*probes, *untested])}"
     return Finding("blocked", text, node=source, peer=target, level=level)
+
+
+def _named(ports: Sequence[Entry]) -> str:
+    return ", ".join(f"{port['name']} {port['port']}/{port['protocol']}" for port in ports)
 
 
 def _level(failed: Sequence[Entry]) -> str:
