@@ -345,7 +345,7 @@ def test_room_is_made_for_a_slice(five):
     lab.wait(lambda: lab.active("n1") == 7, "the slice to run on every member")
     given = dict(aether_remove="n5", aether_yes=True, aether_keep_lists=True, aether_drain="always")
     refused = lab.play("remove_node", FIVE, ok=False, given=given)
-    assert "No other node on duty is free for %s" % checkout in refused.text and "make_room" in refused.text and lab.runs("n5"), refused.tail()
+    assert "no free member: all 5 run %s" % checkout in refused.text and "make_room" in refused.text and lab.runs("n5"), refused.tail()
     with lab.witness(baseline=FOUR) as witness:
         lab.play("remove_node", FIVE, given=dict(given, aether_make_room=True))
     lab.judge(witness)

@@ -59,7 +59,12 @@ class Host:
     installed: bool = False  # aether_release: the host must have that JAR already
     graceful: bool = False
     must_drain: bool = False  # its step fails if the drain is refused
+    makes_room: bool = False  # for that drain
+    drain_allow: Sequence[str] = ()
+    watches_balancer: bool = False  # its step reads the keepers' records of health checks
+    check_problem: str = ""  # why its step cannot use aether_check_path or its headers
     has_keeper: bool = False
+    keeper_answers_locally: bool = False
     keeper_port: int = 0
     has_hooks: bool = False
     maintenance: str | None = None  # what rolling_reboot does here

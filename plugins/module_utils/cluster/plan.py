@@ -14,6 +14,8 @@ from ..basics.errors import Data
 from ..basics.findings import Finding
 
 AnyStep = TypeVar("AnyStep", bound="Step")
+PREPARE = "prepare"
+FINISH = "finish"
 # The play of a step with a short peer list. Its outcome decides the order of the next play's hosts.
 EARLY_PLAY = 0
 
@@ -24,6 +26,7 @@ class Step:
 
     ``action``: ``restart``; ``join``: start a node that does not run; ``stop`` and disable;
     ``form``: start without a majority (a node that runs is stopped before).
+    ``prepare`` and ``finish`` change no node: they take it out of service, or put it into service.
     ``peers``: the peer list that the node starts with; when it stops, the one of the others.
     ``earlier``: for ``form``, the ids that the node must connect to. ``all_stopped``: every
     node of the cluster was stopped before, so none holds an old connection.
@@ -67,6 +70,11 @@ class Step:
     release_from: str = ""
     running: tuple[str, ...] = ()
     ran: tuple[str, ...] = ()  # the slices that ran before the first step
+
+    # While members have the old address of a new node (generations/alpha/new_address.py):
+    skips_drain: bool = False  # whatever the inventory says
+    is_urgent: bool = False  # a restart that follows the step before it without any wait
+    precedes_urgent: bool = False
 
     raised_counts: Mapping[str, int] = field(default_factory=dict, hash=False)
     # Each member's peer list before this step, for an API that shows none.
@@ -114,6 +122,8 @@ class Want:
     ``disabled``: their service is stopped and disabled.
     ``misled``: their peer lists have a former address of another member. They lose that member
     every 19 s, because their gossip goes to the former address (docs/product.md 2).
+    ``moved``: in a replacement, the members of which they have a former address.
+    ``graceful_or_hooked``: their steps include a load balancer or hooks.
     ``last_ids``: the id that each host has started with last, where hosts note it. ``listed_ids``:
     all in the peer lists of the hosts. ``crosses``: the nodes start with another generation of
     Aether than the members run.
@@ -147,6 +157,8 @@ class Want:
     must_drain: bool = False
     disabled: Sequence[str] = ()
     misled: Sequence[str] = ()
+    moved: Sequence[str] = ()
+    graceful_or_hooked: Sequence[str] = ()
     last_ids: Sequence[str] = ()
     listed_ids: Sequence[str] = ()
     crosses: bool = False

@@ -62,6 +62,11 @@ class Members(Protocol[Session_contra]):
     ) -> list[str]:
         """Find those of these running members that were drained since their start."""
 
+    def refused_drains(
+        self, session: Session_contra, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> list[Finding]:
+        """Find why a drain would be refused that one of these steps must not do without."""
+
     def stuck(self, look: Look) -> str | None:
         """The member whose restart would give the cluster a leader."""
 

@@ -17,7 +17,8 @@ from typing import Any
 
 from ansible.errors import AnsibleError
 
-from ...module_utils.basics.errors import Data, with_code
+from ...module_utils.api.application import checked_headers
+from ...module_utils.basics.errors import AetherError, Data, with_code
 from ...module_utils.basics.release import refusal
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.node import Membership
@@ -101,6 +102,8 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
             has_hooks=any(variables.get(f"aether_{when}_member") for when in ("before", "after")),
             has_keeper=any(path.endswith(".service") for path in seen.get("paths") or ()),
         )
+        if check and not errors:
+            member.update(_for_later_steps(variables))
         if HostResults(inventory.here).is_rolling_reboot and results.maintenance:
             member["maintenance"] = maintenance_in_words(results.maintenance)
         if check and not errors and "digests" in seen:
@@ -111,6 +114,33 @@ def for_plan(inventory: Inventory, check: bool = False, change: str = "") -> lis
         elif check and not errors and not any(look.get("active") for look in looks):
             member["lockout"] = lockout(inventory, variables, starts)  # no member can be asked
     return found + [{**member, "retired": True} for member in retired]
+
+
+def _for_later_steps(variables: HostVariables) -> Data:
+    """What operations/members/later_refusals.py needs to know of the host."""
+    is_watched = all(
+        value_of(name, variables)
+        for name in ("aether_graceful", "aether_keeper", "aether_balancer_checks")
+    )
+    return {
+        "makes_room": value_of("aether_make_room", variables),
+        "drain_allow": value_of("aether_drain_allow", variables),
+        "watches_balancer": is_watched,
+        "keeper_answers_locally": bool(HostResults(variables).running_keeper),
+        "check_problem": _check_problem(variables),
+    }
+
+
+def _check_problem(variables: HostVariables) -> str:
+    wrong = wrong_variables([variables], ["aether_check_path", "aether_check_headers"])
+    if wrong:
+        return f"{wrong[0]}."
+    try:
+        path = value_of("aether_check_path", variables)
+        checked_headers(path or "", value_of("aether_check_headers", variables) or {})
+    except AetherError as error:
+        return error.message.replace("check_", "aether_check_", 1)
+    return ""
 
 
 def maintenance_in_words(needs: Mapping[str, Any]) -> str:

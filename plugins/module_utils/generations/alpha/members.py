@@ -27,6 +27,7 @@ from .lost_majority import oldest_without_leader
 from .lost_subscriptions import read_delivery
 from .lowered_counts import lowered_counts
 from .node_change import NodeChange
+from .required_drains import refused_drains
 from .route_guard import RouteGuard
 from .steps import with_peer_lists
 
@@ -55,6 +56,11 @@ class Members:
 
     def once_drained(self, session: Session, look: Look, members: Sequence[str]) -> list[str]:
         return once_drained(session, look, members)
+
+    def refused_drains(
+        self, session: Session, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> list[Finding]:
+        return refused_drains(session, look, steps, hosts)
 
     def stuck(self, look: Look) -> str | None:
         return oldest_without_leader(look)

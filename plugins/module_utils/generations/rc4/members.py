@@ -58,6 +58,11 @@ class Members:
     def once_drained(self, session: Session, look: Look, members: Sequence[str]) -> list[str]:
         return []  # a drain ends the process
 
+    def refused_drains(
+        self, session: Session, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> list[Finding]:
+        return []  # aether_drain has no effect
+
     def stuck(self, look: Look) -> str | None:
         return None
 

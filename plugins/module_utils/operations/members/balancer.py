@@ -47,6 +47,13 @@ def run(params: Options, session: Session) -> Data:
     return {"changed": changed}
 
 
+def last_in_balancer(member: str, balancer: str, keeper_port: int) -> str:
+    return (
+        f"{member} is not changed: it is the only member that is seen to pass the health checks of"
+        f" {balancer}. Check GET /ready on port {keeper_port} of the others, from there. {OVERRIDE}"
+    )
+
+
 @dataclass(frozen=True)
 class Departure:
     """What was known when the member's health check began to fail."""
@@ -83,11 +90,7 @@ class PlaceInBalancer:
             if passing:
                 self._require_traffic(passing, f"{self._member} is not changed.")
             elif known or self._has_only_keeper():  # else it is meant for this member alone
-                message = (
-                    f"{self._member} is not changed: it is the only member that is seen to pass the"
-                    f" health checks of {name}. Check GET /ready on port"
-                    f" {self._settings.keeper_port} of the others, from there. {OVERRIDE}"
-                )
+                message = last_in_balancer(self._member, name, self._settings.keeper_port)
                 raise AetherError("last_in_balancer", message, node=self._member)
 
     def begin_leaving(self, notes: Sequence[Data] = ()) -> None:

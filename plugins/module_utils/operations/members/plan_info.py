@@ -40,6 +40,7 @@ from .dead_nodes import without_dead
 from .hosts import disk_lists, wanted
 from .hung_nodes import safe_to_stop, stopped_first
 from .identities import explained
+from .later_refusals import refused_later
 from .old_member import after_its_stop, with_next_leader
 from .other_releases import later_releases, other_releases
 from .plan_checks import (
@@ -126,6 +127,7 @@ def run(params: Options, session: Session) -> Data:
         *obstacles(hosts, steps),
         *standby_refusals(hosts, steps),
         *running_twice(session, look, hosts),
+        *(() if order.anew else refused_later(session, scaled, steps, hosts)),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)
     warnings = [*later_releases(hosts, steps), *counts.ruled.warnings]

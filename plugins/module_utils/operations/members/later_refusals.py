@@ -1,0 +1,81 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Refuses before the first step what a later step is certain to refuse.
+
+What may still change on the way is left to the steps: a hook can scale a slice, or tell a load
+balancer about a member.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ...basics.findings import Finding
+from ...cluster.balancers import Records
+from ...cluster.host import Host
+from ...cluster.look import Look
+from ...cluster.plan import Step
+from ..session import Session
+from .balancer import last_in_balancer
+from .comparison import merged
+from .health_checks import HealthChecks
+
+
+def refused_later(
+    session: Session, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
+) -> list[Finding]:
+    """``look``: with the instance counts that the steps begin with."""
+    by_id = {host.id: host for host in hosts}
+    changed = [by_id[step.node] for step in steps if step.node in by_id]
+    refusals = merged(
+        Finding("bad_input", host.check_problem, node=host.id)
+        for host in {host.id: host for host in changed}.values()
+        if host.check_problem
+    )
+    if any(host.has_hooks or host.maintenance for host in changed):
+        return refusals
+    refusals += session.generation.members.refused_drains(session, look, steps, hosts)
+    return refusals + _last_in_balancer(session, steps, hosts)
+
+
+def _last_in_balancer(
+    session: Session, steps: Sequence[Step], hosts: Sequence[Host]
+) -> list[Finding]:
+    """Find a member that stops while it is the only one that a load balancer is seen to check."""
+    stopping = set()
+    for step in steps:
+        if step.action in ("join", "form"):  # the load balancer may use that node from then on
+            break
+        if step.node in step.running:
+            stopping.add(step.node)
+    watched = [host for host in hosts if host.id in stopping and host.watches_balancer]
+    if not watched:
+        return []
+    port = watched[0].keeper_port
+    health_checks = HealthChecks(session, port)
+    records = health_checks.read()
+    refusals = []
+    for host in watched:
+        others = [other for other in hosts if other is not host and not other.retired]
+        # The playbook starts a keeper that does not answer on its own host, but opens no firewall.
+        if not (others and all(other.keeper_answers_locally for other in others)):
+            continue
+        for name in _checking_only(records, host.id):
+            was_wider = any(name in records.get(other.id, {}) for other in others)
+            if was_wider or health_checks.answering_keepers() == {host.id}:
+                refusals.append(Finding("last_in_balancer", last_in_balancer(host.id, name, port)))
+    return refusals
+
+
+def _checking_only(records: Records, member: str) -> list[str]:
+    """Name the load balancers that use this member, and check no other."""
+    elsewhere = {
+        balancer.name
+        for other, balancers in records.items()
+        for balancer in balancers.values()
+        if other != member and balancer.is_checking
+    }
+    own = records.get(member, {})
+    return [name for name in own if own[name].is_passing and name not in elsewhere]
