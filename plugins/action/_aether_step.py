@@ -21,10 +21,10 @@ from ..plugin_utils.report.terminal import fitted
 from ..plugin_utils.run.build_step import (
     build_plain_restart,
     build_rest_of_step,
-    build_step,
     build_step_of_old_host,
 )
 from ..plugin_utils.run.steps_left import steps_left
+from ..plugin_utils.run.urgent_restart import build_own_part
 from ..plugin_utils.run_state import HostResults, RunState
 
 
@@ -56,10 +56,11 @@ class ActionModule(ActionBase):
                 " play from the filter pragmatica.aether.planned. Do not use --start-at-task."
             )
             raise AnsibleActionFail(with_code(message, "bad_input"))
-        step = build_step(run, planned, variables)
+        step = build_own_part(run, planned, variables)
         is_postponed = step.waits and steps_left(run.hostvars, run.host, step.play)
         if not (is_postponed or HostResults(variables).stage):  # a switchover has its own steps
             verb = "maintain" if step.reboot else step.hook_action
+            verb = verb if step.action else planned.action
             self._say(f"Starting step {step.number} of {step.count}: {verb} {step.node}")
         return step
 

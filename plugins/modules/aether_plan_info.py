@@ -222,7 +222,7 @@ failure:
 plan:
   description:
     - C(steps) in their order, each with C(number), C(host), C(node), C(action), C(reason), the C(peers) that the node starts with, and in C(play) the number
-      of the play that does it.
+      of the play that does it. A step with the action C(prepare) or C(finish) changes no node. It only runs hooks, and tells load balancers.
     - C(summary), the plan as numbered sentences; C(notes); C(refusals), each with C(code), C(sentence) and the C(option) that overrides it.
     - C(remaining), those notes that still hold after the last step.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;

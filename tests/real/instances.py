@@ -32,7 +32,7 @@ class Instances(Repeated):
     """``fewest``: the lowest number of instances that each slice has had."""
 
     def __init__(self, cluster: Cluster):
-        super().__init__(cluster.lab.hosts, EVERY)
+        super().__init__(list(filter(cluster.lab.pool.powered, cluster.lab.hosts)), EVERY)
         self._lab = cluster.lab
         self._loaded = {host: self._read(host) for host in self.members}
         self.moves: list[Move] = []

@@ -92,7 +92,10 @@ QUESTIONS = (
         "two. At most 2 requests may fail for each member that stops, and at most 0.3 % of the\n"
         "messages may be lost.",
     ),
-    Question("What do clients see without a drain?", "aether_graceful=false|as a restart handler"),
+    Question(
+        "What do clients see without a drain?",
+        "aether_graceful=false|as a restart handler|at a new address",
+    ),
     Question(
         "Does a longer `forward_timeout` prevent repeated requests?",
         "^the database stalls",

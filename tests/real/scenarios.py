@@ -22,6 +22,7 @@ import judge
 import large
 import orders
 import own_roles
+import replacement
 import restart_handler
 import self_healing
 import several_slices
@@ -359,6 +360,7 @@ SCENARIOS = {
         *restart_handler.SCENARIOS,
         *self_healing.SCENARIOS,
         random_plays,
+        *replacement.SCENARIOS,
         *switchover.SCENARIOS,
         *large.SCENARIOS,
     )

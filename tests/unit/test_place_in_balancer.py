@@ -13,6 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.balancers import Balancer
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     balancer,
     health_checks,
@@ -131,7 +132,7 @@ def test_a_member_leaves_when_others_have_the_traffic(keepers, others, code):
 
 def test_the_plan_names_members_that_nobody_checks(keepers):
     def lines(ran=(), **settings):
-        steps = [SimpleNamespace(node=i, action="restart", running=THREE, ran=ran) for i in THREE]
+        steps = [Step(i, "restart", running=THREE, ran=ran) for i in THREE]
         hosts = [Host(i, graceful=True, has_keeper=True, keeper_port=1, **settings) for i in THREE]
         plan = SimpleNamespace(steps=steps, anew=False)
         return " ".join(traffic.effect_on_clients(keepers.session, plan, hosts))

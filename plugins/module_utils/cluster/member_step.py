@@ -90,7 +90,8 @@ class MemberStep(Step):
         prepares = self.waits or self.renews_lock or self.tries_scratch_node
         leaves_service = self.graceful or self.drains_first or self.reboot
         has_hooks = self.before_hook or self.after_hook
-        keeps_records = self.counts_probes or self.ends_paused_restart
+        postpones_hook = self.precedes_urgent and self.unfinished_at_start
+        keeps_records = self.counts_probes or self.ends_paused_restart or postpones_hook
         adds_capacity = self.starts_keeper or self.has_short_list or self.raised_counts
         return not (prepares or leaves_service or has_hooks or keeps_records or adds_capacity)
 

@@ -86,7 +86,7 @@ def _serving(steps: Sequence[Step], usual: int, is_graceful: bool) -> Iterator[i
     for step in steps:
         if step.drain:
             count = min(count, len(step.running) - 1)
-            if not is_graceful:  # its instance is replaced only after the stop
+            if step.skips_drain or not is_graceful:  # its instance is replaced after the stop
                 count = min(count, usual - 1)
             elif step.action == "restart":  # a removal makes room for its last restart at once
                 count = min(count, len(step.peers) - 1)

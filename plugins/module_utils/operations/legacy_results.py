@@ -74,9 +74,10 @@ def of_plan(plan: Data) -> Data:
     """With the action of each node, and the nodes of each action."""
     nodes, steps = dict.fromkeys(plan["members"], {"action": "none", "why": ""}), plan["steps"]
     for step, following in zip(steps, [*steps[1:], {"action": ""}]):
-        action = STEPS[step["action"]] if step["new"] or step["action"] != "join" else "start"
-        nodes[step["node"]] = {"action": action, "why": step["reason"]}
         step.update(next=following["action"], releases={})
+        if step["action"] in STEPS:  # the others change no node
+            action = STEPS[step["action"]] if step["new"] or step["action"] != "join" else "start"
+            nodes[step["node"]] = {"action": action, "why": step["reason"]}
     doing = {"to_" + k: [i for i in nodes if nodes[i]["action"] == k] for k in KINDS_OF_STEPS}
     nodes = {i: {**node, "leads": i == plan["leader"]} for i, node in nodes.items()}
     operation = OPERATIONS[plan["change"]]

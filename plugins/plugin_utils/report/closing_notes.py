@@ -22,11 +22,16 @@ MAY_RETURN = (
 )
 
 
+def _verbs(steps: Sequence[Step]) -> dict[str, str]:
+    """Say what the last step does to each node. Some steps change none."""
+    return {step.node: DONE[step.action] for step in steps if step.action in DONE}
+
+
 def changed_members(
     steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]
 ) -> list[str]:
     """One line. A member with several steps is named once."""
-    verbs = {step.node: DONE[step.action] for step in steps}
+    verbs = _verbs(steps)
     verbs.update({step.node: "added" for step in steps if step.new})
     verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
     parts = [
@@ -38,7 +43,7 @@ def changed_members(
 
 def dry_run_line(steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]) -> str:
     """Say what the run would have done. A member with several steps is named once."""
-    verbs = {step.node: DONE[step.action] for step in steps}
+    verbs = _verbs(steps)
     verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
     sentences = [
         f"{', '.join(sorted(node for node in verbs if verbs[node] == verb))} would be {verb}."

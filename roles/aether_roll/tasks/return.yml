@@ -34,4 +34,4 @@
     notes:
       - path: "{{ aether__step_note }}"
         text: "{{ aether__member_step.unfinished_at_end or omit }}"
-  when: aether__member_step.unfinished_at_start is truthy
+  when: aether__member_step.unfinished_at_start != aether__member_step.unfinished_at_end

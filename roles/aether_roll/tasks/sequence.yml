@@ -32,6 +32,7 @@
   when:
     - aether__first_notes is truthy and not ansible_check_mode
     - not aether__member_step.leaves_balancer  # else that visit writes it
+    - not aether__member_step.is_urgent  # the step that has prepared it wrote it
 
 - name: Change the member while out of service
   block:
@@ -78,7 +79,7 @@
 
     - name: Change the member
       ansible.builtin.import_tasks: change.yml
-      when: not aether__member_step.reboot
+      when: aether__member_step.state is truthy and not aether__member_step.reboot
 
     - name: Stop the member for patches and a reboot
       ansible.builtin.include_tasks: reboot.yml

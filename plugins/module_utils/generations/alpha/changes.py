@@ -35,6 +35,7 @@ from ...cluster.situation import Situation, shown_only_by
 from .growth import NotFirst, lacks_room, with_new_node_first
 from .leaving import connected_steps, leaving_during
 from .lost_majority import oldest_without_leader, regain_majority, started_together
+from .new_address import before_cut_off
 from .ordering import Change, members_of, short_lists, unsafe
 
 
@@ -125,7 +126,7 @@ def _change(cluster: Situation) -> list[Step]:
     steps = connected_steps(cluster, change, leader) if spare >= 0 else None
     if steps is None:
         raise Refused(*found(no_order=spare > 0, no_margin=spare <= 0))
-    return _stops_first(cluster, _with_reasons(cluster, steps, leader))
+    return _stops_first(cluster, before_cut_off(cluster, _with_reasons(cluster, steps, leader)))
 
 
 def _with_reasons(cluster: Situation, steps: Sequence[Step], leader: str) -> list[Step]:

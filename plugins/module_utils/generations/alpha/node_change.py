@@ -166,7 +166,7 @@ class NodeChange:
             self.wait_for_another_leader()
         elif hangs_connected and not session.check_mode:  # else they would refuse its next start
             wait_until_gone(session, node, GATE_TIMEOUT)
-        if numbers and not session.check_mode:
+        if numbers and not (session.check_mode or step.precedes_urgent):
             self.keep_numbers(numbers)
             RouteGuard(session).repair()  # keepers leave that to a play that holds the lock
         if starts and step.restores_counts_among and self.eviction:
@@ -219,7 +219,8 @@ class NodeChange:
         if step.action != "stop" and not (session.check_mode and step.count):
             self.prepare()
         leads = self.check()
-        if step.action in ("restart", "stop") and self.repairs_subscriptions():
+        repairs_now = step.action in ("restart", "stop") or step.precedes_urgent
+        if repairs_now and not step.is_urgent and self.repairs_subscriptions():
             leads = self.check()
         is_unplanned = not step.count
         if step.action == "join" and self.eviction and self.changes_leader():
@@ -270,6 +271,8 @@ class NodeChange:
         session, step = self.session, self.step
         if not (step.graceful and session.dialect.CAN_APPLY) or session.check_mode:
             return None
+        if step.skips_drain:
+            return None
         return Eviction(session, self.name, step.peers, step.graceful.timeout)
 
     def prepare(self) -> None:
@@ -289,7 +292,7 @@ class NodeChange:
             raise self.refused(refusals)
         for refusal in refusals:
             session.say(refusal.sentence)
-        if session.check_mode:
+        if session.check_mode or self.step.is_urgent:
             return
         if self.step.action == "restart" and look.leader and given_up(look):
             session.say(make_whole(session, SLICES_TIMEOUT))

@@ -38,14 +38,16 @@ def effect_on_clients(session: Session, plan: Plan, hosts: Sequence[Host]) -> li
         return []
     if not all(host.graceful for host in stopping):
         return ["Requests can fail while a member stops. To avoid that, set aether_graceful: true."]
+    undrained = ", ".join(step.node for step in plan.steps if step.skips_drain)
+    exception = f" The drain of {undrained} is left out." if undrained else ""
     if all(host.has_keeper for host in stopping):
         return [
-            "Each member leaves the load balancer and is drained before it stops.",
+            f"Each member leaves the load balancer and is drained before it stops.{exception}",
             *_about_health_checks(session, stopping),
             *([MOVES_COST] if plan.steps[0].ran else []),
         ]
     return [
-        "Each member is drained before it stops.",
+        f"Each member is drained before it stops.{exception}",
         "Without keepers there is no /ready for load balancers. Use keepers, or hooks.",
     ]
 
