@@ -266,6 +266,13 @@ def restart(april, name, peers=None, **switches):
     april.cluster.start(name, peers, **switches)
 
 
+@case("keeps_crashing")
+def crashed_four_times(april):
+    april.drift["n3"] = {"crashes": {"count": 4, "minutes": 30, "log_command": "journalctl"}}
+    yield
+    del april.drift["n3"]
+
+
 @case("no_quorum")
 def sees_nobody(april):
     april.distort("n3", peers=frozenset(["n3"]))

@@ -56,6 +56,7 @@ class HostState:
     permissions: Mapping[str, str] = field(default_factory=dict)
     # The process
     hangs: bool = False
+    crashes: Data = field(default_factory=dict)
     command: Sequence[str] = ()
     running_jar: str = ""
     secret_digest: str = ""

@@ -24,6 +24,7 @@ from ..basics.options import options
 from . import machine, notes
 from .belonging import node_id_of, peers_of
 from .booting import is_locked
+from .crashes import recent_crashes
 from .credentials import running_credentials
 from .disk import Disk
 from .liveness import hangs, keeper_hangs
@@ -148,6 +149,7 @@ def inspect_host(module: Any) -> HostState:
         removable=removable(with_empty, release, given["wanted_release"], given["keep_releases"]),
         active=is_active,
         hangs=is_active and hangs(ports.get("aether_management_port", UNNAMED_PORT)),
+        crashes=recent_crashes(module, unit),
         enabled=unit["UnitFileState"] == "enabled",
         reload_needed=unit["NeedDaemonReload"] == "yes",
         has_secrets=bool(config_dir and os.path.exists(config_dir + "/secrets.env")),

@@ -222,6 +222,12 @@ def route_lines(routing: Routing, extras: Mapping[str, Extra]) -> list[str]:
     return lines
 
 
+def _item(sentence: str) -> list[str]:
+    """Wrap a finding. What follows a line break is a command, and stays whole."""
+    text, *commands = sentence.split("\n")
+    return [*ITEM.wrap(text), *(f"    {command}" for command in commands)]
+
+
 def attention_lines(
     found: Sequence[Advised], command: str, nodes: Collection[str] = ()
 ) -> list[str]:
@@ -232,6 +238,6 @@ def attention_lines(
     lines = ["", "Needs attention:"] if found else []
     for play in dict.fromkeys(entry.play for entry in found):
         sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
-        lines += [line for sentence in sentences for line in ITEM.wrap(sentence)]
+        lines += [line for sentence in sentences for line in _item(sentence)]
         lines.append(f"    {command} pragmatica.aether.{play}" if play else f"    {NO_REMEDY}")
     return lines

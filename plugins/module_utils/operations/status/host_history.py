@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What ``status`` says of hosts with a past: copied, renamed, removed, or restored too far back."""
+"""What ``status`` says of hosts with a past: copied, renamed, removed, crashed, or restored."""
 
 from __future__ import annotations
 
@@ -22,6 +22,10 @@ STRANGER = (
     " removed and its host is back, disable its node and keeper there, by default with: systemctl"
     " disable --now aether-keeper aether. A stopped node disappears within half a minute."
 )
+CRASHES = (
+    "{node} keeps crashing: systemd has restarted it {count} times in the last {minutes} minutes."
+    " To find the cause, read its log on the host {host}:\nsudo {log_command}"
+)
 
 
 def with_identities(others: Sequence[ToFix], look: Look, hosts: Sequence[Host]) -> list[ToFix]:
@@ -36,6 +40,15 @@ def of_strangers(look: Look) -> list[ToFix]:
     connected = {node for view in look.answering for node in view.peers}
     listed = {node for view in look.answering for node in view.core_nodes} - set(look.retired)
     return of_nodes("connected_stranger", sorted(connected - listed - set(look.ids)), STRANGER)
+
+
+def of_crashes(hosts: Sequence[Host]) -> list[ToFix]:
+    """Name members that keep crashing. Between two crashes, such a member looks healthy."""
+    return [
+        ToFix("keeps_crashing", CRASHES.format(node=host.id, host=host.host, **host.state.crashes))
+        for host in hosts
+        if host.state.crashes.get("count", 0) > 1
+    ]
 
 
 def of_saved_states(hosts: Sequence[Host]) -> list[ToFix]:

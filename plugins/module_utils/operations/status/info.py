@@ -55,7 +55,7 @@ from .attention import (
 )
 from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
-from .host_history import of_saved_states, of_strangers, with_identities
+from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
 from .lost_members import outdated_line, without_effects
 from .peer_lists import with_peer_lists
 
@@ -249,6 +249,7 @@ def _result(
     extras = session.slices.extra_instances()
     to_fix += of_routes(routing)
     to_fix = with_hosts([*to_fix, *advice.of_changes(look)], compared, look)
+    to_fix = [*of_crashes(hosts), *to_fix]  # a start does not help such a member for long
     if params["compare"]:  # first, because the lock refuses the other remedies
         to_fix = [*stale_locks(hosts), *to_fix]
     to_fix += _lowered(session, hosts) or _count_drift(session, rule_of(params))
