@@ -181,7 +181,7 @@ def test_the_printed_advice_renews_certificates_that_have_all_expired(lab):
     with lab.witness() as witness:
         status = lab.play("status")
         assert "Replace any certificate files" in " ".join(status.text.split()), status.tail()
-        assert "No play fixes this" not in status.text
+        assert "No playbook fixes this" not in status.text
         playbook, option = re.search(r"\.aether\.(\w+) -e (\w+=\w+)", status.text).groups()
         lab.refuses("Renew it", playbook, "-e", option)
         renewed = lab.issue(A)

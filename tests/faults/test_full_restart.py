@@ -153,7 +153,7 @@ def test_another_controller_finishes(full, keepers):
     lab = full
     lab.play_until("full_restart", THREE, "Change the member", kill, given=given(lab), aether_keeper=True)
     refused = lab.play("site", THREE, ok=False, aether_keeper=True)
-    assert "Run full_restart.yml with the same options" in refused.text, refused.tail()
+    assert "Run full_restart with the same options" in refused.text, refused.tail()
     lab.play("full_restart", THREE, given=given(lab, aether_blueprint_files=[]), aether_keeper=True)
     back(lab)
     assert "full-restart" not in lab.pool.exec("n1", "ls", "/var/lib/aether-state/").stdout

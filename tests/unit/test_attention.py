@@ -149,7 +149,7 @@ def running(states, wanted, ids=THREE, **differs):
     [
         (running({"n1": "ACTIVE"}, 3), "site", "1 of 3 instances active"),
         (running({"n1": "ACTIVE", "n2": "LOADED"}, 2), "site", "(LOADED on n2)"),
-        (running({"n1": "ACTIVE", "n2": "LOADING"}, 2), "", "Look again in a minute."),
+        (running({"n1": "ACTIVE", "n2": "LOADING"}, 2), "", "Run status again then."),
         (
             running(dict.fromkeys(THREE, "ACTIVE"), 5),
             "scale_slices -e aether_artifact=%s -e aether_instances=3" % CART,
@@ -211,7 +211,7 @@ def test_each_command_stands_once_below_what_it_fixes():
         "- n3 is down.",
         "    ansible-playbook -i x pragmatica.aether.site",
         "- The key is wrong.",
-        "    No play fixes this.",
+        "    No playbook fixes this.",
     ]
     assert attention_lines([], "ansible-playbook") == []
 

@@ -90,16 +90,17 @@ def test_every_option_of_ansible_playbook_was_looked_at():
         ("capacity -c local", "Leave out -c local"),
         ("site -e ansible_host=192.0.2.9", "Set it for each in the inventory"),
         ("site -e ansible_check_mode=true", "Use --check"),
-        ("add_node -e aether_change=remove", "Run the play for that change"),
+        ("add_node -e aether_change=remove", "Run the playbook for that change"),
         ("upgrade -e 'aether_window=20:00-23:59 Asia/Tokyo'", "cuts the value of aether_window"),
         ("preflight -e 'aether_java_options=-Xss512k -Dshop.mode=live'", "of aether_java_options"),
         ("site -e 'aether_java_options=-Da=1 -XX:MaxRAM=1g --add-opens=a/b=c'", "Put quotes"),
         ("site -e 'aether_yes: true'", "Write -e NAME=VALUE"),
         ("site -e secrets.yml", "-e @FILE"),
         ("remove_node -e aether_remove=n2 -e aether_remove=n3", "aether_remove=FIRST,SECOND"),
-        ("deploy -e aether_chek_path=/cart/count", "Use -e aether_check_path="),
-        ("remove_node -e aether-remove=n3", "Use -e aether_remove="),
-        ("site -e aether_config.app.text=a", "Use -e aether_config="),
+        ("deploy -e aether_chek_path=/cart/count", "Did you mean aether_check_path?"),
+        ("remove_node -e aether_confirm=true", "Did you mean aether_yes?"),
+        ("remove_node -e aether-remove=n3", "Did you mean aether_remove?"),
+        ("site -e aether_config.app.text=a", "Did you mean aether_config?"),
         ("deploy -e aether_window=22:00-04:00", "no effect on deploy. It is for rolling_restart"),
         ("uninstall -e aether_remove=n3", "It is for remove_node"),
         ("rolling_restart -l n1 --limit n2", "--limit FIRST,SECOND"),
@@ -134,13 +135,13 @@ def test_a_command_that_does_what_it_says(line):
 @pytest.mark.parametrize(
     ("line", "advice"),
     [
-        ("deploy -e check_path=/cart/count", "Use -e aether_check_path="),
+        ("deploy -e check_path=/cart/count", "Did you mean aether_check_path?"),
         ("""status -e '{"aether_fail_on": "critical"}'""", "It is for capacity"),
         ("uninstall -e aether_purge=true", "no effect on uninstall"),
         ("deploy -e instances=5", "It is for scale_slices"),
         ("deploy -e version=1.1.0", "no effect on deploy"),
         ("verify -e aether_report_dir=out -e aether_window=22:00-04:00", "no effect on verify"),
-        ("site -e user=ann -e environment=staging", "Use -e aether_user="),
+        ("site -e user=ann -e environment=staging", "Did you mean aether_user?"),
     ],
 )
 def test_a_harmless_variable_gets_only_a_warning(line, advice):
@@ -160,7 +161,7 @@ def test_a_template_of_the_user_may_read_any_variable():
 def test_a_file_of_variables_may_serve_several_plays():
     refused, warned = said("status", {"aether_blueprint": "shop.toml", "user": "ann"})
     assert not refused and "aether_blueprint has no effect on status" in warned
-    assert "Use -e aether_check_path" in said("deploy", {"check_path": "/count"})[1]
+    assert "Did you mean aether_check_path?" in said("deploy", {"check_path": "/count"})[1]
 
 
 @pytest.mark.parametrize("play", ["status", "monitoring"])

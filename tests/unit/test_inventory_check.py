@@ -117,7 +117,7 @@ def test_all_reasons_are_in_one_message(tmp_path):
     code, shown = ansible(tmp_path, "pragmatica.aether.rolling_restart", *given)
     assert code == 2 and "aether_since=TIME" in shown and "[former_name]" in shown, shown
     assert "aether_serial has no effect any more." in shown
-    assert "Nothing reads the variable aether_heep. Did you mean aether_heap?" in shown
+    assert "Unknown variable aether_heep. Did you mean aether_heap?" in shown
     unbroken = shown.replace(" ", "")  # Ansible breaks a long path
     assert "donotread%s/group_vars." % tmp_path in unbroken
 

@@ -75,7 +75,7 @@ def test_a_wrong_key_is_said_once_and_is_no_outage(locked, operation, options):
     except AetherError as error:
         text = error.message
     assert "n1, n2, n3, n4, n5: each refuses the API key" in text and text.count("(403") == 1
-    assert "site.yml" not in text and "has no majority" not in text
+    assert "with site" not in text and "has no majority" not in text
 
 
 def test_members_with_one_endpoint_are_all_named():

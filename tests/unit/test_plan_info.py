@@ -143,7 +143,7 @@ def test_a_refused_change_names_all_reasons_and_has_no_steps(three):
         planned(three, "add", hosts=hosts, on_refusal="fail")
     error = caught.value
     assert error.kind == "refused" and [r["code"] for r in error.data["refusals"]] == ["even"]
-    assert error.message.startswith("Refused, no changes were made. An even number of nodes")
+    assert error.message.startswith("Refused, no changes were made. The cluster would have an even number")
     assert error.data["result"]["plan"]["steps"] == []
 
 
@@ -244,7 +244,7 @@ def test_a_full_restart_starts_the_staying_members_one_after_the_other(three):
 def test_a_cluster_without_its_state_is_not_changed_but_by_the_full_restart_that_was_interrupted(three):
     hosts = [host(three, node, full_restart="aether-20261129T024500Z") for node in THREE]
     refused = planned(three, "start", hosts=hosts)
-    assert codes(refused) == ["interrupted"] and "Run full_restart.yml with the same options" in refused["summary"][0]
+    assert codes(refused) == ["interrupted"] and "Run full_restart with the same options" in refused["summary"][0]
     assert planned(three, "full_restart", hosts=hosts)["steps"]
 
 

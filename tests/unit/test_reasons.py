@@ -22,7 +22,7 @@ from fakes import parameters, spoken
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 REFUSED = httpx.ConnectError("[Errno 111] Connection refused")
 OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}
-LOST = "Start those that are down with site.yml. Do not stop a member in sync: it may have the only copy of the state."
+LOST = "Start those that are down with site. Do not stop a member in sync: it may have the only copy of the state."
 
 
 def of(everyone, **differs):
@@ -58,7 +58,7 @@ FAILING = [
         ("foreign", "n3", "The endpoint of n3 (http://n3:8080) answers as x9, which the inventory lacks. If the host was renamed, set its aether_node_id to x9."
          " If the node belongs to another cluster, correct the address.")]),
     ("a member that follows another cluster", {"require": "complete"}, of(THREE, n3={"leader": "x9"}), [
-        ("foreign", "n3", "n3 names x9, which is not one of the members: it belongs to another cluster.")]),
+        ("foreign", "n3", "n3 follows the leader x9, which neither the inventory nor a peer list names. That node may belong to another cluster.")]),
     ("two endpoints of one node", {"require": "complete"}, of(THREE, n3={"node_id": "n2"}), [
         ("wrong_id", "n3", "The endpoint of n3 (http://n3:8080) answers as n2. Correct its address or its node id.")]),
     ("peer lists that differ", {"require": "complete"}, of(THREE, n3={"core_nodes": frozenset(["n2", "n3", "n9"])}), [

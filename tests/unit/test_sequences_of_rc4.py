@@ -71,7 +71,7 @@ def follow_advice(site):
             return
         except AetherError as error:
             named.append(error.message)
-            if "add_node.yml" in error.message:
+            if "[grow]" in error.message:
                 site.play("add")
             elif "[in_between]" in error.message:
                 site.world.advance(60)

@@ -25,16 +25,17 @@ REFUSALS = {
     ),
     "no_name": "Name the member: -e aether_remove=ID, or -e aether_replace=ID.",
     "not_fenced": (
-        "Two nodes with one id must never run. Name the old host with -e aether_old_host=NAME,"
-        " so that its service is disabled. If it is gone, set -e aether_confirm_dead=ID."
+        "Two nodes with one id must never run, so the old node has to stay stopped. If its host"
+        " still exists, name it with -e aether_old_host=NAME, and the playbook disables its"
+        " service. If the host is gone for good, add -e aether_confirm_dead=ID."
     ),
     "all": "This would remove every member. To give up a cluster, stop its services.",
     "grow": (
-        "%s is in the inventory and not in the peer lists of the running members. add_node.yml"
-        " adds it. If it was removed, take it out of the inventory. If its removal was interrupted,"
-        " run remove_node again."
+        "%s is in the inventory and not in the peer lists of the running members. To add it, run"
+        " add_node. If it was removed, take it out of the inventory. If its removal was"
+        " interrupted, run remove_node again."
     ),
-    "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.yml.",
+    "has_majority": "The cluster has its majority. To restart all nodes, use full_restart.",
     # Nodes that must not run
     "not_in_inventory": (
         "The inventory lacks %s, which the members' peer lists name and no member is connected to."
@@ -49,7 +50,7 @@ REFUSALS = {
     ),
     "still_alive": (
         "%s is still connected to the members: it runs, or died less than half a minute ago."
-        " Stop its service for good, and run the play again."
+        " Stop its service for good, and run the playbook again."
     ),
     # The size of the peer lists
     "too_many": (
@@ -57,10 +58,14 @@ REFUSALS = {
         " Use bigger nodes, or set aether_allow_large=true."
     ),
     "even": (
-        "An even number of nodes in the peer lists can lose no more members than one node less."
-        " Use an odd number, or set aether_allow_even=true."
+        "The cluster would have an even number of members, which survives no more failures than"
+        " one member less: 4 can lose one, as 3 can. Use an odd number, or set"
+        " aether_allow_even=true."
     ),
-    "small": "Production needs 3 members. To have fewer, set aether_allow_small=true.",
+    "small": (
+        "The cluster would have fewer than 3 members, and so would survive no failure. To accept"
+        " that, set aether_allow_small=true."
+    ),
     "cannot_form": "Too few nodes of the peer lists would run to form a cluster.",
     "no_margin_kept": (
         "Too few nodes of the peer lists would run: the cluster could lose none of them. Remove"
@@ -72,47 +77,47 @@ REFUSALS = {
         " list. Fix the host. If it is gone for good, set aether_remove_dead=true."
     ),
     "unreachable": (
-        "%s is unreachable. Fix its host and run the play again. If a member's host is gone for"
-        " good, use replace_node.yml."
+        "%s is unreachable. Fix its host and run the playbook again. If a member's host is gone for"
+        " good, use replace_node."
     ),
-    "left_out": "--limit leaves out %s, which this change needs. Run the play without --limit.",
+    "left_out": "--limit leaves out %s, which this change needs. Run the playbook without --limit.",
     "silent": (
         "%s: the service runs, but does not answer this controller. Correct"
         " aether_management_port in the inventory, or open that port in the firewall. Stop the"
         " service only if the other members answer: it may have the only copy of the state."
     ),
     "hung": (
-        "%s: the node hangs, also on its own host. The play site restarts it if the other members"
-        " have a majority, or most hosts have saved the state. Otherwise it may have the only copy"
-        " of the state: to give that up, stop its service, and run site."
+        "%s: the node hangs, also on its own host. The playbook site restarts it if the other"
+        " members have a majority, or most hosts have saved the state. Otherwise it may have the"
+        " only copy of the state: to give that up, stop its service, and run site."
     ),
     "no_release": (
         "%s does not have the version of aether_release. Set aether_jar to its JAR instead."
     ),
-    "disk": "The disk of %s is full: a step needs 100 MB. Free space, and run the play again.",
+    "disk": "The disk of %s is full: a step needs 100 MB. Free space, and run the playbook again.",
     "another_cluster": (
         "The peer list on the host of %s names no other host of this cluster: its node belongs"
         " to another one. Correct its address in the inventory."
     ),
     "interrupted": (
         "A full restart was interrupted, and the cluster does not have its state. Run"
-        " full_restart.yml with the same options. To start over with an empty cluster, move the"
+        " full_restart with the same options. To start over with an empty cluster, move the"
         " saved state away."
     ),
     # The cluster as it runs now
-    "no_cluster": "No node of the inventory answers. Start the cluster with site.yml.",
+    "no_cluster": "No node of the inventory answers. Start the cluster with site.",
     "no_majority": (
         "The cluster has no healthy majority. %s If a member was lost just now, a new leader"
-        " needs half a minute. Otherwise fix the hosts that are down and run site.yml. If they"
-        " are gone for good, use recover.yml."
+        " needs half a minute. Otherwise fix the hosts that are down and run site. If they"
+        " are gone for good, use recover."
     ),
     "only_copy": (
         "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"
-        " with save_state.yml -e aether_state_source=ID, and restore it with restore_state.yml."
-        " If the cluster has lost its majority, run recover.yml."
+        " with save_state -e aether_state_source=ID, and restore it with restore_state."
+        " If the cluster has lost its majority, run recover."
     ),
     "no_order": (
-        "No order of restarts is safe for this change. full_restart.yml can make it, but stops"
+        "No order of restarts is safe for this change. full_restart can make it, but stops"
         " every slice."
     ),
     "no_margin": (
@@ -121,7 +126,7 @@ REFUSALS = {
         " replace_node."
     ),
     "out_of_sync": (
-        "%s is out of sync, and a node that starts could take its state. Run the play again."
+        "%s is out of sync, and a node that starts could take its state. Run the playbook again."
     ),
     "cut_off": (
         "%s is to leave, and has lost its connection to another member. Run the playbook again: it"
@@ -135,8 +140,11 @@ REFUSALS = {
         "The cluster decides no write. Start the members that are down. If all run, restart the"
         " service of the one that has run longest: %s. Then run the playbook again."
     ),
-    "leader_list": "The leader's peer list does not name the new node. Run the play again.",
-    "split": "A split network could then have two sides that both commit. Run the play again.",
+    "leader_list": "The leader's peer list does not name the new node. Run the playbook again.",
+    "split": (
+        "If the network split after this step, both sides could accept writes. Run the playbook"
+        " again, which plans a new order."
+    ),
     "starting": (
         "%s is not ready. A write during the start of a node leaves it out of sync. Wait until"
         " it is ready, or stop it."

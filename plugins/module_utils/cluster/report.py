@@ -127,7 +127,7 @@ def certificate_line(certificates: Iterable[Mapping[str, Any]]) -> str:
             of_members[known["node"]] = known["seconds_left"]
     sentences = [
         *_validity("TLS certificates of {}", of_members),
-        *_validity("The plays' own TLS certificates ({})", of_plays),
+        *_validity("The playbooks' own TLS certificates ({})", of_plays),
     ]
     return " ".join(sentences)
 

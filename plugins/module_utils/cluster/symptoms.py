@@ -36,11 +36,14 @@ UNKNOWN_ID = (
 
 
 SYMPTOMS = {
-    "foreign": "%s names %s, which is not one of the members: it belongs to another cluster.",
+    "foreign": (
+        "%s follows the leader %s, which neither the inventory nor a peer list names. That node may"
+        " belong to another cluster."
+    ),
     "runs_twice": (
         "%s runs twice, at %s and at %s. Two nodes with one id must never run. Stop the wrong one"
         " for good: systemctl disable --now aether aether-keeper on its host. If it was replaced,"
-        " run replace_node.yml with aether_old_host."
+        " run replace_node with aether_old_host."
     ),
     "wrong_id": "The endpoint of %s (%s) answers as %s. Correct its address or its node id.",
     "down": "%s: no endpoint answers.",
@@ -57,7 +60,7 @@ SYMPTOMS = {
         "There is no blueprint and no changed threshold by which members can be compared."
     ),
     "lost_majority": (
-        "Healthy members: %d, %d needed. Unhealthy: %s. Start those that are down with site.yml. Do"
+        "Healthy members: %d, %d needed. Unhealthy: %s. Start those that are down with site. Do"
         " not stop a member in sync: it may have the only copy of the state."
     ),
     "unconfirmed_majority": (

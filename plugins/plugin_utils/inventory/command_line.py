@@ -34,7 +34,7 @@ OF_EACH_HOST = ("ansible_host", "ansible_ssh_host", "aether_address", "aether_no
 NOT_TO_SET = {
     "ansible_check_mode": "Use --check",
     "ansible_limit": "Use --limit",
-    "aether_change": "Run the play for that change",
+    "aether_change": "Run the playbook for that change",
 }
 # They need no host: the first ones never, the others only for the lock.
 WITHOUT_HOSTS = ("authority", "slices", "status", "verify")
@@ -42,6 +42,7 @@ ONLY_LOCK = ("migrations", "scale_slices", "thresholds", "undeploy")
 # They visit only the hosts that --limit leaves.
 OF_SINGLE_HOSTS = ("keeper", "monitoring", "preflight", "rehearse", "support_bundle")
 # Without their effect, a change would come at another time or hit more members.
+SYNONYMS = {"aether_confirm": "aether_yes"}  # the most similar name is not the one that is meant
 LIMITING = ("aether_window", "aether_remove")
 PATTERN = re.compile(r"[*?~\[@]")
 
@@ -125,17 +126,17 @@ class Command:
         for name in sorted(self.variables):
             meant, others = _meant(name), plays_for(name)
             if meant:
-                text = "Nothing reads the variable %s. Use -e %s=VALUE." % (name, meant)
+                text = f"Unknown variable {name}. Did you mean {SYNONYMS.get(name, meant)}?"
                 is_ours = name.startswith(("aether_", "aether-"))
                 is_harmful = is_ours and (meant in wishes or self._is_typed(name))
             elif others and {*others, "support_bundle"}.isdisjoint(self.plays):
-                text = "%s has no effect on %s. It is for %s. Leave it out, or run that play."
+                text = "%s has no effect on %s. It is for %s. Leave it out, or run that playbook."
                 text %= (name, plays, others[0])
                 changes = not {*OF_CLUSTER, "uninstall"}.isdisjoint(self.plays)
                 is_harmful = changes and name in LIMITING and self._is_typed(name)
             elif re.match("aether_[^_]", name) and name not in {*options(), *VARIABLES}:
                 if not self._is_used(name):
-                    self.warnings.append("No play of the collection reads the variable %s." % name)
+                    self.warnings.append(f"Unknown variable {name}. The collection ignores it.")
                 continue
             else:
                 continue
@@ -215,7 +216,7 @@ class Command:
 
     def _user(self) -> Iterator[str]:
         if self.given.get("become_user") not in (None, "root"):
-            yield "The plays need root on the hosts. Leave out --become-user."
+            yield "The playbooks need root on the hosts. Leave out --become-user."
 
 
 def one_machine(nodes: Sequence[HostVariables], connection: Any) -> str:

@@ -57,7 +57,7 @@ class Translation:
             self._other_forms(host)
             names.update(self._inventory.variables_of(host))
         for wrong, meant in typing_errors(names, {*options(), *VARIABLES}):
-            self.warnings.append(f"Nothing reads the variable {wrong}. Did you mean {meant}?")
+            self.warnings.append(f"Unknown variable {wrong}. Did you mean {meant}?")
 
     def _former_names(self, host: str) -> Iterator[str]:
         variables = self._inventory.variables_of(host)

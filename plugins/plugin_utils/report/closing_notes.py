@@ -148,12 +148,9 @@ def inventory_to_change(run: RunState, variables: Variables) -> list[str]:
     names = ", ".join(host for host, node in ids.items() if node in removed)
     if not names:
         return []
-    line = f"Now take {names} out of {group} in the inventory."
     if removed.intersection(run.plan.retired or ()):
-        line = f"Now move {names} from {group} to aether_retired in the inventory."
-    if groups.get("aether_monitoring"):
-        line += " Then run pragmatica.aether.monitoring."
-    return [line]
+        return [f"Now move {names} from {group} to aether_retired in the inventory."]
+    return [f"Now take {names} out of {group} in the inventory."]
 
 
 def closing_notes(run: RunState, variables: Variables) -> list[str]:

@@ -116,7 +116,7 @@ def _report(
             yield f"During the change, {_failed(requests['meanwhile'])}."
         yield f"After it, {_failed(requests['after'])}."
     elif not (requests or session.check_mode):
-        yield "Only the members say so: give check_path to ask the application itself."
+        yield "The application itself was not checked. Set check_path for that."
     for artifact, count in outcome.missing.items():
         wanted = outcome.plan.wanted[artifact]
         yield f"Warning: {short(artifact)} runs {wanted - count} of {wanted} instances."

@@ -27,7 +27,7 @@ from .start import is_api_open
 
 USE_PORT = {
     "aether_app_http_port": "firewalls, load balancers and clients",
-    "aether_management_port": "firewalls and scripts, and the exporter with the play monitoring",
+    "aether_management_port": "firewalls and scripts, and the exporter (run monitoring)",
     "aether_cluster_port": "firewalls, also for the gossip port that is 100 higher",
 }
 NEEDED_MB = 100  # for a JAR, and for what a step writes
@@ -104,7 +104,7 @@ def not_ours(host: Host, look: Look) -> Iterator[Finding]:
     elif not (state.active or state.peers) and host.id in look.peer_lists:
         text = (
             "the node answers, and the service that aether_service_name names does not run it. Name"
-            " its service there. Then the play adopt takes it over."
+            " its service there. Then the playbook adopt takes it over."
         )
         yield Finding("not_ours", text, node=host.id)
 
@@ -214,7 +214,7 @@ def of_release(host: Host, hosts: Sequence[Host]) -> Iterator[Finding]:
     release, named = release_of(host), host.wanted_release
     others = {release_of(other) for other in hosts if other.state.active} - {"", release}
     if release and named not in ("", release):
-        text = "the build is %s, and the inventory names %s. The play upgrade brings it."
+        text = "the build is %s, and the inventory names %s. The playbook upgrade installs it."
         yield Finding("other_release", text % (release, named), node=host.id)
     elif release and others and not named:
         text = "the build is %s, and others run %s. Set aether_jar to the right one, for upgrade."
@@ -277,8 +277,8 @@ def _other_arguments(host: Host) -> Iterator[str]:
     if EXIT_WHEN_OUT_OF_HEAP in absent:  # the units of 0.7.0 and earlier lack it
         absent.remove(EXIT_WHEN_OUT_OF_HEAP)
         yield (
-            "the node hangs when it is out of heap. When a play restarts it, it gets a unit with"
-            f" {EXIT_WHEN_OUT_OF_HEAP}, and then comes back by itself."
+            "the node hangs when it is out of heap. When a playbook restarts it, it gets a unit"
+            f" with {EXIT_WHEN_OUT_OF_HEAP}, and then comes back by itself."
         )
     if extra or absent:
         text = "the process runs with %s, where the inventory has %s."

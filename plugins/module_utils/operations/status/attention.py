@@ -24,14 +24,15 @@ from ...cluster.routes import Routing
 from ...cluster.stale_entries import BLOCKED, Place
 from ...saving.keepers import Report, is_saved
 
-NO_REMEDY = "No play fixes this."
+NO_REMEDY = "No playbook fixes this."
+PASSES = "Aether usually corrects this by itself within five minutes. Run status again then."
 NO_KEEPER = (
     "No keeper answers on the host of %s. Install the keepers, and open their port for this"
     " machine."
 )
 NOT_SAVED = (
     "The keeper on the host of %s cannot save the state. Its journal (aether-keeper) says why. The"
-    " play renews its configuration; correct any other cause first."
+    " playbook keeper renews its configuration. Correct any other cause first."
 )
 NOT_RESTORED = "The cluster lost its state. The keepers of %s restore it when all are healthy."
 SHORT_INTERVAL = (
@@ -39,8 +40,8 @@ SHORT_INTERVAL = (
     " cost the state, which most hosts have not saved."
 )
 RENEW = (
-    "This play renews it if the authority is your own (aether_tls_own_ca). Else put new files there"
-    " first."
+    "The playbook below renews it if the collection manages your certificate authority"
+    " (aether_tls_own_ca). Otherwise, first replace the certificate's files yourself."
 )
 NEW_AUTHORITY = "It is that of the authority. Renew it, and give it to all nodes and clients."
 RENEWAL_OVERDUE = 3.0  # days left; a node renews its certificate of 7 days after 2.8
@@ -182,7 +183,7 @@ def of_slices(
         for sentence in unsettled(look, [artifact])[:1]:
             room = len(seen.on_duty)
             code = "moving"
-            why = "Look again in a minute."
+            why = PASSES
             if artifact in failed and not failed[artifact].is_race:
                 code = "does_not_start"
                 event = failed[artifact]
@@ -239,5 +240,8 @@ def attention_lines(
     for play in dict.fromkeys(entry.play for entry in found):
         sentences = once_each((entry.sentence for entry in found if entry.play == play), nodes)
         lines += [line for sentence in sentences for line in _item(sentence)]
-        lines.append(f"    {command} pragmatica.aether.{play}" if play else f"    {NO_REMEDY}")
+        if play:
+            lines.append(f"    {command} pragmatica.aether.{play}")
+        elif any(entry.code != "moving" for entry in found if not entry.play):
+            lines.append(f"    {NO_REMEDY}")
     return lines

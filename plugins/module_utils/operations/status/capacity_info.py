@@ -25,6 +25,7 @@ from ...cluster.slice_load import SliceLoad, slice_loads
 from ..heap import estimate_heap
 from ..measuring import measure
 from ..session import Session, common_result
+from .lost_members import outdated_line
 
 COMMAND = "ansible-playbook"
 PERIODS = 7
@@ -39,6 +40,7 @@ OF_NODE = ("MEMBER", "CPU", "HEAP", "REQUESTS", "LATENCY")
 OF_HOST = ("HOST CPU", "CORES", "MEMORY", "LOAD", "DISK")
 OF_SLICE = ("SLICE", "INSTANCES", "REQUESTS", "LATENCY")
 KEEP_COUNTS = "Then measure again. To keep a count in the next deploy, set aether_slice_instances."
+OF_FORMULA = "The number of nodes (n) that keeps the CPU usage of each below 70 %:"
 LIMITS_OF_MORE = (
     "More nodes help slices that then get more instances (scale_slices): each node runs one. They"
     " do not help writes to the cluster, which pass all members."
@@ -52,7 +54,6 @@ def run(params: Options, session: Session) -> Data:
     window = params["window"]
     if not 0.1 <= window <= 3600:
         raise AetherError("bad_input", "Option 'window' must be from 0.1 to 3600 seconds.")
-    session.presumes = True
     look = session.look()
     machines = machines_of(read_hosts(params["hosts"]))
     loads = measure(session, look, look.ids, machines, window, PERIODS)
@@ -90,10 +91,11 @@ def capacity_report(
     slices = slice_loads(look.layout, loads)
     degraded = look.why_not("majority")
     advice = advise(loads, profile or "", look.layout.targets, degraded, sizes, history, slices)
-    table = columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
+    table = outdated_line(look) + columns([(*OF_NODE, *OF_HOST), *map(_member_row, loads)])
     if slices:
         table += ["", *columns([OF_SLICE, *map(_slice_row, slices)])]
-    table += ["", advice["sentence"], *_what_to_type(advice, slices, command), advice["formula"]]
+    table += ["", advice["sentence"], *_what_to_type(advice, slices, command)]
+    table += [OF_FORMULA, advice["formula"]] if advice["formula"] else []
     table += [history.sentence()] if history and history.fits else []  # else it is a finding
     for cause in by_cause(Finding(**finding) for finding in advice["findings"]):
         label = "note" if cause.level == OK else cause.level

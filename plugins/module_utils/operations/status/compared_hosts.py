@@ -70,7 +70,7 @@ def not_compared(hosts: Sequence[Host], has_disks: bool) -> list[str]:
         text = "The JARs on the hosts were not compared: this task does not reach their disks."
         return of_certificates if has_disks else [text, *of_certificates]
     reasons = [host.not_seen for host in left if host.not_seen]
-    why = next(iter(reasons), "the play has not looked there as root")
+    why = next(iter(reasons), "the playbook has not looked there as root")
     which = "The host of %s was" % ", ".join(host.id for host in left)
     return [
         "%s not compared with the inventory (%s)."
