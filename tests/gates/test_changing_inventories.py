@@ -9,6 +9,7 @@ from __future__ import annotations
 from contextlib import closing
 
 import pytest
+from routed import blueprint
 
 pytestmark = pytest.mark.slow
 
@@ -32,7 +33,10 @@ def test_status_blames_an_older_inventory(five):
 
 
 def test_the_dry_run_of_a_removal_finds_no_fault(five):
-    five.cluster.deploy("shop", cart=5)
+    five.cluster.post("n1", "/api/blueprint", blueprint("shop", cart=5))
+    five.cluster.wait(
+        lambda: str(five.cluster.get("n1", "/api/slices")).count("ACTIVE") >= 5, "cart"
+    )
     five.variables["aether_slice_instances"] = "100%"
     run = five.run("pragmatica.aether.remove_node", "-e", "aether_remove=n1,n5", "--check")
     assert run.code == 0

@@ -170,3 +170,13 @@ def test_a_member_at_another_address_is_replaced_only_on_a_new_host(hosts_up, pl
 def test_an_inventory_from_before_a_replacement_gets_no_command_that_undoes_it():
     look = seen_with(FIVE, [*FIVE[:4], "n9"])
     assert codes(advised(look)) == ["not_in_inventory"]
+
+
+def test_a_node_that_runs_is_never_told_to_take_another_id():
+    connected = frozenset(["n1", "n2", "n3", "n9"])
+    shown = {"peers": connected, "lifecycle": dict.fromkeys(connected, "ON_DUTY")}
+    short = [member(node, FIVE, **shown) for node in ("n2", "n3")]
+    grown = [member(node, [*FIVE, "n9"], **shown) for node in ("n1", "n9")]
+    finding = advised(cluster(*short, *grown))[0]
+    assert finding.code == "not_replaced"
+    assert "n9" not in finding.sentence

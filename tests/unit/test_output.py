@@ -122,7 +122,10 @@ def test_a_run_that_only_updates_keepers_says_so():
 def test_steps_that_did_not_run_are_not_reported():
     steps = [("n1", "restart")]
     dry_run = ending(steps, "new", ansible_check_mode=True)
-    assert dry_run == ["MEMBER", "Aether version: 1.0.0-alpha."]
+    assert dry_run == ["This was a dry run. n1 would be restarted."]
+    growth = [("n4", "join"), *steps, ("n4", "restart")]
+    dry_run = ending(growth, "new", ansible_check_mode=True)
+    assert dry_run == ["This was a dry run. n4 would be started. n1 would be restarted."]
     assert ending(steps, "new", is_paused=True) == ["MEMBER", "Aether version: %s." % EITHER]
 
 

@@ -44,6 +44,7 @@ def changed_members(
 def dry_run_line(steps: Sequence[Step], members: Sequence[str], dead: Sequence[str]) -> str:
     """Say what the run would have done. A member with several steps is named once."""
     verbs = _verbs(steps)
+    verbs.update({step.node: "started" for step in steps if step.new})
     verbs.update({node: "removed" for node in (*verbs, *dead) if node not in members})
     sentences = [
         f"{', '.join(sorted(node for node in verbs if verbs[node] == verb))} would be {verb}."

@@ -116,7 +116,10 @@ def _of_absent(look: Look, new: Sequence[str]) -> ToFix:
     removing = Want("remove", remove=dead, gone=dead, unreachable=dead)
     if not (new or plan_changes(look, removing).refusals):
         return removal(dead)
-    return replacement(dead, new, needs_old_ids=not (new and _takes_new_id(look)))
+    if new and _takes_new_id(look):
+        return replacement(dead, new, needs_old_ids=False)
+    unused = [node for node in new if not look.members[node].answers]  # a node keeps its id
+    return replacement(dead, unused, needs_old_ids=True)
 
 
 def _takes_new_id(look: Look) -> bool:
