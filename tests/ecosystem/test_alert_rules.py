@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The alert rules in Prometheus's own hands: its promtool takes them, and a real one that scrapes the exporter sees each fire for its cause and clear after it.
+"""The alert rules in Prometheus's own hands: a real one that scrapes the exporter sees each fire for its cause and clear after it.
 
 A simulated cluster on loopback at the product's own speed, with TLS. What only hosts have, the role itself above all, is in tests/faults/test_monitoring.py.
 """
@@ -18,7 +18,7 @@ import time
 import urllib.request
 from pathlib import Path
 
-import environments
+import prometheus_programs
 import pytest
 import watching
 import yaml
@@ -35,23 +35,10 @@ CHANGED = {
 }
 
 
-@pytest.fixture(scope="module")
-def programs():
-    return environments.prometheus()
-
-
-def test_promtool_takes_the_rules_and_they_fire_when_they_should(programs, tmp_path):
-    assert watching.check_rules(str(programs / "promtool"), tmp_path) == []
-
-
-def test_promtool_takes_the_configurations(programs, tmp_path):
-    assert watching.check_configuration(str(programs / "promtool"), tmp_path) == []
-
-
 class Watched:
     """A cluster, the exporter that asks it, and the Prometheus that scrapes that."""
 
-    def __init__(self, cluster, programs, folder):
+    def __init__(self, cluster, folder):
         self.cluster, self.folder, self.processes = cluster, folder, {}
         self.port, self.scraped = free_ports()[1], free_ports()[1]
         config = {
@@ -63,7 +50,7 @@ class Watched:
         self.start_exporter()
         self._configure()
         self._run("prometheus", [
-            str(programs / "prometheus"), "--config.file=%s" % (folder / "prometheus.yml"), "--storage.tsdb.path=%s" % (folder / "data"), "--web.listen-address=127.0.0.1:%d" % self.port,
+            prometheus_programs.program("prometheus"), "--config.file=%s" % (folder / "prometheus.yml"), "--storage.tsdb.path=%s" % (folder / "data"), "--web.listen-address=127.0.0.1:%d" % self.port,
         ])
 
     def _configure(self):
@@ -113,7 +100,7 @@ def _seconds(text):
 
 
 @pytest.fixture(scope="module")
-def watched(programs, tmp_path_factory):
+def watched(tmp_path_factory):
     with SimCluster(3, time_factor=1.0, secret=SECRET) as cluster:
         for position, node in enumerate(cluster.ids):
             cluster.start(node, certificate_days=0.5 if node == "n2" else 7.0, requests=20.0, request_latency=100.0)
@@ -123,7 +110,7 @@ def watched(programs, tmp_path_factory):
                 cluster.wait(lambda: all(cluster.sees_all(n, started) for n in started), "the cluster", seconds=90)
                 cluster.wait_for_quiet()
         cluster.request("POST", "n1", "/api/blueprint", SHOP)
-        made = Watched(cluster, programs, tmp_path_factory.mktemp("watched"))
+        made = Watched(cluster, tmp_path_factory.mktemp("watched"))
         try:
             yield made
         finally:

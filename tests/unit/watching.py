@@ -7,12 +7,13 @@
 from __future__ import annotations
 
 import importlib
-import shutil
+import re
 import subprocess
 import sys
 from pathlib import Path
 
 import programs
+from ansible.module_utils.common.yaml import yaml_dump, yaml_load
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import (
     alert_rules,
 )
@@ -41,15 +42,34 @@ def load(folder):
 
 def check_rules(promtool, folder):
     """What promtool has against the rules, and against what they do in tests/monitoring."""
-    (folder / "aether_rules.yml").write_text(rules(), encoding="utf-8")
+    text = rules()
+    (folder / "aether_rules.yml").write_text(text, encoding="utf-8")
+    groups = yaml_load(text)["groups"]
+    cases = [name for path in CASES for name in _split(path, groups, folder)]
     said = []
     for words in (
         ("check", "rules", "--lint-fatal", "aether_rules.yml"),
-        *(("test", "rules", shutil.copy(path, folder)) for path in CASES),
+        ("test", "rules", *cases),
     ):
         done = subprocess.run([promtool, *words], cwd=folder, capture_output=True, text=True)
         said += [done.stdout + done.stderr] if done.returncode else []
     return said
+
+
+def _split(path, groups, folder):
+    """Give each case a file with only the rules that it names. All rules take ten times as long."""
+    document = yaml_load(path.read_text(encoding="utf-8"))
+    for number, case in enumerate(document["tests"]):
+        named = set(re.findall(r"Aether\w+", str(case)))
+        own = [rule for group in groups for rule in group["rules"] if rule["alert"] in named]
+        assert {rule["alert"] for rule in own} == named, case["name"]
+        rules_name = f"{path.stem}_{number}_rules.yml"
+        case_name = f"{path.stem}_{number}.yml"
+        own_rules = {"groups": [{"name": "aether", "rules": own}]}
+        own_case = {**document, "rule_files": [rules_name], "tests": [case]}
+        (folder / rules_name).write_text(yaml_dump(own_rules), encoding="utf-8")
+        (folder / case_name).write_text(yaml_dump(own_case), encoding="utf-8")
+        yield case_name
 
 
 def check_configuration(promtool, folder):
