@@ -121,6 +121,15 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherMemberDown",alertstate="firing"})', eval_time: 90s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherMemberDown",alertstate="firing"})', eval_time: 135s, exp_samples: []}
 
+  - name: A member that starts again every 75 s
+    interval: 15s
+    input_series:
+      - {series: 'aether_member_up{cluster="shop",node="n2"}', values: '1 0 0 0 1 1 0 0 0 1 1 0 0 0 1 1'}
+      - {series: 'aether_member_restarts_total{cluster="shop",node="n2"}', values: '0+0x3 1+0x4 2+0x4 3 3'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherMemberRestarting",alertstate="firing"})', eval_time: 205s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMemberRestarting",alertstate="firing"})', eval_time: 210s, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: A member without state
     interval: 15s
     input_series:
@@ -149,7 +158,7 @@ tests:
     promql_expr_test:
       - {expr: 'count(ALERTS{alertname="AetherMembersDisagree",alertstate="firing"})', eval_time: 5m10s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherMembersDisagree",alertstate="firing"})', eval_time: 5m15s, exp_samples: [{labels: '{}', value: 1}]}
-      - {expr: 'count(ALERTS{alertname="AetherMembersDisagree",alertstate="firing"})', eval_time: 5m45s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMembersDisagree",alertstate="firing"})', eval_time: 6m20s, exp_samples: []}
 
   - name: Two members that do not see two others are one finding
     interval: 15s

@@ -51,6 +51,11 @@ class Prometheus:
     def fires(self, alert: str) -> bool:
         return bool(self.values(f'ALERTS{{alertname="{alert}",alertstate="firing"}}'))
 
+    def first_fired(self, alert: str) -> float:
+        """Return seconds since 1970."""
+        moments = f'timestamp(ALERTS{{alertname="{alert}",alertstate="firing"}})'
+        return self.values(f"min(min_over_time({moments}[2h:5s]))")[""]
+
     def alerts_so_far(self, state: str = "firing") -> list[str]:
         return sorted(
             self.values(f'max_over_time(ALERTS{{alertstate="{state}"}}[1d])', "alertname")

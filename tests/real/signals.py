@@ -32,7 +32,7 @@ from topics import PLACEHOLDER, Period
 LATENCY_ALERT = "AetherLatencyRising"
 APPLICATION_ALERT = "AetherApplicationFailing"
 OF_LOAD = ("AetherCpuHigh", "AetherCpuCritical", "AetherScaleOut", "AetherScaleIn")
-THESE_ALERTS = {LATENCY_ALERT, APPLICATION_ALERT, *OF_LOAD}
+THESE_ALERTS = {LATENCY_ALERT, APPLICATION_ALERT, "AetherMemberRestarting", *OF_LOAD}
 # A fifth of the default window and wait. The exporter shares its cores with all nodes.
 SHORTENED = {"timeout": 7, "window": 360, "for": {LATENCY_ALERT: "1m"}}
 
@@ -104,6 +104,9 @@ class Watch:
     def expect_no_alert(self) -> None:
         fired = self.prometheus.alerts_so_far()
         print(f"    pending so far: {self.prometheus.alerts_so_far('pending')}", flush=True)
+        for alert in fired:
+            began = time.localtime(self.prometheus.first_fired(alert))
+            print(f"    {alert} first fired at {time.strftime('%T', began)}", flush=True)
         self.check(THESE_ALERTS.isdisjoint(fired), f"fired so far: {', '.join(fired) or 'none'}")
 
     def expect_alert(self, alert: str, since: float) -> None:
@@ -176,6 +179,10 @@ def signals_of_failure(cluster: Cluster) -> None:
             time.sleep(AFTER_RESTART)
             restarted = watch.prometheus.values("resets(aether_cpu_seconds_total[1d]) > 0", "node")
             watch.check(len(restarted) == len(cluster.members), f"restarted: {sorted(restarted)}")
+            has_seen_lock = bool(
+                watch.prometheus.values("max_over_time(aether_cluster_locked[1d]) == 1")
+            )
+            watch.check(has_seen_lock, "the keepers have told the exporter of the playbook")
             watch.expect_no_alert()
         time.sleep(max(0, TRAFFIC_BEFORE - watch.requests.elapsed))
         with watch.step("renamed tables"), renamed_tables(cluster):

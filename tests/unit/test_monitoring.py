@@ -190,6 +190,7 @@ def test_a_cluster_that_is_well(exporter, three):
         "aether_slice_loses_messages",
         "aether_member_ended",
         "aether_cluster_halted",
+        "aether_cluster_locked",
         "aether_cluster_stopped",
         "aether_side_has_traffic",
         "aether_side_healthy_members",

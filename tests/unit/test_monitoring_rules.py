@@ -7,11 +7,11 @@
 from __future__ import annotations
 
 import re
-import shutil
 
 import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
+from prometheus_programs import promtool_or_skip
 from watching import CASES, ROOT, alert_rules, check_configuration, check_rules, load, rules
 
 PAGE = ROOT / "docs" / "site" / "monitoring.md"
@@ -19,9 +19,9 @@ PAGE = ROOT / "docs" / "site" / "monitoring.md"
 THEIRS = {"up"}
 # Rows of the runbook -> (alert, severity, what its expression compares).
 RUNBOOK = [
-    ("cpu.usage > 0.7", "AetherCpuHigh", "warning", "aether_cpu_usage_ratio > 0.7"),
-    ("cpu.usage > 0.9", "AetherCpuCritical", "critical", "aether_cpu_usage_ratio > 0.9"),
-    ("heap.usage > 0.8", "AetherHeapHigh", "warning", "aether_heap_usage_ratio > 0.8"),
+    ("cpu.usage > 0.7", "AetherCpuHigh", "warning", ") > 0.7"),
+    ("cpu.usage > 0.9", "AetherCpuCritical", "critical", ") > 0.9"),
+    ("heap.usage > 0.8", "AetherHeapHigh", "warning", ") > 0.8"),
     ("quorum = false", "AetherQuorumLost", "critical", "aether_cluster_quorum == 0"),
     ("CPU usage consistently > 70% across nodes", "AetherScaleOut", "warning", "> 0.7"),
     (
@@ -157,10 +157,8 @@ def test_none_is_without_a_case_of_firing_and_one_of_not(made):
     assert seen == {(name, fires) for name in made for fires in (True, False)}
 
 
-@pytest.mark.skipif(
-    shutil.which("promtool") is None,
-    reason="promtool is not on this machine; bin/test ecosystem gets it, and fails without",
-)
 def test_promtool_takes_them_and_they_fire_when_they_should(tmp_path):
-    assert check_rules(shutil.which("promtool"), tmp_path) == []
-    assert check_configuration(shutil.which("promtool"), tmp_path) == []
+    promtool = promtool_or_skip()
+    complaints = check_rules(promtool, tmp_path)
+    assert not complaints, "\n".join(complaints)
+    assert check_configuration(promtool, tmp_path) == []

@@ -35,10 +35,10 @@ class MemoryLimit:
     available: int
 
 
-def cpu_limit(pid: int) -> CpuLimit | None:
-    """Find the smallest quota above a process."""
+def cpu_limit(pid: int, unit: str = "") -> CpuLimit | None:
+    """Find the smallest quota above a process, or with the pid 0 above a unit in system.slice."""
     limits = []
-    for group in _groups(pid, "cpu"):
+    for group in _groups(pid, "cpu", unit):
         quota = _number(group / "cpu.max") or _number(group / "cpu.cfs_quota_us")
         period = _number(group / "cpu.max", 1) or _number(group / "cpu.cfs_period_us")
         if quota and period:
@@ -58,13 +58,13 @@ def memory_limits(pid: int) -> Iterator[MemoryLimit]:
             yield MemoryLimit(total, max(total - (used or 0) + cached, 0))
 
 
-def _groups(pid: int, controller: str) -> Iterator[Path]:
+def _groups(pid: int, controller: str, unit: str = "") -> Iterator[Path]:
     """List the folders of a process's group and of those above it, in both versions of cgroups.
 
     For the pid 0, those above every service. The limits of Ansible's login session do not count.
     """
     entries = _words(PROC / str(pid) / "cgroup") if pid else []
-    for entry in entries or ["0::/system.slice", f"1:{controller}:/system.slice"]:
+    for entry in entries or [f"0::/system.slice/{unit}", f"1:{controller}:/system.slice/{unit}"]:
         controllers, _colon, path = entry.partition(":")[2].partition(":")
         if not controllers or controller in controllers.split(","):
             mount = MOUNT / controller if controllers else MOUNT

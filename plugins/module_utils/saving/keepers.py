@@ -33,6 +33,7 @@ FORM = {
     "short_interval": (bool,),
     "endpoints": ([str],),
     "locked": (bool,),
+    "cpu_limit": (float,),
     "leaving": ([str],),
 }
 BALANCER_FORM = {
@@ -111,6 +112,7 @@ def report_from(data: Any) -> Report | None:
         endpoints=tuple((data.get("endpoints") or ())[:MOST]),
         is_locked=bool(data.get("locked")),
         leaving=tuple((data.get("leaving") or ())[:MOST]),
+        cpu_limit=max(data.get("cpu_limit") or 0, 0) or None,
     )
 
 

@@ -72,6 +72,7 @@ class Report:
     ``generation``: of the node's JAR on its host, as basics/release.py calls it. Empty if unknown.
     ``endpoints``: of the members that it knows, each as ID=URL. Empty before collection 0.11.0.
     ``is_locked``: a playbook holds its host's lock. ``leaving``: whom that removes or replaces.
+    ``cpu_limit``: the cores that a CPU quota leaves to its node. None without a quota.
     """
 
     versions: tuple[Version, ...] = ()
@@ -88,6 +89,7 @@ class Report:
     endpoints: tuple[str, ...] = ()
     is_locked: bool = False
     leaving: tuple[str, ...] = ()
+    cpu_limit: float | None = None
 
     @property
     def version(self) -> Version | None:

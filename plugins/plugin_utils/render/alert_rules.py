@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from math import ceil
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_dump, yaml_load
@@ -19,6 +20,9 @@ from ..inventory.variables import Variables, options, value_of
 from .units import role_templates
 
 TIME = re.compile(r"0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?")
+# A selector without a range. Prometheus gives it no sample that is older than LOOKBACK seconds.
+INSTANT = re.compile(r"\b(?:aether_\w+|up)(?:\{[^}]*\})?(?![\w\[{])")
+LOOKBACK = 300
 RULES = "aether_monitoring/templates/alert_rules.yml.j2"
 TEMPLATES = role_templates()
 TEMPLATES.filters["one_line"] = lambda text: " ".join(text.split())
@@ -35,10 +39,18 @@ def alert_rules(variables: Variables) -> Data:
     config = {name: value_of(name, variables) for name in names}
     waits = {name: str(wait) for name, wait in config["aether_monitoring_for"].items()}
     url = config["aether_monitoring_runbook_url"]
-    document = yaml_load(TEMPLATES.get_template(RULES).render(config, slow_seconds=SLOW))
+    interval = config["aether_monitoring_interval"]
+    oldest_sample = interval + ceil(config["aether_monitoring_timeout"]) + 1
+    shortest_wait = max(ceil(4 * interval / 3), oldest_sample)
+    template = TEMPLATES.get_template(RULES)
+    document = yaml_load(template.render(config, slow_seconds=SLOW, shortest_wait=shortest_wait))
     rules = [rule for group in document["groups"] for rule in group["rules"]]
     for rule in rules:  # after parsing, so that no string of the user is read as YAML
         rule["for"] = waits.get(rule["alert"], rule["for"])
+        if oldest_sample > LOOKBACK:
+            rule["expr"] = INSTANT.sub(
+                rf"last_over_time(\g<0>[{oldest_sample - 1}s])", rule["expr"]
+            )
         if url:
             rule["annotations"]["runbook_url"] = f"{url}#{rule['alert'].lower()}"
     text = _yaml(document)

@@ -50,7 +50,9 @@ argument_specs:
       aether_monitoring_interval:
         type: int
         default: 15
-        description: Seconds between two scrapes. Each one polls all members. Rules are evaluated three times as often.
+        description: >-
+          Seconds between two scrapes. Each one polls all members. Rules are evaluated three times as
+          often, and at least once a minute. The default waits of the alerts grow with a longer interval.
       aether_monitoring_timeout:
         type: float
         default: 4

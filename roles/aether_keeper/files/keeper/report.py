@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 
 from aether.basics.files import read_json
 from aether.host.booting import is_locked
+from aether.host.cgroups import cpu_limit
 from aether.host.machine import read_text
 from aether.saving.keepers import MOST
 
@@ -27,6 +28,8 @@ def report(host: Host) -> dict[str, Any]:
     """The other keepers, the plays and the exporter read this (aether/saving/keepers.py)."""
     found = host.shelf.report(host.run_of_node())
     lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
+    # By the unit's name, because a keeper may not see the node's process.
+    quota = cpu_limit(0, unit=host.config.node_run.partition("invocation:")[2])
     return {
         **(found.version._asdict() if found.version else {}),
         "versions": [version._asdict() for version in found.versions[:MOST]],
@@ -45,6 +48,7 @@ def report(host: Host) -> dict[str, Any]:
         "endpoints": host.config.options["endpoints"],
         "locked": bool(lock),
         "leaving": lock.get("leaving", []),
+        "cpu_limit": quota.cores if quota else None,
     }
 
 

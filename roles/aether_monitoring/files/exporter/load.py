@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from aether.cluster.counters import Calls, Counters, Usage, usage_between
+from aether.cluster.counters import Calls, Counters, Usage, combined, usage_between
 from aether.cluster.model import View
 
 from .values import Sample
@@ -35,11 +35,14 @@ class Meter:
         return self._usage
 
 
-def of_counters(view: View, counters: Counters, usage: Usage | None) -> Iterator[Sample]:
+def of_counters(
+    view: View, counters: Counters, usage: Usage | None, cpu_limit: float | None
+) -> Iterator[Sample]:
+    """``cpu_limit``: the cores of the node's CPU quota, as its keeper has told them."""
     yield "aether_cpu_seconds_total", counters.cpu_seconds, view.id
     yield "aether_cpu_cores", counters.cores, view.id
     if usage:
-        yield "aether_cpu_usage_ratio", usage.cpu, view.id
+        yield "aether_cpu_usage_ratio", combined([usage], cpu_limit).cpu, view.id
         yield "aether_request_latency_seconds", usage.latency, view.id
     if counters.calls is None:
         return

@@ -53,6 +53,7 @@ BY_LABELS = {
         "aether_cluster_can_lose_members": "Number of members that it can lose",
         "aether_cluster_quorum": "1: a majority is in sync and has a quorum",
         "aether_cluster_complete": "1: every member is healthy, and all agree",
+        "aether_cluster_locked": "1: a playbook holds the cluster's lock; absent without keepers",
         "aether_cluster_stopped": "1: a switchover has stopped the cluster; else absent",
         "aether_cluster_halted": "1: no node runs, and only a play starts them",
         "aether_cluster_leaderless_since_timestamp_seconds": "Since when no leader",
@@ -95,6 +96,7 @@ OF_CALLS = ("node", "artifact", "slice")
 COUNTERS = {
     "aether_slice_calls_total": ("Calls that a slice has served on the member", OF_CALLS),
     "aether_slice_call_seconds_total": ("Time that these calls took together", OF_CALLS),
+    "aether_member_restarts_total": ("Restarts of the node that no playbook made", ("node",)),
     "aether_cpu_seconds_total": ("Processor time of the node", ("node",)),
     "aether_exporter_observations_total": ("Looks at the cluster since the exporter started", ()),
     "aether_exporter_failures_total": ("Looks at which no member answered", ()),

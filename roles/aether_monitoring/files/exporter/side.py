@@ -35,6 +35,7 @@ from aether.saving.keepers import ask_keepers
 
 from .addresses import Addresses
 from .load import Meter, of_counters, of_gauges
+from .restarts import Restarts
 from .roster import KeepersWord, Roster, with_hearsay
 from .values import Samples, of_certificate, of_keepers, of_look, of_probe, of_routing
 
@@ -78,6 +79,8 @@ class Side:
         self._leaderless_since: float | None = None
         self._generation = ""  # of the members that answered last
         self._meters: dict[Endpoint, Meter] = defaultdict(Meter)
+        self._restarts = Restarts()
+        self._cpu_limits: dict[str, float | None] = {}
         self._logged: dict[str, str] = {}
         self._connect()
         self._addresses = Addresses(self.session.endpoints)
@@ -105,6 +108,7 @@ class Side:
             self.session.client.close()
             self._connect(endpoints=list(map(str, endpoints)), members=None, retired=None)
         session, client, dialect = self.session, self.session.client, self.session.dialect
+        began = time.monotonic()
         samples, troubles = Samples(), {}
         events: list[Event] = []
         routes: dict[str, MemberRoutes] = {}
@@ -149,6 +153,12 @@ class Side:
         self._report(troubles)
         samples = [sample for sample in samples if sample[2] in members]
         samples += of_look(look, events, heard)
+        self._restarts.follow(asked, keepers_word, began)
+        counts = self._restarts.counts
+        samples += [("aether_member_restarts_total", counts[node], node) for node in members]
+        if keepers_word.members:
+            samples.append(("aether_cluster_locked", keepers_word.is_locked))
+        self._cpu_limits.update({node: report.cpu_limit for node, report in reports.items()})
         samples += of_routing(with_delivery(session, routing_of(asked, routes, unread={})))
         if dialect.HAS_LEADER:
             samples += [("aether_member_leads", node == leader, node) for node in members]
@@ -191,7 +201,8 @@ class Side:
         trouble = None
         try:
             counters = dialect.read_counters(client, endpoint)
-            samples += of_counters(view, counters, self._meters[endpoint].usage_until(counters))
+            usage = self._meters[endpoint].usage_until(counters)
+            samples += of_counters(view, counters, usage, self._cpu_limits.get(view.id))
         except EndpointTrouble as error:
             trouble = error.trouble
         try:

@@ -47,6 +47,12 @@ def test_the_smallest_of_the_limits_and_the_machine_counts(write, files, cores, 
     assert (described["cores"], described["cpu_limit"]) == (cores, limit)
 
 
+def test_quota_of_a_unit_is_found_without_its_process(write):
+    write({f"{SERVICE}/cpu.max": "120000 100000"})
+    assert cgroups.cpu_limit(0, unit="aether.service").cores == 1.2
+    assert cgroups.cpu_limit(0, unit="aether-green.service") is None
+
+
 def test_memory_of_a_service_and_of_its_container(write):
     own = {"max": 300 * MB, "current": 200 * MB, "stat": f"anon 1\ninactive_file {50 * MB}"}
     write({f"{SERVICE}/memory.{name}": text for name, text in own.items()})

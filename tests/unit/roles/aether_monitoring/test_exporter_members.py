@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import threading
+import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
@@ -225,6 +226,22 @@ def test_member_that_returns_at_another_address(watched, has_keepers):
     assert unasked(watched.assert_quiet()) == ([] if has_keepers else ["n3"])
     watched.stop("n3")
     assert [watched.down() for _poll in range(3)] == [["n3"]] * 3
+
+
+def test_keepers_tell_the_lock_and_the_cpu_quota(watched):
+    three = FIVE[:3]
+    watched.form(three)
+    watched.cluster.set("n2", cpu=0.6)  # of two cores
+    watched.keepers_know(three, locked=True, cpu_limit=1.2)
+    watched.restart("n3", three)
+    time.sleep(2)
+    numbers = watched.poll()
+    assert numbers("aether_cpu_usage_ratio", node="n2") == pytest.approx(1, abs=0.02)
+    assert numbers("aether_cluster_locked") == 1
+    watched.keepers_know(three)
+    watched.poll()
+    watched.restart("n2", three)
+    assert watched.poll().of_nodes("aether_member_restarts_total") == {"n1": 0, "n2": 1, "n3": 0}
 
 
 def test_member_that_runs_with_a_wrong_list_removes_nobody(watched):

@@ -1,0 +1,59 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Counts the restarts of each member that no playbook has made."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, replace
+
+from aether.cluster.look import Look
+
+from .roster import KeepersWord
+
+SLACK = 2.0  # seconds; an uptime is rounded down, and arrives late
+
+
+@dataclass(frozen=True)
+class Process:
+    """A node's process, as of its last answer."""
+
+    uptime: float
+    seen_at: float  # by the monotonic clock
+    was_in_sync: bool
+    may_be_stopped: bool  # a playbook has held the lock since that answer
+
+    def has_ended(self, uptime: float, now: float) -> bool:
+        """In a crash loop, each poll may meet another process of a higher age."""
+        return uptime < self.uptime or uptime + SLACK < now - self.seen_at
+
+
+class Restarts:
+    """``counts``: by member, since the exporter started."""
+
+    def __init__(self) -> None:
+        self.counts: Counter[str] = Counter()
+        self._processes: dict[str, Process] = {}
+
+    def follow(self, look: Look, keepers: KeepersWord, now: float) -> None:
+        """Take in one poll that began at ``now``."""
+        if keepers.is_locked:
+            processes = self._processes.items()
+            self._processes = {node: replace(each, may_be_stopped=True) for node, each in processes}
+        for view in look.answering:
+            if view.uptime is None:
+                continue
+            is_in_sync = look.members[view.id].in_sync
+            previous = self._processes.get(view.id)
+            if previous and previous.has_ended(view.uptime, now):
+                self.counts[view.id] += _is_unplanned(previous, keepers)
+            elif previous:
+                is_in_sync = is_in_sync or previous.was_in_sync
+            self._processes[view.id] = Process(view.uptime, now, is_in_sync, keepers.is_locked)
+
+
+def _is_unplanned(ended: Process, keepers: KeepersWord) -> bool:
+    """Without keepers, only the repeated starts of a playbook can be told: none was in sync."""
+    return not ended.may_be_stopped and (ended.was_in_sync or bool(keepers.members))
