@@ -53,3 +53,15 @@ def test_three_of_five_members_get_nothing_new(tmp_path):
 
         three.is_whole_cluster = False  # the task has the option endpoints
         assert with_three(artifact, **jar)["changed"]
+
+
+def test_deploy_names_only_the_inventory_if_that_lacks_the_leader(tmp_path):
+    slice_jar(tmp_path / "cart-1.0.0.jar", "org.example:cart:1.0.0")
+    (tmp_path / "shop.toml").write_text(SHOP % "1.0.0")
+    with SimCluster(5) as cluster:
+        start(cluster, LocalDisks(tmp_path, cluster.ids))
+        three = LocalDisks(tmp_path, cluster.ids[1:4])
+        options = {"endpoints": cluster.endpoint_list()[1:4], "src": str(tmp_path / "shop.toml")}
+        with pytest.raises(AetherError, match="made. The inventory lacks n1, n5, and may") as error:
+            run(deploy, cluster, three, check_mode=True, **options)
+    assert [refusal["code"] for refusal in error.value.data["refusals"]] == ["not_in_inventory"]
