@@ -43,8 +43,11 @@ def busy_grow_to_7(cluster: Cluster) -> None:
 
 
 def busy_grow_first_ids(cluster: Cluster) -> None:
-    """as busy-grow, with new ids that sort before all others"""
-    grow(cluster, ids(3), ("a4", "a5"), ", new ids sort first")
+    """as busy-grow, with new ids that sort before all others, so the leader restarts first"""
+    with growing(cluster, ids(3), ("a4", "a5"), ", new ids sort first") as (run, grown):
+        run.most_failed = float("inf")  # two instances cannot serve the load meanwhile
+        run.most_lost = 1
+        run.change("add_node", grown)
 
 
 def busy_grow_middle_ids(cluster: Cluster) -> None:

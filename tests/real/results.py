@@ -68,7 +68,9 @@ QUESTIONS = (
         "second. The client continues for 100 s. At 24 a second, no request may be rejected for\n"
         "overload, at most 2 may fail for each member that stops, and at most 0.1 % of the\n"
         "messages may be lost. At 36, the overload must end before the fifth step. At the end,\n"
-        "every instance must get its share.",
+        "every instance must get its share.\n"
+        "Where the playbook is killed, or new ids sort first, failed requests and lost messages\n"
+        "have no limit.",
     ),
     Question(
         "Do other changes keep the capacity?",
