@@ -37,6 +37,8 @@ def steps_for(
         if not step.has_short_list:  # a host has one step in each play
             play = plays[node] = max(play, plays.get(node, 0) + 1)
         release = "" if stops else release_to_start(host, hosts, want.change, step.action == "form")
+        # After an interrupted growth, peer lists also name nodes that have never run.
+        is_new = node not in known or (want.change == "add" and not host.state.peers)
         next_action = order[number].action if number < len(order) else ""
         steps.append(
             replace(
@@ -45,7 +47,7 @@ def steps_for(
                 count=len(order),
                 play=EARLY_PLAY if step.has_short_list else play,
                 host=host.host,
-                new=step.new or step.action == "join" and node not in known,
+                new=step.new or (step.action == "join" and is_new),
                 drain=step.action in ("restart", "stop") and node in in_sync,
                 precedes_stop=next_action in ("restart", "stop"),
                 trial=want.trial_seconds if step is tried else 0.0,
