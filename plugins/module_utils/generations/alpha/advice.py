@@ -22,10 +22,15 @@ from ...operations.status.lost_members import (
     replacement_on_new_hosts,
 )
 from .changes import plan_changes
+from .ordering import members_of, short_lists
 
 NOT_ADDED = (
     "The inventory has %s, and not every peer list does. If it was removed, take it out of the"
     " inventory. If its removal was interrupted, run remove_node again. Otherwise add it."
+)
+JOINED_FIRST = (
+    "The peer list of %s lacks a member, so a change has not finished. If that was a removal, run"
+    " remove_node again. Otherwise resume add_node."
 )
 ABSENT = (
     "The inventory lacks %s, which the majority needs. If these hosts can come back, put them back"
@@ -63,18 +68,22 @@ class Advice:
 
 def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = ()) -> list[ToFix]:
     """At most one entry for each member: the first finding, because it causes the others."""
-    lists = [view.core_nodes for view in look.answering if view.core_nodes]
-    new = [i for i in look.ids if any(i not in peers for peers in lists)]
+    lists = {view.id: view.core_nodes for view in look.answering if view.core_nodes}
+    members = members_of(lists, look.ids) if lists else look.ids
+    new = [i for i in look.ids if i not in members]
     to_add = [i for i in new if i not in workers]
+    joined_first = list(short_lists(lists, look.ids))
     causes: dict[str | None, ToFix] = {
         node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
     }
     for reason in look.reasons:
-        of_lists = reason.code == "lists_differ" and (to_add or look.absent or workers)
+        of_lists = reason.code == "lists_differ" and (to_add or joined_first or look.absent or workers)
         if reason.code in REMEDIES and reason.node not in new and not of_lists:
             causes.setdefault(reason.node, ToFix(reason.code, reason.sentence))
     if look.absent_running:  # what else differs from such an inventory means nothing
         return [outdated_inventory(look.absent_running), *causes.values()]
+    if look.holds("majority") and joined_first and not look.absent:
+        return [*of_nodes("not_added", joined_first, JOINED_FIRST), *causes.values()]
     if look.holds("majority"):
         return _with_majority(look, causes, to_add, hosts_up)
     # Only members that are down count: the problems of the others result from that.
