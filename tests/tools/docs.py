@@ -47,6 +47,11 @@ table.docutils td { vertical-align: top; }
 table.docutils td pre { white-space: pre-wrap; }
 table.docutils td:first-child code { overflow-wrap: anywhere; }
 table.docutils td:first-child code:first-of-type { white-space: nowrap; }
+.highlight-bash pre { white-space: pre-wrap; }
+/* Furo has its own table of contents, and paints that of antsibull-docs as an error. */
+article .contents { display: none; }
+section[id^="pragmatica-aether-"] > h1 { font-size: 1.6rem; }
+.sidebar-tree li:has(> a[href*="_aether_"]) { display: none; }  /* private plugins */
 """
 LINK = re.compile(r"(?<!!)\[([^\]]+)\]\(([\w./-]+)(#[^)]*)?\)")
 

@@ -6,7 +6,8 @@
 # A name with * stands for all variables that match it.
 - title: The variables that most people need
   introduction: >-
-    A first cluster needs only `aether_jar`. Read the others before you go to production.
+    A first cluster needs only `aether_jar`, and on 1.0.0-rc4 also `aether_cluster_secret`. Read
+    the others before you go to production.
   variables:
     - aether_jar
     - aether_graceful
@@ -24,7 +25,7 @@
 - title: Aether version and Java
   introduction: >-
     These decide what the playbooks install on the hosts. A running member gets another Aether
-    version only when you [upgrade](rolling-restart.md).
+    version only from [`upgrade`](rolling-restart.md) or `full_restart`.
   variables:
     - aether_jar_url
     - aether_jar_sha256

@@ -72,8 +72,8 @@ argument_specs:
         description:
           - Your own sections of C(aether.toml), such as C(database), with the names from Aether's
             documentation. They are merged into the settings of the collection.
-          - Passwords are not written to that file. They go into the node's environment, through a
-            file that only root can read.
+          - Passwords go into the node's environment instead, through a file that only root can read.
+            One that Aether reads nowhere else stays in C(aether.toml).
           - Mark a password that contains braces with C(!unsafe), or Ansible takes it for a
             template.
       aether_host_config:
