@@ -76,8 +76,9 @@ def of_members(look: Look, workers: Sequence[str], hosts_up: Collection[str] = (
     causes: dict[str | None, ToFix] = {
         node: ToFix("not_added" if node in new else "worker", WORKER % node) for node in workers
     }
+    explains_lists = to_add or joined_first or look.absent or workers
     for reason in look.reasons:
-        of_lists = reason.code == "lists_differ" and (to_add or joined_first or look.absent or workers)
+        of_lists = reason.code == "lists_differ" and explains_lists
         if reason.code in REMEDIES and reason.node not in new and not of_lists:
             causes.setdefault(reason.node, ToFix(reason.code, reason.sentence))
     if look.absent_running:  # what else differs from such an inventory means nothing
