@@ -25,16 +25,15 @@
       register: aether__host
       when: aether_compare_hosts | default(true) | bool
 
+    # The table names a variable that cannot be used, and what is left out because of it.
     - name: Look at the cluster
       pragmatica.aether.aether_info:
         compare: true
-        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') }}"
+        slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances', errors='ignore') }}"
         gather: [members, lifecycle, slices, certificate]
         keeper_port: "{{ aether_keeper_port | default(9186) if aether_keeper | default(true) | bool else 0 }}"
-        check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path') }}"
-        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers') if aether__probes_path else omit }}"
-      vars:
-        aether__probes_path: "{{ aether_check_path | default('') is truthy }}"
+        check_path: "{{ lookup('pragmatica.aether._variable', 'aether_check_path', errors='ignore') }}"
+        check_headers: "{{ lookup('pragmatica.aether._variable', 'aether_check_headers', errors='ignore') }}"
       run_once: true
       register: aether__status
 

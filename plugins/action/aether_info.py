@@ -2,19 +2,40 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Gives aether_info the hosts to compare with the inventory."""
+"""Gives aether_info the hosts to compare with the inventory, and the settings that it must skip."""
 
 from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
+from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
 from ..plugin_utils.hosts.facts import for_status
 from ..plugin_utils.inventory.cluster import Inventory
+from ..plugin_utils.inventory.dispensable import why_counts_are_unusable, why_unusable
 from ..plugin_utils.operation_action import OperationAction
 from ..plugin_utils.plain import plain
 
 
 class ActionModule(OperationAction):
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
-        if arguments.get("compare") and "hosts" not in arguments:
-            return {**arguments, "hosts": plain(for_status(inventory))}
-        return arguments
+        if not arguments.get("compare") or "hosts" in arguments:
+            return arguments
+        hosts = plain(for_status(inventory))
+        return {"hosts": hosts, "unusable": _unusable_options(arguments, inventory), **arguments}
+
+
+def _unusable_options(arguments: Data, inventory: Inventory) -> dict[str, str]:
+    """Say for each option why its variable cannot be used, unless the task has another value."""
+    reasons = {
+        option: why_unusable(f"aether_{option}", [inventory.here])
+        for option in ("check_path", "check_headers", "slice_instances")
+        if not arguments.get(option)
+    }
+    counts = arguments.get("slice_instances")
+    is_of_inventory = counts and counts == _usable_counts(inventory)
+    if is_of_inventory and (wrong := why_counts_are_unusable(inventory.nodes)):
+        reasons["slice_instances"] = f"{'; '.join(wrong)}."
+    return {option: reason for option, reason in reasons.items() if reason}
+
+
+def _usable_counts(inventory: Inventory) -> object:
+    return None if inventory.here.wrong(COUNTS) else inventory.variable(COUNTS)

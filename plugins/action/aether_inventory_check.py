@@ -26,22 +26,19 @@ from ..plugin_utils.inventory.cluster import RETIRED, Inventory, members, needed
 from ..plugin_utils.inventory.cluster_group import GROUP, given_by_command
 from ..plugin_utils.inventory.command_line import Command
 from ..plugin_utils.inventory.controller_files import role_folders, wrong_files
+from ..plugin_utils.inventory.dispensable import (
+    READING_PLAYBOOKS,
+    WATCHING_PLAYBOOKS,
+    why_counts_are_unusable,
+)
 from ..plugin_utils.inventory.jobs import job_of
 from ..plugin_utils.inventory.play_variables import wishes_of
 from ..plugin_utils.inventory.translation import Translation
-from ..plugin_utils.inventory.variables import EMPTY, HostVariables, wrong_variables
+from ..plugin_utils.inventory.variables import EMPTY, wrong_variables
 from ..plugin_utils.inventory.window import window
 from ..plugin_utils.legacy.names import hidden_names
 from ..plugin_utils.render.node_files import NodeFiles
 from ..plugin_utils.report.change_report import why_not_writable
-
-
-def _unequal_counts(hosts: list[HostVariables]) -> list[str]:
-    """Only one host's value would count."""
-    others = [host.host for host in hosts if host.get(COUNTS) != hosts[0].get(COUNTS)]
-    if not others:
-        return []
-    return [f"{COUNTS} differs between {hosts[0].host} and {others[0]}. Set it for the group"]
 
 
 class ActionModule(ActionBase):
@@ -96,8 +93,10 @@ class ActionModule(ActionBase):
             self._warnings += command.warnings
             if only_command:
                 return
-            self._wishes = wishes_of(command.plays if command.is_own else ())
-            if {"deploy", "scale_slices", "status"}.intersection(command.plays):
+            self._only_reads = command.is_own and set(command.plays) <= set(READING_PLAYBOOKS)
+            strict = set(command.plays).difference(WATCHING_PLAYBOOKS)
+            self._wishes = wishes_of(strict if command.is_own else ())
+            if {"deploy", "scale_slices"}.intersection(command.plays):
                 self._wishes.append(COUNTS)
             self._change = self._inventory.variable("aether_change")
             self._note_folders(playbooks)
@@ -129,9 +128,10 @@ class ActionModule(ActionBase):
             )
 
     def _note_job(self) -> None:
-        job = job_of(self._inventory.here)
+        here = self._inventory.here
+        job = job_of({} if self._only_reads and here.wrong("aether_artifacts_dir") else here)
         self._result["job"] = {"state_dir": job.place_of("aether-state"), "can_ask": job.can_ask}
-        self._warnings += job.warnings_of(self._inventory.here, bool(self._change))
+        self._warnings += job.warnings_of(here, bool(self._change))
 
     def _two_names(self, playbooks: Any) -> Iterator[str]:
         """What the command says must not lose against the inventory."""
@@ -151,7 +151,9 @@ class ActionModule(ActionBase):
         names = list(dict.fromkeys([*needed(self._needs_all), *self._wishes]))
         wrong = wrong_variables(hosts, names)
         if COUNTS in names and not wrong:
-            wrong = _unequal_counts([host for host in hosts if host.host in inventory.hosts])
+            wrong = why_counts_are_unusable(
+                [host for host in hosts if host.host in inventory.hosts]
+            )
         if wrong:
             yield with_code(
                 "The inventory is refused, no changes were made: %s." % "; ".join(wrong),
@@ -167,7 +169,7 @@ class ActionModule(ActionBase):
         for variables in hosts if self._needs_all else ():
             self._warnings += NodeFiles(variables).configuration.remarks
         first = hosts[0]
-        if first.get("aether_report_dir"):  # for the callback that writes reports
+        if not self._only_reads and first.get("aether_report_dir"):  # for the callback
             folder = os.path.abspath(os.path.expanduser(first["aether_report_dir"]))
             cluster = first.get("aether_cluster_name") or first.get("aether_group") or GROUP
             self._result["report"] = {"folder": folder, "cluster": str(cluster)}

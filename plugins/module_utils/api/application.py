@@ -31,8 +31,10 @@ HEADER_NAME, HEADER_VALUE = re.compile(r"[\w!#$%&'*+.^`|~-]+", re.ASCII), re.com
 def checked_headers(path: str, headers: Mapping[Any, Any]) -> dict[str, str]:
     """The headers as text. Raises AetherError (``bad_input``) if no request can be made of both."""
     if path and not PATH.fullmatch(path):
-        text = "check_path is %r. Give only the path, such as /notes/count."
-        raise AetherError("bad_input", text % path)
+        shown = without_query(path)
+        shown += "" if shown == path else "?..."
+        message = f"check_path is {shown!r}. Give only the path, such as /notes/count."
+        raise AetherError("bad_input", message)
     found = {}
     for name, value in headers.items():
         written = str(value).lower() if isinstance(value, bool) else str(value).strip()

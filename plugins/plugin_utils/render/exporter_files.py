@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from ansible.plugins.loader import lookup_loader
+from ansible.utils.display import Display
 
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
@@ -20,8 +21,9 @@ from ...module_utils.host.systemd import environment_lines
 from ...module_utils.host.written_files import pack
 from ..ansible_compat.variables import loader_of
 from ..inventory.cluster import Inventory, members
+from ..inventory.dispensable import why_unusable
 from ..inventory.monitoring import secret_suffix, watched_elsewhere
-from ..inventory.variables import EMPTY, Variables, options, value_of
+from ..inventory.variables import EMPTY, HostVariables, Variables, options, value_of
 from .node_files import secret_file, secrets
 from .program_files import EXPORTER, JSON, options_of, program_files
 from .units import UNIT, unit
@@ -114,14 +116,30 @@ def _overrides(given: Data, first: Inventory) -> Data:
 
 
 def _probe_of(inventory: Inventory, host: str) -> Data:
-    """Return the request to a cluster's application. Empty without aether_check_path.
+    """Return the request to a cluster's application. Empty without a usable aether_check_path.
 
     The members' variables come before those of the monitoring ``host``.
     """
     sources = [*inventory.nodes, inventory.variables_of(host)] if host else inventory.nodes
+    try:
+        return _usable_probe(inventory, sources)
+    except ValueError as error:
+        Display().warning(
+            f"The application of {inventory.group} is not checked by the exporter, so no alert"
+            f" reports its failure: {error} Correct that, and run monitoring again."
+        )
+        return {}
+
+
+def _usable_probe(inventory: Inventory, sources: Sequence[HostVariables]) -> Data:
+    """Raises ValueError with the reason if the variables give no request."""
+    if reason := why_unusable("aether_check_path", sources):
+        raise ValueError(reason)
     path = inventory.options_of(["check_path"], *sources).get("check_path")
     if not path:
         return {}
+    if reason := why_unusable("aether_check_headers", sources):
+        raise ValueError(reason)
     headers = inventory.options_of(["check_headers"], *sources).get("check_headers", {})
     try:
         return {"path": path, "headers": checked_headers(path, headers)}

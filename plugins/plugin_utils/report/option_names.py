@@ -34,7 +34,7 @@ VARIABLE = re.compile(r"(?P<e>-e )?\b(?P<name>aether_\w+)(?:=(?P<value>[^\s,)]*[
 COMMAND = r"\b(%s)(\.yml)?( with)?( -e \S+)* $"
 # Keys of results, at any depth, that the plays show beside the message.
 SHOWN = ("table", "summary", "notes", "sentence", "findings")
-PASSED = re.compile(r"lookup\('pragmatica.aether._variable', '(\w+)'\)")
+PASSED = re.compile(r"lookup\('pragmatica.aether._variable', '(\w+)'[,)]")
 # Options that the plays compute from a variable.
 MADE_OF = {
     "aether_blueprint": {"src": "aether_blueprint"},

@@ -12,10 +12,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from ...api.application import ask_each_once, without_query
+from ...api.application import ask_each_once, checked_headers, without_query
 from ...api.endpoints import at_port
 from ...basics.causes import once_each
-from ...basics.errors import AetherError, Data
+from ...basics.errors import AetherError, Data, Options
 from ..session import Session
 from .attention import ITEM, ToFix
 
@@ -63,10 +63,18 @@ class ApplicationCheck:
         return [ToFix("application_fails", " ".join([*sentences, *sorted(hints)]))]
 
 
-def check_application(session: Session, path: str, headers: Mapping[str, str]) -> ApplicationCheck:
+def check_application(session: Session, params: Options) -> ApplicationCheck:
     """Ask the members that were in sync at the last poll. Without a path, nothing is sent."""
-    if not path:
+    path = params["check_path"] or ""
+    unusable = params["unusable"]
+    if not path and "check_path" not in unusable:
         return ApplicationCheck()
+    if reason := unusable.get("check_path") or unusable.get("check_headers"):
+        return _not_checked(session, reason)
+    try:
+        headers = checked_headers(path, params["check_headers"] or {})
+    except AetherError as error:
+        return _not_checked(session, error.message)
     ports, not_checked = _application_ports(session)
     endpoints = [at_port(session.endpoint_of(member), port) for member, port in ports.items()]
     working = []
@@ -79,6 +87,10 @@ def check_application(session: Session, path: str, headers: Mapping[str, str]) -
         else:  # the node runs: it has just told its port
             not_checked[member] = answer.problem.removesuffix("; is the node running?")
     return ApplicationCheck(without_query(path), sorted(working), failing, not_checked)
+
+
+def _not_checked(session: Session, reason: str) -> ApplicationCheck:
+    return ApplicationCheck(not_checked=dict.fromkeys(session.last.ids, reason))
 
 
 def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, str]]:

@@ -15,13 +15,12 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from ...api.application import checked_headers
 from ...api.node_release import OF_APRIL, of_node
 from ...basics.errors import AetherError, Data, Options
 from ...basics.options import options
 from ...basics.query import Query
 from ...basics.waiting import Polled, Waited, wait_until
-from ...cluster.count_rule import VARIABLE, CountRule, describe_changes
+from ...cluster.count_rule import VARIABLE, describe_changes
 from ...cluster.failures import not_started, removed_by_product
 from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
@@ -77,6 +76,7 @@ ARGUMENT_SPEC = {
     "query": {},
     "check_path": {},
     "check_headers": {"type": "dict", "no_log": True},
+    "unusable": {"type": "dict", "default": {}},
     **RULE_SPEC,
 }
 
@@ -85,8 +85,6 @@ def run(params: Options, session: Session) -> Data:
     """Raises AetherError: ``bad_input`` for a wrong expression, ``not_met`` at the deadline."""
     conditions = [Query(condition, "wait_for") for condition in params["wait_for"]]
     query = None if params["query"] is None else Query(params["query"], "query")
-    path = params["check_path"] or ""
-    headers = checked_headers(path, params["check_headers"] or {}) if path else {}
     # Also the parts that the expressions name.
     named = " ".join([*params["gather"], params["query"] or "", *params["wait_for"]])
     subsets = [subset for subset in SUBSETS if subset in named or "all" in params["gather"]]
@@ -120,7 +118,7 @@ def run(params: Options, session: Session) -> Data:
         session.wait(settled, params["settle_timeout"], stable_for=0.4)
     waited = session.wait(poll, params["timeout"] if conditions else 0.0)
     look, compared, document, troubles, untrue = looks[-1]
-    application = check_application(session, path, headers)
+    application = check_application(session, params)
     result = _result(params, session, look, hosts, compared, application, document, waited)
     result["troubles"] = troubles
     with failing_with(lambda: result):
@@ -182,8 +180,11 @@ def _lowered(session: Session, hosts: Sequence[Host]) -> list[ToFix]:
     return [ToFix("lowered", sentence) for sentence in sentences]
 
 
-def _count_drift(session: Session, rule: CountRule) -> list[ToFix]:
+def _count_drift(session: Session, params: Options) -> list[ToFix]:
     """More instances than the inventory asks for are no drift: the autoscaler adds some."""
+    if reason := params["unusable"].get("slice_instances"):
+        return [ToFix("slice_instances", f"The instance counts are not compared: {reason}")]
+    rule = rule_of(params)
     if not (rule and session.last.holds("majority")):
         return []
     try:
@@ -252,7 +253,7 @@ def _result(
     to_fix = [*of_crashes(hosts), *to_fix]  # a start does not help such a member for long
     if params["compare"]:  # first, because the lock refuses the other remedies
         to_fix = [*stale_locks(hosts), *to_fix]
-    to_fix += _lowered(session, hosts) or _count_drift(session, rule_of(params))
+    to_fix += _lowered(session, hosts) or _count_drift(session, params)
     to_fix += _small_heap(session, look) if params["compare"] else []
     to_fix += [*of_strangers(look), *of_saved_states(hosts)] if params["compare"] else []
     to_fix += application.findings()  # last, because each other finding may be its cause

@@ -13,8 +13,8 @@ from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
+from ansible.utils.display import Display
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import at_port
-from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     application_check,
@@ -110,9 +110,22 @@ def test_status_says_that_it_knows_no_port(is_running):
     assert sorted(status["application"]["not_checked"]) == cluster.ids
 
 
-def test_status_refuses_a_url():
-    with SimCluster(1) as cluster, pytest.raises(AetherError, match="Give only the path"):
-        run(info, cluster, check_path="http://n1/cart")
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [
+        ({"check_path": f"http://n1/cart?token={TOKEN}"}, "Give only the path"),
+        ({"check_path": "/cart", "check_headers": {"A B": TOKEN}}, "cannot be sent"),
+        ({"check_path": "/cart", "unusable": {"check_headers": "No vault."}}, "No vault."),
+        ({"unusable": {"check_path": "No vault."}}, "No vault."),
+    ],
+)
+def test_status_says_why_it_cannot_make_a_request(monkeypatch, options, reason):
+    monkeypatch.delattr(application_check, "_application_ports")
+    with SimCluster(1) as cluster:
+        status = run(info, cluster, **options)
+    assert reason in status["application"]["not_checked"]["n1"]
+    assert "The application was not checked on:" in status["table"]
+    assert TOKEN not in str(status)
 
 
 def test_the_exporter_tells_a_failure_from_a_closed_port(exporter, cluster):
@@ -149,8 +162,20 @@ def test_each_side_has_its_probe_among_the_secrets():
     assert TOKEN not in str(config)
 
 
-def test_the_role_refuses_what_cannot_be_sent():
-    with pytest.raises(ValueError, match=r"^aether_check_path is 'cart'"):
-        files_of_pair(aether_check_path="cart")
-    with pytest.raises(ValueError, match="'A' of aether_check_headers cannot be sent"):
-        files_of_pair(aether_check_path="/cart", aether_check_headers={"A": "two\nlines"})
+@pytest.mark.parametrize(
+    ("path", "headers", "reason"),
+    [
+        ("cart", HEADERS, "aether_check_path is 'cart'"),
+        ("/cart", {"A": "two\nlines"}, "'A' of aether_check_headers cannot be sent"),
+        ("/cart", [TOKEN], "aether_check_headers is not usable"),
+    ],
+)
+def test_the_exporter_does_without_what_cannot_be_sent(monkeypatch, path, headers, reason):
+    warnings = []
+    monkeypatch.setattr(Display(), "warning", warnings.append)
+    config, secrets = files_of_pair(aether_check_path=path, aether_check_headers=headers)
+    assert "AETHER_PROBE_GREEN" not in read_environment("\n".join(secrets))
+    assert config["other_sides"][0]["options"]["endpoints"]
+    (warning,) = warnings
+    assert reason in warning
+    assert TOKEN not in warning
