@@ -6,12 +6,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from pathlib import Path, PurePosixPath
 
 PROC = Path("/proc")
 MOUNT = Path("/sys/fs/cgroup")
+HARD_LIMITS = ("memory.max", "memory.limit_in_bytes")
+FILE_PAGES = ("active_file", "inactive_file")
 
 
 @dataclass(frozen=True)
@@ -47,15 +49,27 @@ def cpu_limit(pid: int, unit: str = "") -> CpuLimit | None:
 
 
 def memory_limits(pid: int) -> Iterator[MemoryLimit]:
-    """List the limits above a process. Cached files that nobody uses count as available."""
+    """List the limits above a process. As in MemAvailable, cached files count as available."""
     for group in _groups(pid, "memory"):
-        names = ("memory.max", "memory.high", "memory.limit_in_bytes")
-        total = min(filter(None, (_number(group / name) for name in names)), default=0)
+        total = _smallest(group, (*HARD_LIMITS, "memory.high"))
         if total:
             used = _number(group / "memory.current") or _number(group / "memory.usage_in_bytes")
             statistics = _statistics(group / "memory.stat")
-            cached = statistics.get("total_inactive_file", statistics.get("inactive_file", 0))
+            cached = sum(
+                statistics.get(f"total_{name}", statistics.get(name, 0)) for name in FILE_PAGES
+            )
             yield MemoryLimit(total, max(total - (used or 0) + cached, 0))
+
+
+def hard_memory_limits(pid: int) -> list[int]:
+    """List the limits by which Java sizes its heap, in bytes. It ignores MemoryHigh."""
+    limits = (_smallest(group, HARD_LIMITS) for group in _groups(pid, "memory"))
+    return [limit for limit in limits if limit]
+
+
+def _smallest(group: Path, names: Iterable[str]) -> int:
+    """Read the smallest of these limits. 0 if the group has none."""
+    return min(filter(None, (_number(group / name) for name in names)), default=0)
 
 
 def _groups(pid: int, controller: str, unit: str = "") -> Iterator[Path]:

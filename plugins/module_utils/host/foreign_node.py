@@ -139,6 +139,7 @@ class ForeignNode:
     def facts(self) -> Data:
         user, group = self.process.owner
         release = of_jar(self.open_jar)
+        every_option = [*self.more_options(), *self.options]
         texts = [path for path in (*self.unit_files, self.config) if path]
         return {
             "process": self.process.identity,
@@ -155,7 +156,7 @@ class ForeignNode:
             "toml": read_text(self.config),
             "relative": {t: self.absolute(t) for t in self.named_files() if not os.path.isabs(t)},
             "folder": self.process.folder,
-            "memory_mb": machine.memory_mb(),
+            "memory_mb": machine.java_memory_mb(self.process.pid, every_option),
             "jar": self.jar,
             "sha256": self.module.sha256(self.open_jar) or "",
             "release": list(release or ()),

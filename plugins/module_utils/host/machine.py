@@ -11,6 +11,7 @@ import os
 import re
 import shutil
 import time
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any, Callable
 
@@ -57,11 +58,24 @@ def _allowed_cores(pid: int) -> int:
 
 def memory_mb(what: str = "MemTotal", pid: int = 0) -> int:
     """Read MemTotal or MemAvailable of the machine, or of a cgroup if that is less."""
-    found = re.search(r"^%s:\s+(\d+) kB" % what, read_text("/proc/meminfo"), re.M)
-    sizes = [int(found[1]) * 1024 if found else 0]
+    sizes = [_of_machine(what)]
     for limit in cgroups.memory_limits(pid):
         sizes.append(limit.total if what == "MemTotal" else limit.available)
     return min(sizes) // 2**20
+
+
+def java_memory_mb(pid: int, options: Sequence[str]) -> int:
+    """Read the memory of which a Java process with these options takes a share for its heap."""
+    switches = [option for option in options if option.endswith("UseContainerSupport")]
+    ignores_limits = switches[-1:] == ["-XX:-UseContainerSupport"]
+    limits = [] if ignores_limits else cgroups.hard_memory_limits(pid)
+    return min([_of_machine("MemTotal"), *limits]) // 2**20
+
+
+def _of_machine(what: str) -> int:
+    """Read a field of /proc/meminfo, in bytes."""
+    found = re.search(rf"^{what}:\s+(\d+) kB", read_text("/proc/meminfo"), re.M)
+    return int(found[1]) * 1024 if found else 0
 
 
 def cpu(seconds: float, limit: cgroups.CpuLimit | None = None) -> float | None:

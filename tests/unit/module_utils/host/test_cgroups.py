@@ -7,9 +7,14 @@
 from __future__ import annotations
 
 import time
+from unittest.mock import Mock
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import cgroups, machine
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+    cgroups,
+    foreign_node,
+    machine,
+)
 
 SERVICE = "system.slice/aether.service"
 PID = 7
@@ -59,6 +64,53 @@ def test_memory_of_a_service_and_of_its_container(write):
     write({"memory.max": 400 * MB, "memory/memory.limit_in_bytes": 2**63 - 4096})
     assert (machine.memory_mb(pid=PID), machine.memory_mb("MemAvailable", PID)) == (300, 150)
     assert machine.memory_mb() == 400
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {
+            "memory.max": 400 * MB,
+            "memory.current": 390 * MB,
+            "memory.stat": f"file {300 * MB}\nactive_file {200 * MB}\ninactive_file {40 * MB}",
+        },
+        {
+            "memory/memory.limit_in_bytes": 400 * MB,
+            "memory/memory.usage_in_bytes": 390 * MB,
+            "memory/memory.stat": (
+                f"active_file 1\ntotal_active_file {200 * MB}\ntotal_inactive_file {40 * MB}"
+            ),
+        },
+    ],
+    ids=["version 2", "version 1"],
+)
+def test_a_warm_page_cache_is_available(write, monkeypatch, files):
+    monkeypatch.setattr(machine, "read_text", lambda _path: "MemAvailable: 9000000 kB")
+    write(files)
+    assert machine.memory_mb("MemAvailable") == 250
+
+
+@pytest.mark.parametrize(
+    ("limit", "options", "memory_mb"),
+    [
+        (f"{SERVICE}/memory.max", [], 2048),
+        ("system.slice/memory.max", [], 2048),
+        (f"memory/{SERVICE}/memory.limit_in_bytes", [], 2048),
+        (f"{SERVICE}/memory.high", [], 24576),
+        (f"{SERVICE}/memory.max", ["-XX:-UseContainerSupport"], 24576),
+    ],
+)
+def test_adopt_reads_the_memory_that_java_sees(write, monkeypatch, limit, options, memory_mb):
+    monkeypatch.setattr(machine, "read_text", lambda _path: f"MemTotal: {24 * 2**20} kB")
+    write({limit: 2048 * MB})
+    command = ["java", *options, "-jar", "missing.jar"]
+    process = Mock(pid=PID, command=command, folder="/missing", service="", environment={})
+    process.owner = (0, 0)
+    process.open_file.return_value = ("",)
+    module = Mock(params={"service": "missing", "java": "java", "data_dir": "/missing"})
+    monkeypatch.setattr(foreign_node, "property_of", lambda *_arguments: "")
+    monkeypatch.setattr(foreign_node.ForeignNode, "jars", lambda _node: [])
+    assert foreign_node.ForeignNode(module, process).facts()["memory_mb"] == memory_mb
 
 
 def test_an_exhausted_limit_is_busy_on_an_idle_machine(write, monkeypatch):
