@@ -18,7 +18,7 @@ from .blueprints import Floor, Slice
 from .report import short, some
 
 VARIABLE = "aether_slice_instances"
-AMOUNT = re.compile(r"([0-9]{1,6}) ?(%?)")
+AMOUNT = re.compile(r"([0-9]{1,6})(?:\.0+)? ?(%?)")  # Jinja's round and / give 3.0
 AMOUNTS = "a whole number from 1, or a share of the members from 1% to 100%"
 
 
@@ -64,12 +64,19 @@ def read_rule(value: object) -> CountRule:
         return CountRule(for_all=_read_amount(value, advice))
     by_name = {}
     for name, amount in value.items():
-        if is_artifact(str(name)):
-            raise ValueError(f"Name the slice without its version: {base(name)}")
-        if not is_artifact(f"{name}:1.0.0"):
-            raise ValueError(f"Write {name} as GROUP:ARTIFACT, such as org.example:cart")
+        _check_name(str(name))
         by_name[name] = _read_amount(amount, f"For {name}, use {AMOUNTS}")
     return CountRule(by_name=by_name)
+
+
+def _check_name(name: str) -> None:
+    lower = name.lower()
+    if is_artifact(lower):
+        raise ValueError(f"Name the slice without its version: {base(lower)}")
+    if not is_artifact(f"{lower}:1.0.0"):
+        raise ValueError(f"Write {name} as GROUP:ARTIFACT, such as org.example:cart")
+    if name != lower:
+        raise ValueError(f"Write {name} as {lower}: the names of slices have no capital letters")
 
 
 def _read_amount(value: object, advice: str) -> Amount:

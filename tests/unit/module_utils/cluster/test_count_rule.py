@@ -58,6 +58,17 @@ def test_a_bad_name_is_refused(name, advice):
         read_rule({name: 2})
 
 
+@pytest.mark.parametrize("value", [4.0, "4.0", "80.0%", {NAME: 4.0}, f"{NAME}: 4.00"])
+def test_a_whole_number_may_come_from_a_division(value):
+    assert ruled(typed("aether_slice_instances", value), 5).counts == {CART.artifact: 4}
+
+
+@pytest.mark.parametrize("name", ["org.example:Cart", "Org.Example:cart", "org.example:CART:1.0.0"])
+def test_a_name_with_capitals_gets_its_spelling(name):
+    with pytest.raises(ValueError, match=f"(as|version:) {NAME}(: .* no capital letters)?$"):
+        read_rule({name: 2})
+
+
 def test_an_unknown_name_gets_the_nearest():
     (warning,) = ruled({"org.example:card": 2}, 3).warnings
     assert warning.endswith(f"The nearest is {NAME}.")
