@@ -98,7 +98,7 @@ class Host:
         if command == "show":
             properties = self._properties() if is_node else NO_UNIT
             if "--value" in words:
-                return properties.get(words[words.index("--property") + 1], "")
+                return properties.get(re.search(r"--property[ =](\w+)", " ".join(words))[1], "")
             return "\n".join(map("=".join, properties.items()))
         if is_node and command in ("stop", "kill", "restart"):
             self.stop()

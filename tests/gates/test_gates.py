@@ -8,9 +8,11 @@ from __future__ import annotations
 
 import json
 import time
+from contextlib import closing
 from functools import partial
 
-from local_hosts import play
+import pytest
+from local_hosts import LocalHosts, play
 from routed import blueprint
 
 OTHER_HEAP = {"aether_heap": "300m"}
@@ -27,6 +29,16 @@ def assert_stopped(run, host, task, started=()):
     assert run.code != 0
     assert set(run.started) == set(started)
     assert not run.locked
+
+
+def active_instances(cluster):
+    slices = cluster.get("n1", "/api/slices/status")["slices"]
+    return sum(each["state"] == "ACTIVE" for entry in slices for each in entry["instances"])
+
+
+def deploy_cart(cluster, instances):
+    cluster.post("n1", "/api/blueprint", blueprint("shop", cart=instances))
+    cluster.wait(lambda: active_instances(cluster) == instances, "the instances")
 
 
 def test_the_last_host_verifies_and_unlocks(hosts):
@@ -75,6 +87,56 @@ def test_no_own_task_follows_the_loss_of_a_healthy_member(hosts):
     assert_stopped(run, "n1", "Stop after a member that has not come back")
     assert run.failures[0].message.startswith("n3 was healthy")
     assert not run.of_task("Own task")
+
+
+def test_no_step_follows_a_handler_that_has_cost_a_member(hosts):
+    """In this order, the role must also know that n3 is the first host, and not the last."""
+    hosts.host_variables["n2"].update(OTHER_HEAP)
+    hosts.before("Own handler", "n3", partial(hosts.lose, "n3"))
+    notify = {"debug": {}, "changed_when": True, "notify": "Own handler"}
+    handlers = [{"name": "Own handler", "debug": {}}]
+    keywords = {"order": "reverse_inventory", "tasks": [notify], "handlers": handlers}
+    run = hosts.run([play("aether_roll", hosts="n2,n3", **keywords)])
+    assert_stopped(run, "n2", "Stop after a member that has not come back")
+    assert run.failures[0].message.startswith("n3 was healthy")
+    assert not run.of_task(SLICES)
+
+
+def test_two_running_members_do_not_reboot_at_once(hosts):
+    """Only as a dry run: these hosts would pass the command for a reboot to this machine."""
+    both = play("aether_reboot", hosts="n2,n3", serial=None, vars={"aether_reboot": "always"})
+    run = hosts.run([both], "--check")
+    assert sorted(failure.host for failure in run.failures) == ["n2", "n3"]
+    assert all("[not_serial]" in failure.message for failure in run.failures)
+    assert not run.of_task("Reboot the host")
+
+
+def test_a_confirmed_removal_lowers_the_counts(hosts):
+    """The plan is given, because to make one takes most of the time of the next test."""
+    deploy_cart(hosts.cluster, instances=3)
+    planned = {
+        "aether_change": "remove",
+        "aether_remove": "n3",
+        "aether_lock": False,
+        "aether__host_plan": {"confirmation": "", "lowers_counts": True},
+        "aether__plan": {"plan": {"anew": False, "save": False, "slice_instances": 2}},
+    }
+    confirm = {"name": "pragmatica.aether.aether_plan", "tasks_from": "confirm.yml"}
+    run = hosts.run([play(hosts="n1", tasks=[{"import_role": confirm}], vars=planned)])
+    assert run.code == 0
+    assert active_instances(hosts.cluster) == 2
+
+
+@pytest.mark.slow
+def test_the_counts_fall_before_the_first_step_of_a_removal(tmp_path):
+    with closing(LocalHosts(tmp_path, size=4)) as hosts:
+        hosts.form()
+        hosts.variables.update(aether_slice_instances=2, aether_yes=True)
+        deploy_cart(hosts.cluster, instances=4)
+        removal = {"aether_change": "remove", "aether_remove": "n4"}
+        run = hosts.run([play("aether_plan", serial=None, vars=removal)])
+        assert (run.code, run.started) == (0, [])
+        assert active_instances(hosts.cluster) == 2
 
 
 def test_the_lock_of_another_run_is_respected(hosts):

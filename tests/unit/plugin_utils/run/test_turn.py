@@ -191,6 +191,13 @@ def test_a_member_that_is_down_may_always_start(five, change):
     assert change("n4") is None
 
 
+def test_a_task_has_the_turn_again_after_it_let_a_member_go_first(five, monkeypatch):
+    endpoints = five.endpoint_list()
+    monkeypatch.setattr(node, "run", lambda *_arguments: {"is_free": is_free(endpoints)})
+    kill(five, "n4")
+    assert run("aether_node", name="n2", state="restarted", endpoints=endpoints)["is_free"] is False
+
+
 def test_a_refusal_and_a_wanted_stop_hold_up_nobody(five, change):
     change("n4", error="refused")
     change("n5")
