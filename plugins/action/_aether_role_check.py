@@ -15,6 +15,7 @@ from ansible.plugins.action import ActionBase
 
 from ..filter.filters import uses_facts
 from ..module_utils.basics.errors import Data, with_code
+from ..plugin_utils.ansible_compat.keywords import play_keywords
 from ..plugin_utils.ansible_compat.running_task import running_task
 from ..plugin_utils.ansible_compat.support import lacking
 from ..plugin_utils.ansible_compat.variables import raw_variables
@@ -25,8 +26,8 @@ from ..plugin_utils.inventory.controller_files import HOOKS, missing_files
 from ..plugin_utils.inventory.role_scope import CLUSTER_ROLES, RoleScope, read_by
 from ..plugin_utils.inventory.translation import Translation
 from ..plugin_utils.inventory.variables import value_of, wrong_variables
-from ..plugin_utils.run.keyword_refusals import wrong_keywords
-from ..plugin_utils.run.play_hosts import in_play_order
+from ..plugin_utils.run.keyword_refusals import dry_run_warnings, wrong_keywords
+from ..plugin_utils.run.play_hosts import in_play_order, is_first_of_role
 from ..plugin_utils.run_state import HostResults
 
 # Templates of the roles read these as they are written. Plugins clean the others themselves.
@@ -49,14 +50,13 @@ class ActionModule(ActionBase):
         running = running_task()
         if unsupported or running is None:
             raise AnsibleActionFail(unsupported)
-        variables = running.without_defaults(task_vars)
-        if not self._task.args.get("gathered"):
-            hosts = list(_without_facts(Inventory(variables, self._templar.template)))
-            if hosts:
-                return {"changed": False, "needs_facts": True, "without_facts": hosts}
         self._role = str(task_vars["role_name"])
+        self._inventory = Inventory(running.without_defaults(task_vars), self._templar.template)
+        if not self._task.args.get("gathered"):
+            hosts = list(_without_facts(self._inventory))
+            if hosts:
+                return {**self._course(), "needs_facts": True, "without_facts": hosts}
         self._above_facts = running.above_facts
-        self._inventory = Inventory(variables, self._templar.template)
         host = self._inventory.here.host
         translation = Translation(self._inventory, [host])
         self._variables = self._inventory.variables_of(host)
@@ -65,6 +65,7 @@ class ActionModule(ActionBase):
         if refusal:
             return {"failed": True, "msg": refusal}
         unread = [f"{self._role} does not read {name}." for name in scope.unread_parameters()]
+        unsafe = dry_run_warnings(self._role, self._task, self._inventory)
         earlier = HostResults(task_vars)
         notes = {
             "kept_releases": scope.kept_releases(),
@@ -77,14 +78,20 @@ class ActionModule(ActionBase):
         hands_on = self._role == "aether_install" or (self._role == "aether_tls" and is_inspected)
         return {
             **notes,
-            "changed": False,
+            **self._course(),
             "inspected_for": scope.place(ahead=1) if hands_on else "",
             "is_inspected": is_inspected,
             "needs_facts": has_news or bool(new_facts),
             "new": new_facts,
-            "warnings": [*translation.warnings, *map(str, scope.gaps()), *unread],
+            "warnings": [*translation.warnings, *map(str, scope.gaps()), *unread, *unsafe],
             "without_facts": [],
         }
+
+    def _course(self) -> Data:
+        """Where hosts do not wait for each other, one of them does the preflight of all."""
+        if self._role != "aether_preflight" or play_keywords().is_in_lockstep:
+            return {"changed": False}
+        return {"changed": False, "checks_all_hosts": is_first_of_role(self._inventory)}
 
     def _refusals(self, translation: Translation, scope: RoleScope) -> Iterator[str]:
         """Each relies on the absence of those before it."""

@@ -6,23 +6,17 @@
 
 from __future__ import annotations
 
-from ..module_utils.basics.errors import AetherError, Data
+from ..module_utils.basics.errors import Data
 from ..plugin_utils.hosts.disks import HostDisks, disks_behind
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.variables import as_list
 from ..plugin_utils.tunnel.via import has_notes_there
 from ..plugin_utils.turn_action import TurnAction
 
-IN_BACKGROUND = (
-    "No changes were made. With poll: 0, several members could drain at the same time. Remove"
-    " poll: 0, or drain a single member with run_once and without a loop."
-)
-
 
 class ActionModule(TurnAction):
-    def check_background(self, arguments: Data) -> None:
-        if arguments.get("state", "drained") == "drained" and self._starts_several_jobs():
-            raise AetherError("bad_input", IN_BACKGROUND)
+    def must_outlast_job(self, arguments: Data) -> bool:
+        return arguments.get("state", "drained") == "drained" and self._starts_several_jobs()
 
     def _starts_several_jobs(self) -> bool:
         """Tell whether the task may start a job while its last one runs, also in a later batch."""

@@ -30,6 +30,10 @@ needs_facts:
   description: Whether the role has to gather or set facts, or to keep this result for later roles.
   returned: success
   type: bool
+checks_all_hosts:
+  description: Whether this host does the preflight of all hosts, which do not run in lockstep.
+  returned: for the role aether_preflight with the strategy C(free) or C(host_pinned)
+  type: bool
 is_inspected:
   description: Whether the roles directly before this one have only inspected the host.
   returned: success

@@ -7,9 +7,11 @@
 from __future__ import annotations
 
 from contextlib import AbstractContextManager, nullcontext
+from posixpath import dirname
 
 from ..module_utils.api.endpoints import parse_endpoints
 from ..module_utils.basics.errors import AetherError, Data
+from ..module_utils.basics.waiting import Polled, wait_until
 from ..module_utils.operations.session import Session
 from ..module_utils.run_operation import failure
 from .ansible_compat.remote_host import RemoteHost
@@ -18,12 +20,15 @@ from .inventory.variables import as_list
 from .operation_action import OperationAction
 from .run.turn import Turn, release
 
+JOB_ENDS_WITHIN = 15.0  # seconds after its time limit, at which Ansible kills a job
+
 
 class TurnAction(OperationAction):
     inventory: Inventory
 
-    def check_background(self, arguments: Data) -> None:
-        """Raise AetherError if the task must not have ``poll: 0``, with which no turn is held."""
+    def must_outlast_job(self, arguments: Data) -> bool:
+        """Tell whether the task has to keep the turn until its job ends, despite ``poll: 0``."""
+        return False
 
     def prepared(self, arguments: Data, inventory: Inventory) -> Data:
         self.inventory = inventory
@@ -40,13 +45,25 @@ class TurnAction(OperationAction):
         if self._task.check_mode:
             return super().run_on_host(host, arguments)
         try:
-            if self._task.async_val and not self._task.poll:
-                self.check_background(arguments)
             endpoints = parse_endpoints(as_list(arguments["endpoints"]))
             Turn(self.inventory.group, endpoints, self._progress).take(arguments.get("name", ""))
-            return super().run_on_host(host, arguments)
+            result = super().run_on_host(host, arguments)
+            is_detached = result.get("results_file") and not self._task.poll
+            if is_detached and self.must_outlast_job(arguments):
+                self._wait_for_job(host, result)
+            return result
         except AetherError as error:
             return {**failure(error), "failed": True}
         finally:
             if not self._task.async_val:
                 release()
+
+    def _wait_for_job(self, host: RemoteHost, job: Data) -> None:
+        """Leave the job's result on the host, where the play's ``async_status`` reads it."""
+        query = {"jid": job["ansible_job_id"], "_async_dir": dirname(job["results_file"])}
+
+        def has_ended() -> Polled:
+            return bool(host.run("ansible.legacy.async_status", query).get("finished")), ""
+
+        self._progress("Waiting for the job to end, because members take turns.")
+        wait_until(has_ended, self._task.async_val + JOB_ENDS_WITHIN)

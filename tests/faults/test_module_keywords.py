@@ -183,14 +183,23 @@ def test_stops_end_at_the_majority(site):
 def test_what_cannot_hold_the_turn_is_refused(site):
     systemd = site.add()
     detached = {"async": 60, "poll": 0}
-    in_loop = {**detached, "run_once": True, "loop": [1, 2]}
-    tasks = [RESTART | KEYWORDS["async"], RESTART | detached, DRAIN | detached, DRAIN | in_loop]
+    tasks = [RESTART | KEYWORDS["async"], RESTART | detached]
     output = site.run(*tasks, ignore_errors=True)
     _before, *handlers = output.split("RUNNING HANDLER")
     assert ["[bad_input]" in shown and "changed: [" not in shown for shown in handlers] == [
         True
-    ] * 4
+    ] * 2
     assert systemd.done == []
+
+
+@pytest.mark.parametrize("serial", [1, "100%"])
+def test_drains_in_the_background_do_not_overlap(site, serial):
+    site.add()
+    start = DRAIN | {"async": 120, "poll": 0, "register": "job"}
+    status = {"async_status": {"jid": "{{ job.ansible_job_id }}"}, "register": "status"}
+    has_ended = {"assert": {"that": ["status is finished", "status is success"]}}
+    back = {"pragmatica.aether.aether_drain": {"name": OWN, "state": "active"}}
+    site.run(tasks=[start, status, has_ended, back], hosts="all[1:]", serial=serial)
 
 
 @pytest.mark.parametrize("keyword", KEYWORDS)

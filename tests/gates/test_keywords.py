@@ -63,6 +63,13 @@ def after_change_on(*hosts):
     return tasks(own, {**INCLUDE, "when": "own is changed"})
 
 
+def unless_fact_on(host, condition):
+    """The host gets its fact in its own batch."""
+    gather = {"setup": {"gather_subset": "!all,!min,local", "fact_path": f"/etc/{host}-facts"}}
+    return roll({"when": condition}, pre_tasks=[gather])
+
+
+WITH_DEFAULT = "not ansible_facts.ansible_local.own.skips | default(false)"
 OPEN = {"aether_window": "00:00-23:59"}
 EACH_ROLE = {"include_role": {"name": "pragmatica.aether.{{ item }}"}}
 THREE_ROLES = ["aether_install", "aether_tls", "aether_roll"]
@@ -173,9 +180,13 @@ ROLE_CASES = {
         Case("strangers", roll({"when": IS_MEMBER}, hosts=WITH_STRANGERS)),
         PLANNED,
         Case("result on two", after_change_on("n1", "n3"), started=("n1", "n3")),
+        Case("fact with a default", unless_fact_on("n3", WITH_DEFAULT), started=("n1", "n2")),
         Case("result on one", after_change_on("n2"), started=("n2",)),
     ],
-    "--check": [Case("dry run", roll(), ["--check"], started=())],
+    "--check": [
+        Case("dry run", roll(), ["--check"], started=()),
+        Case("dry shuffle", roll(order="shuffle"), ["--check"], started=()),
+    ],
     "--forks": [PLANNED],
     "--limit": [Case("one", roll(), ["--limit", "n2"], started=("n2",))],
     "--skip-tags": [HARMLESS],
@@ -189,13 +200,15 @@ ROLE_CASES = {
         refused("gate", roll(), "--start-at-task", ["--start-at-task", "Check the play, and*"]),
         refused("step", roll(), "--start-at-task", ["--start-at-task", "Plan, and change*"]),
     ],
-    "--step": [refused("continue", roll(), "With --step", ["--step"])],
+    "--step": [
+        refused("continue", roll(), "With --step", ["--step"]),
+        Case("dry run", roll(), ["--step", "--check"], started=()),
+    ],
     "--tags": [HARMLESS],
 }
 
 OWN = "{{ inventory_hostname }}"
 RESTART = {"pragmatica.aether.aether_node": {"name": OWN, "state": "restarted"}}
-DRAIN = {"pragmatica.aether.aether_drain": {"name": OWN}}
 IN_BACKGROUND = refused("restart", tasks({**RESTART, "async": 60}, serial=None), "Remove async")
 UNTIL = {"register": "done", "until": "done is success", "retries": 1, "delay": 1}
 RETRIED = Case(
@@ -214,7 +227,7 @@ MODULE_CASES = {
     "async_val": [IN_BACKGROUND],
     "delay": [RETRIED],
     "handlers": [NOTIFIED],  # Ansible allows no role there
-    "poll": [refused("drains", tasks({**DRAIN, "async": 60, "poll": 0}), "With poll: 0")],
+    "poll": [refused("restart", tasks({**RESTART, "async": 60, "poll": 0}), "Remove async")],
     "retries": [RETRIED],
     "run_once": [RETRIED],
     "timeout": [RETRIED],
@@ -260,6 +273,7 @@ def test_the_table_has_each_keyword_and_option_of_ansible():
 @pytest.mark.parametrize("case", CASES, ids=CASES.get)
 def test_a_play_works_or_is_refused_before_the_lock(hosts, case):
     hosts.variables["aether_heap"] = "300m"
+    hosts["n3"].write("/etc/n3-facts/own.fact", '{"skips": true}')
     (hosts.folder / "web.ini").write_text("[web]\nweb[1:2] ansible_connection=host_folder\n")
     program = hosts.folder / "playbook"  # it answers --step
     program.write_text('#!/bin/sh\necho continue | ansible-playbook "$@"\n')

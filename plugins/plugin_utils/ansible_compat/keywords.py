@@ -17,6 +17,9 @@ from ansible.template import Templar
 from .running_task import RunningTask, running_task
 
 OWN_CONDITION = re.compile(r"\baether__")
+FREE_STRATEGIES = ("free", "host_pinned")
+# Every host has these, but with other values once its own batch runs.
+OF_OWN_BATCH = ("ansible_facts", "ansible_local", "ansible_play_batch", "play_hosts")
 
 
 @dataclass(frozen=True)
@@ -25,6 +28,11 @@ class PlayKeywords:
     order: str = "inventory"
     serial: Sequence[int | str] = (1,)
     strategy: str = "linear"
+
+    @property
+    def is_in_lockstep(self) -> bool:
+        """Whether the hosts of a batch wait for each other after each task."""
+        return not self.strategy.endswith(FREE_STRATEGIES)
 
 
 def play_keywords() -> PlayKeywords:
@@ -45,17 +53,58 @@ def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     if running is None or host == variables["inventory_hostname"]:
         return True
     conditions = list(_conditions(running))
-    if host not in variables["ansible_play_batch"]:
-        results = running.facts_set_on(variables["inventory_hostname"])
-        if results.keys() & re.findall(r"\w+", " ".join(conditions)):
-            return None
     if not conditions:
         return True
-    templar = Templar(loader=running.play.get_loader(), variables=running.on_host(host))
+    of_host = running.on_host(host)
+    certain = conditions
+    if host not in variables["ansible_play_batch"]:
+        certain = [each for each in conditions if not _names_facts(each, host, running, variables)]
+    templar = Templar(loader=running.play.get_loader(), variables=of_host)
     try:
-        return all(_is_true(condition, templar) for condition in conditions)
+        if not all(_is_true(condition, templar) for condition in certain):
+            return False
     except AnsibleError:
         return None
+    return True if certain == conditions else None
+
+
+def _names_facts(
+    condition: str, host: str, running: RunningTask, variables: Mapping[str, Any]
+) -> bool:
+    """Tell whether the condition reads what a host gets in its own batch.
+
+    To evaluate it shows nothing: ``default()`` and ``is defined`` hide that a fact is missing.
+    """
+    own_host = variables["inventory_hostname"]
+    of_host = running.on_host(host)
+    own = running.on_host(own_host)
+    facts = {*(own.get("ansible_facts") or ()), *(of_host.get("ansible_facts") or ())}
+    late = {*OF_OWN_BATCH, *running.facts_set_on(own_host), *(f"ansible_{name}" for name in facts)}
+    for name in _names_in(condition, of_host):
+        is_fact = name.startswith("ansible_") or (name in facts and name in own)
+        if name in late or (is_fact and name not in of_host):
+            return True
+    return False
+
+
+def _names_in(condition: str, variables: Mapping[str, Any]) -> set[str]:
+    """Collect the words of a condition, and those of the templates in the variables it names."""
+    names: set[str] = set()
+    texts = [condition]
+    while texts:
+        for name in set(re.findall(r"\w+", texts.pop())) - names:
+            names.add(name)
+            if name not in ("groups", "hostvars", "vars"):
+                texts.extend(_templates_in(variables.get(name)))
+    return names
+
+
+def _templates_in(value: object) -> Iterator[str]:
+    if isinstance(value, str) and ("{{" in value or "{%" in value):
+        yield value
+    elif isinstance(value, (dict, list)):
+        for part in value.values() if isinstance(value, dict) else value:
+            yield from _templates_in(part)
 
 
 def _conditions(running: RunningTask) -> Iterator[str]:

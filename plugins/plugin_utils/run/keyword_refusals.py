@@ -19,8 +19,7 @@ from .play_hosts import batches_of
 ROLLING_ROLES = ("aether_roll", "aether_step")
 CHANGING_ROLES = ("aether_plan", *ROLLING_ROLES)
 # One host judges what all hosts of the batch have found in the task before.
-LOCKSTEP_ROLES = ("aether_lock", "aether_plan", "aether_preflight")
-FREE_STRATEGIES = ("free", "host_pinned")
+LOCKSTEP_ROLES = ("aether_lock", "aether_plan")
 
 
 def wrong_keywords(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
@@ -30,13 +29,28 @@ def wrong_keywords(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
     if role in ("aether_lock", "aether_plan") and task.run_once and is_shared:
         yield f"{role} must run on each host. Remove run_once."
     if role in CHANGING_ROLES:
-        yield from _wrong_place(role, task, inventory)
-        yield from _wrong_course(role, task, inventory)
+        if bool(task.check_mode) != bool(inventory.variable("ansible_check_mode")):
+            yield f"{role} does not work with check_mode. Remove it, and use --check for a dry run."
+        if not task.check_mode:
+            yield from _unsafe_keywords(role, task, inventory)
+
+
+def dry_run_warnings(role: str, task: Any, inventory: Inventory) -> list[str]:
+    """A dry run stops no member, so it only names the keywords that a real run is refused for."""
+    if role not in CHANGING_ROLES or not task.check_mode:
+        return []
+    sentences = _unsafe_keywords(role, task, inventory)
+    return [f"Without --check, this run is refused. {sentence}" for sentence in sentences]
+
+
+def _unsafe_keywords(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
+    yield from _wrong_place(role, task, inventory)
+    yield from _wrong_course(role, inventory)
 
 
 def _wrong_strategy(role: str, inventory: Inventory) -> Iterator[str]:
     strategy = play_keywords().strategy
-    if not strategy.endswith(FREE_STRATEGIES):
+    if play_keywords().is_in_lockstep:
         return
     batches = list(batches_of(inventory))
     needs_lockstep = role in LOCKSTEP_ROLES and any(len(batch) > 1 for batch in batches)
@@ -60,9 +74,7 @@ def _wrong_place(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
             yield f"{role} would take the controller for each host. Remove connection: local."
 
 
-def _wrong_course(role: str, task: Any, inventory: Inventory) -> Iterator[str]:
-    if bool(task.check_mode) != bool(inventory.variable("ansible_check_mode")):
-        yield f"{role} does not work with check_mode. Remove it, and use --check for a dry run."
+def _wrong_course(role: str, inventory: Inventory) -> Iterator[str]:
     if context.CLIARGS.get("step"):
         yield (
             "With --step, an answer can leave out the cluster's lock or a quorum check. To confirm"

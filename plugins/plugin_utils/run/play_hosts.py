@@ -48,3 +48,14 @@ def hosts_of_role(inventory: Inventory) -> dict[str, bool]:
         if passes or (passes is None and host in inventory.hosts):
             hosts[host] = bool(passes)
     return hosts
+
+
+def is_first_of_role(inventory: Inventory) -> bool:
+    """Tell whether no earlier host of the cluster is certain to run the role."""
+    active = inventory.here["ansible_play_hosts"]
+    for host, is_certain in hosts_of_role(inventory).items():
+        if host == inventory.here.host:
+            break
+        if is_certain and host in active and host in inventory.hosts:
+            return False
+    return inventory.here.host in inventory.hosts

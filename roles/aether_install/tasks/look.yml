@@ -5,6 +5,7 @@
 # Changes nothing on the host. Without a JAR in the inventory, the hosts have the release already.
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml
+  ignore_errors: false  # whatever your play says: a refused JAR must not be installed
   when: aether__brings_jar
 
 - name: Look at the host

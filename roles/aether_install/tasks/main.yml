@@ -5,13 +5,12 @@
 - name: Check the variables
   ansible.builtin.import_tasks: settings.yml
 
-- name: Install Aether
-  ignore_errors: false  # whatever your play says: no task may follow a check that has failed
-  ignore_unreachable: false
-  block:
-    - name: Verify the JAR and look at the host
-      ansible.builtin.import_tasks: look.yml
+- name: Verify the JAR and look at the host
+  ansible.builtin.import_tasks: look.yml
 
-    - name: Change a host that lacks something
-      ansible.builtin.include_tasks: change.yml
-      when: (aether__brings_jar and aether__needs_install) or aether__missing_files is truthy
+# The play may ignore a host that has failed or is unreachable.
+- name: Change a host that lacks something
+  ansible.builtin.include_tasks: change.yml
+  when:
+    - aether__host is reachable and aether__host is success
+    - (aether__brings_jar and aether__needs_install) or aether__missing_files is truthy

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# As one_batch.yml, for a serial play: its first host checks all of them, one after the other.
+# As one_batch.yml, for a serial or free play: its first host checks all of them, one after the other.
 - name: Look at the hosts
   pragmatica.aether.aether_preflight_info:
     listen: "{{ aether_preflight_listen | float * aether__hosts_to_check | length }}"

@@ -8,13 +8,15 @@
 
 - name: Check all hosts at once
   ansible.builtin.import_tasks: one_batch.yml
-  when: ansible_play_batch | length == ansible_play_hosts | length
+  when:
+    - aether__checked.checks_all_hosts is not defined
+    - ansible_play_batch | length == ansible_play_hosts | length
 
-- name: Check all hosts in the first batch of a serial play
+- name: Check all hosts from the first one, in a serial or free play
   ansible.builtin.include_tasks: all_batches.yml
   vars:
     aether__hosts_to_check: "{{ ansible_play_hosts | select('in', groups[aether_group | default('aether_nodes')]) | list }}"
-  when:
-    - ansible_play_batch | length < ansible_play_hosts | length
-    - inventory_hostname == ansible_play_batch[0]
-    - inventory_hostname in aether__hosts_to_check[:1] or aether__look is not defined
+    aether__is_serial: "{{ ansible_play_batch | length < ansible_play_hosts | length }}"
+    aether__is_due: "{{ inventory_hostname in aether__hosts_to_check[:1] or aether__look is not defined }}"
+    aether__leads_batch: "{{ aether__is_serial and aether__is_due and inventory_hostname == ansible_play_batch[0] }}"
+  when: aether__checked.checks_all_hosts | default(aether__leads_batch)

@@ -18,11 +18,13 @@
       aether_tls writes nothing on {{ inventory_hostname }}: its node runs, and this play lists
       aether_roll, which writes the credentials when it restarts the node. If you skip that role,
       run aether_tls in a play without it.
-  when: aether__credentials.runs and aether__rolls
+  when: aether__credentials is reachable and aether__credentials.runs and aether__rolls
 
 - name: Write the credentials
   ignore_errors: false
   block:
     - name: Write the credentials for the node's next start
       ansible.builtin.include_tasks: write.yml
-      when: not (aether__credentials.runs and aether__rolls)
+      when:
+        - aether__credentials is reachable  # the play may ignore such a host
+        - not (aether__credentials.runs and aether__rolls)
