@@ -28,7 +28,7 @@ from ..plugin_utils.run_state import HostResults
 
 CHANGES = ("started", "restarted", "stopped")
 SECOND_OPINION = 3.0  # seconds
-STEP_NUMBER = re.compile(r"^Step \d+ of \d+: ")
+STEP_NUMBER = re.compile(r"^Step \d+ of \d+( done)?: ")
 
 
 class ActionModule(OperationAction):

@@ -68,7 +68,7 @@ def soon(condition, seconds=10.0):
 def test_no_task_outlives_its_run(cluster, tmp_path, processes, version, send, stop):
     controller = Controller(cluster, tmp_path)
     process = controller.start(version, controller.change(**WAITING))
-    assert any("still in the views" in line for line in process.stdout)
+    assert any("Waiting for the other members" in line for line in process.stdout)
     assert len(processes()) > 1
     send(process.pid, stop)
     process.wait(60)

@@ -122,7 +122,7 @@ def test_a_confirmed_removal_lowers_the_counts(hosts):
         "aether__plan": {"plan": {"anew": False, "save": False, "slice_instances": 2}},
     }
     confirm = {"name": "pragmatica.aether.aether_plan", "tasks_from": "confirm.yml"}
-    run = hosts.run([play(hosts="n1", tasks=[{"import_role": confirm}], vars=planned)])
+    run = hosts.run([play(hosts="n1", tasks=[{"import_role": confirm, "vars": planned}])])
     assert run.code == 0
     assert active_instances(hosts.cluster) == 2
 

@@ -276,7 +276,7 @@ def test_a_play_works_or_is_refused_before_the_lock(hosts, case):
     hosts["n3"].write("/etc/n3-facts/own.fact", '{"skips": true}')
     (hosts.folder / "web.ini").write_text("[web]\nweb[1:2] ansible_connection=host_folder\n")
     program = hosts.folder / "playbook"  # it answers --step
-    program.write_text('#!/bin/sh\necho continue | ansible-playbook "$@"\n')
+    program.write_text('#!/bin/sh\nyes continue | ansible-playbook "$@"\n')
     program.chmod(0o755)
     run = hosts.run(case.plays, "-i", "web.ini", *case.arguments, program=program)
     assert list(dict.fromkeys(run.started)) == list(case.started)

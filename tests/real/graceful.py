@@ -94,7 +94,7 @@ def graceful_killed_play(cluster: Cluster) -> None:
     with serving(cluster, 3), measured(cluster, what) as run, run.disturbed():
         run.most_failed = 3 * MOST_FAILED
         lab, config = cluster.lab, cluster.settings.config
-        lab.play_until("rolling_restart", ids(3), "n2 still runs", kill, given=config, **SMALL)
+        lab.play_until("rolling_restart", ids(3), "Draining n2", kill, given=config, **SMALL)
         if not why_not_ready(cluster, "n2"):
             run.faults.append("n2 had not left the balancer")
         lab.wait(lambda: not why_not_ready(cluster, "n2"), "n2 to get traffic again", 100)

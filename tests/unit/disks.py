@@ -48,11 +48,11 @@ class LocalDisks(OwnDisks):
         return found
 
 
-def run(task, cluster, disks, /, check_mode=False, folder=None, **given):
+def run(task, cluster, disks, /, check_mode=False, folder=None, progress=None, **given):
     """As ``run`` of fakes.py, on a controller that reaches the hosts."""
     known = {"endpoints": cluster.endpoint_list(), "connect_timeout": 0.5, "read_timeout": 0.7}
     params = parameters(task, **{**known, **given})
-    with Session(params, check_mode=check_mode, folder=folder) as session:
+    with Session(params, check_mode=check_mode, folder=folder, progress=progress) as session:
         session.disks = disks
         return task.run(session.params, session)
 

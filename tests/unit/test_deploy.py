@@ -231,7 +231,11 @@ def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeyp
     monkeypatch.setitem(globals(), "ROUTES", [("GET", "/cart/count", "authenticated")])
     with members(tmp_path) as cluster:
         assert failure(cluster, tmp_path, "1.0.0").kind == "refused"
-        release(cluster, tmp_path, "1.0.0", allow_closed_routes=True)
+        said = []
+        first = release(cluster, tmp_path, "1.0.0", allow_closed_routes=True, progress=said.append)
+        assert first["remarks"]
+        for warning in first["remarks"]:
+            assert "\n".join([*said, first["msg"]]).count(warning) == 1
         monkeypatch.setattr(v1, "served_routes", lambda *_asked: [])
         assert release(cluster, tmp_path, "1.1.0", stand_in=False)["changed"]
 

@@ -296,6 +296,7 @@ def test_a_member_that_comes_up_out_of_sync_is_restarted(three):
     assert n2.calls == ["restarted"] * 3 and n2.content == "new" and result["starts"] == 3
     assert result["node"]["in_sync"] and "Starts: 3" in result["msg"]
     assert any("n2: out of sync." in line and "(start 2)" in line for line in said)
+    assert "Waiting for n2 to get in sync." in said
 
 
 @pytest.mark.parametrize(("out_of_sync", "soon"), [(1, [False, False]), (2, [False, False, True])])

@@ -60,6 +60,7 @@ class Keepers:
         try:
             balancer.run({"notes": [], **params}, self.session)
         except AetherError as error:
+            self.session.say(error.message)
             return error.kind
         return "ok"
 
@@ -157,7 +158,7 @@ def test_a_member_that_left_long_ago_needs_no_second_delay(keepers, failed_check
     [
         ([USING], "ok", "n2 is in the load balancer."),
         ([], "ok", "No load balancer checks n2"),
-        ([RISING], "not_in_balancer", "does not use n2 yet"),
+        ([RISING], "not_in_balancer", "Waiting for the load balancers to use n2."),
         ([OUT], "not_in_balancer", "got 503 from n2"),
     ],
 )

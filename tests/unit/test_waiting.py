@@ -94,3 +94,12 @@ def test_progress_is_shorter_than_the_sentence_for_an_error():
     result = wait(Clock(), lambda: (False, sentence), 1, progress=said.append)
     assert said == ["cart:1.0.0 is on n1:host:8090."]
     assert result.last == sentence
+
+
+def test_a_wait_says_its_purpose_and_only_later_what_is_missing():
+    said = []
+    purpose = "Waiting for n1 to answer."
+    waited = waiting.wait_until(lambda: (False, "No connection."), 40, said.append, purpose=purpose)
+    assert said[0] == purpose
+    assert said[1].startswith(f"{purpose} No connection. (3")
+    assert (len(said), waited.last) == (2, "No connection.")

@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import time
 from dataclasses import dataclass
-from typing import Callable
+from typing import Callable, Union
 
 from .brevity import at_a_glance
 
@@ -24,6 +24,7 @@ LONG_WAIT = 5.0  # from then on, a line of progress says how long the wait has l
 
 
 Polled = tuple[bool, str]  # whether a condition is met, and a sentence about now
+Purpose = Union[str, Callable[[], str]]  # a function if it depends on the last poll
 
 
 class Lasting:
@@ -65,6 +66,7 @@ def wait_until(
     progress: Callable[[str], None] | None = None,
     stable_for: float = 0.0,
     longest_pause: float = LONGEST_PAUSE,
+    purpose: Purpose = "",
 ) -> Waited:
     """Call ``poll`` until it says True and has said so for ``stable_for`` seconds.
 
@@ -72,6 +74,8 @@ def wait_until(
     ``stable_for`` comes on top of ``timeout``: a condition met just in time may still prove itself.
     ``progress`` gets what is not met yet: one line per change and a reminder after ``SAY_EVERY``.
     No line comes again earlier: what is asked may go back and forth.
+    ``purpose`` says what the wait is for. It stands in for the sentences of ``poll``, which sound
+    like errors, until the wait has lasted for ``SAY_EVERY``.
     """
     start, pause, waited = time.monotonic(), min(FIRST_PAUSE, longest_pause), Waited()
     since: float | None = None
@@ -90,13 +94,20 @@ def wait_until(
             waited.met = met
             return waited
         if progress and not met and waited.last:
-            line = at_a_glance(waited.last)
+            line = _progress_line(waited, purpose)
             if line not in said_at or now - said_at[line] >= SAY_EVERY:
                 progress(line if waited.seconds < LONG_WAIT else f"{line} ({waited.seconds:.0f} s)")
                 said_at[line] = now
         # What must hold for a while is looked at again when that while is over, not a pause later.
         time.sleep(min(pause, max(0.01, left), stable_for or pause))
         pause = min(longest_pause, pause * GROWTH)
+
+
+def _progress_line(waited: Waited, purpose: Purpose) -> str:
+    awaited = purpose if isinstance(purpose, str) else purpose()
+    if awaited and waited.seconds < SAY_EVERY:
+        return awaited
+    return f"{awaited} {at_a_glance(waited.last)}".lstrip()
 
 
 def wait_for(condition: Callable[[], bool], timeout: float) -> bool:

@@ -28,7 +28,7 @@ from ..api.node_release import not_operated, refusal_of
 from ..api.routing import OUT_OF_REACH
 from ..basics.errors import AetherError, Data, Options
 from ..basics.release import Release, refusal
-from ..basics.waiting import LONGEST_PAUSE, Polled, Waited, wait_until
+from ..basics.waiting import LONGEST_PAUSE, Polled, Purpose, Waited, wait_until
 from ..cluster.entries import Entries
 from ..cluster.failures import Event
 from ..cluster.look import Look, separate_clusters
@@ -294,8 +294,9 @@ class Session(ABC):
         timeout: float,
         stable_for: float = 0.0,
         longest_pause: float = LONGEST_PAUSE,
+        purpose: Purpose = "",
     ) -> Waited:
-        """Wait until ``poll`` says True.
+        """Wait until ``poll`` says True. ``purpose``: see ``wait_until``.
 
         Members that do not answer in time hold up no look beyond the end, but each has a second.
         Raises AetherError (``out_of_reach``) if the members cannot be reached at the end.
@@ -316,7 +317,9 @@ class Session(ABC):
                 self.history.waits_for("" if met else sentence)
             return met, sentence
 
-        waited = wait_until(poll_in_time, timeout, self.progress, stable_for, longest_pause)
+        waited = wait_until(
+            poll_in_time, timeout, self.progress, stable_for, longest_pause, purpose
+        )
         if not waited.met:
             refuse_out_of_reach(self.last)
         return waited

@@ -210,8 +210,19 @@ class Eviction:
         self.moves.allow(counts)
 
     def _announce(self, counts: Mapping[str, int]) -> None:
-        names = some([f"{short(artifact)} to {count}" for artifact, count in counts.items()])
-        self.session.say(f"Scaling down where possible, while drains need the room: {names}.")
+        running = self.session.last.layout.targets
+        names_by_change: dict[tuple[int, int], list[str]] = {}
+        for artifact in sorted(counts.keys() & running.keys()):
+            change = (running[artifact], counts[artifact])
+            names_by_change.setdefault(change, []).append(short(artifact))
+        changes = ", and ".join(
+            f"{some(names)} from {before} instances to {after}"
+            for (before, after), names in names_by_change.items()
+        )
+        self.session.say(
+            f"Lowering {changes}, so that members can be drained. Afterwards the counts are"
+            " raised again, as far as the members have room."
+        )
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

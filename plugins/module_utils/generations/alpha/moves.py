@@ -147,7 +147,9 @@ class Moves:
         with keeping_subscriptions(self.session, [member]):
             if not is_off_duty():
                 self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
-            waited = wait_until(poll, timeout, self.session.say, longest_pause=SOON)
+            waited = wait_until(
+                poll, timeout, self.session.say, longest_pause=SOON, purpose=progress.line
+            )
         if progress.left and not waited.met:
             raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
         return not progress.left
@@ -225,6 +227,10 @@ class _DrainProgress:
 
     def begin(self) -> None:
         self.left = self._loaded()
+
+    def line(self) -> str:
+        count = len(self.left)
+        return f"Draining {self._member}: {count} {'slice' if count == 1 else 'slices'} left."
 
     def poll(self) -> Polled:
         """Say whether the drain is over: finished, or stuck."""

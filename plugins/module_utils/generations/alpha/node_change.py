@@ -172,7 +172,7 @@ class NodeChange:
         if starts and step.restores_counts_among and self.eviction:
             self.eviction.begin_restoring()
         if step.count:
-            session.say("Step %d of %d: %s" % (step.number, step.count, text))
+            self.say_step_done(text, has_started=starts)
         return common_result(
             session,
             arrival.look,
@@ -187,6 +187,19 @@ class NodeChange:
         )
 
     @finished_first()  # the host would go on, and nobody would know how long
+    def say_step_done(self, text: str, has_started: bool) -> None:
+        """``text``: the task's message, which serves where no node has started."""
+        step = self.step
+        if self.session.check_mode:
+            self.session.say(f"Step {step.number} of {step.count}: {text}")
+            return
+        if has_started:
+            outcomes = {"form": "is started", "restart": "is back and in sync"}
+            text = f"{self.name} {outcomes.get(step.action, 'is in sync')}"
+        starts = f", {self.starts} starts" if self.starts > 1 else ""
+        effort = f"{time.monotonic() - self.began:.0f} s{starts}"
+        self.session.say(f"Step {step.number} of {step.count} done: {text.rstrip('.')} ({effort}).")
+
     def on_host(self, **options: Any) -> Data:
         """Run aether_service on the node's host."""
         arguments = {**self.service, "node_id": self.name, "state": self.state, **options}

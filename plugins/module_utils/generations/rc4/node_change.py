@@ -83,7 +83,8 @@ class NodeChange:
         else:
             text = self.form() if step.action == "form" else self.replace()
         if step.count:
-            session.say("Step %d of %d: %s" % (step.number, step.count, text))
+            done = "" if session.check_mode else " done"
+            session.say(f"Step {step.number} of {step.count}{done}: {text}")
         look = session.last if session.last.views else None
         return common_result(
             session,

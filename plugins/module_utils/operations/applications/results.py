@@ -57,7 +57,9 @@ def deployment_result(
 ) -> Data:
     """``requests``: how the application answered, if it was asked."""
     remarks = [*deployment.warnings, *outcome.remarks]
-    lines = [head, *_report(session, deployment, outcome, requests), *once_each(remarks)]
+    is_announced = session.progress is not None  # then the warnings were printed at the beginning
+    unsaid = outcome.remarks if is_announced else remarks
+    lines = [head, *_report(session, deployment, outcome, requests), *once_each(unsaid)]
     result = _result(session, outcome, remarks, "\n".join(lines).strip(), is_predicted=True)
     release = {
         "version": deployment.name,

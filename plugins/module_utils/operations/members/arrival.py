@@ -92,8 +92,23 @@ def wait_for_sync(
         restart = "not_ready" if is_late else "unconnected" if unseen else ""
         return not lacks, " ".join(lacks) or "%s is a member in sync." % node
 
-    waited = session.wait(poll, timeout, longest_pause=SOON)
+    def purpose() -> str:
+        return _next_stage(session.last, node)
+
+    waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
     return Arrival(session.last, waited, restart)
+
+
+def _next_stage(look: Look, node: str) -> str:
+    """Say what a node that has started does next, if all goes well."""
+    member = look.members[node]
+    if not member.ready:
+        return f"Waiting for {node} to become ready."
+    if not look.leader:
+        return "Waiting for the members to elect a leader."
+    if not member.in_sync:
+        return f"Waiting for {node} to get in sync."
+    return f"Waiting for {node} to go on duty."
 
 
 def wait_for_peers(
@@ -115,7 +130,8 @@ def wait_for_peers(
         return is_complete, "%s %s." % (node, seen)
 
     # The next node starts right afterwards.
-    arrival.waited = session.wait(poll, timeout, longest_pause=FIRST_PAUSE)
+    purpose = f"Waiting for {node} to {'connect to the other nodes' if others else 'answer'}."
+    arrival.waited = session.wait(poll, timeout, longest_pause=FIRST_PAUSE, purpose=purpose)
     return arrival
 
 
@@ -134,7 +150,8 @@ def wait_until_gone(session: Session, node: str, timeout: float) -> Arrival:
         text = "%s is gone from every view (asked %s)." % (node, ", ".join(asked))
         return bool(asked), text if asked else "No other member in sync with a quorum answers."
 
-    waited = session.wait(poll, timeout, longest_pause=SOON)
+    purpose = f"Waiting for the other members to notice that {node} has stopped."
+    waited = session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
     return Arrival(session.last, waited)
 
 

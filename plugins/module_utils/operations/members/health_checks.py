@@ -68,7 +68,10 @@ class HealthChecks:
             member, name = pending[0]
             return False, obstacle or f"The load balancer {name} does not use {member} yet."
 
-        waited = wait_until(poll, LONGEST_WAIT, self.session.say, longest_pause=SOON)
+        purpose = f"Waiting for the load balancers to use {', '.join(expected)}."
+        waited = wait_until(
+            poll, LONGEST_WAIT, self.session.say, longest_pause=SOON, purpose=purpose
+        )
         waited.met = not waited.last
         return waited
 
@@ -91,7 +94,10 @@ class HealthChecks:
                         return gives_up, f"The load balancer {balancer.name} still uses {member}."
             return True, ""
 
-        waited = wait_until(poll, LONGEST_WAIT, self.session.say, longest_pause=SOON)
+        purpose = f"Waiting for the load balancers to stop using {', '.join(members)}."
+        waited = wait_until(
+            poll, LONGEST_WAIT, self.session.say, longest_pause=SOON, purpose=purpose
+        )
         waited.met = not waited.last
         return waited
 

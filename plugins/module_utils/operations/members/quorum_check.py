@@ -51,7 +51,12 @@ def run(params: Options, session: Session) -> Data:
             return True, holds(look, requirement, without)
         return False, look.why_not(requirement)
 
-    waited = session.wait(poll, params["timeout"], params["stable_for"])
+    def purpose() -> str:
+        if looks[-1].answering and not looks[-1].leader:
+            return "Waiting for the members to elect a leader."
+        return "Waiting for all members to be healthy." if requirement == "complete" else ""
+
+    waited = session.wait(poll, params["timeout"], params["stable_for"], purpose=purpose)
     # On a busy machine, the last look may have come too late for all answers.
     look = looks[-1] if looks[-1].answering else looks[-2:][0]
     text, restart, settled = waited.last, list[str](), False

@@ -84,7 +84,8 @@ def verify_start(
             answers = is_open is not None
         return answers, "%s %s" % (name, "answers" if answers else "does not answer yet")
 
-    has_answered = start["running"] and session.wait(poll, timeout).met
+    purpose = f"Waiting for {name} to answer."
+    has_answered = start["running"] and session.wait(poll, timeout, purpose=purpose).met
     findings = session.generation.node.check_start(start, {**wanted, "node": name, "open": is_open})
     if findings:
         data = [{"code": f.code, "message": f.sentence, "evidence": f.evidence} for f in findings]

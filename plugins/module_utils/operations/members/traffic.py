@@ -24,7 +24,8 @@ from .trial import application_of, applications
 
 UNKNOWN = "its routes cannot be read"
 MOVES_COST = (
-    "Moving slices takes minutes, and can lose requests or messages. switchover moves none."
+    "Each drain moves instances, which takes time. A move can fail a request or lose a message;"
+    " the playbook switchover avoids moves."
 )
 SERVES_WITHIN = 30.0  # seconds after the member is in sync
 
@@ -104,7 +105,8 @@ def _wait_until_serving(session: Session, node: str, path: str, headers: dict[st
         return not why, "%s does not serve the application: %s." % (node, why)
 
     with Requests(session.client, own, path, headers) as probes:
-        waited = session.wait(poll, SERVES_WITHIN, longest_pause=SOON)
+        purpose = f"Waiting for {node} to serve the application."
+        waited = session.wait(poll, SERVES_WITHIN, longest_pause=SOON, purpose=purpose)
     if not waited.met:
         text = "%s No further member is changed. Check its journal, and run the play again."
         raise AetherError("not_serving", text % waited.last, node=node)
