@@ -263,6 +263,17 @@ def test_address_that_must_not_get_the_key(exporter, told):
     assert addresses.endpoints == configured
 
 
+def test_configured_address_is_tried_again_if_the_keepers_are_out_of_date(exporter):
+    configured = "n1=http://127.0.0.1:2"
+    told = "n1=http://127.0.0.1:1"
+    addresses = exporter.addresses.Addresses(exporter.addresses.parse_endpoints([configured]))
+    tried = []
+    for _poll in range(3):
+        addresses.follow([], [told], listed=["n1"])
+        tried += map(str, addresses.endpoints)
+    assert tried == [told, configured, told]
+
+
 def test_one_keeper_alone_names_no_address(exporter):
     answers = [["n1=a", "n4=forged"], ["n1=a"], ["n1=a"]]
     assert exporter.roster.named_by_most(answers) == {"n1=a"}
