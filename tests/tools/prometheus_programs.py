@@ -4,7 +4,8 @@
 
 """The programs of Prometheus: this machine's, or from a package that is unpacked into .dev.
 
-No package is installed, so this needs no root and starts no service.
+No package is installed, so this needs no root and starts no service. The package of conda-forge is
+of no use, because it lacks promtool.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from hosts_rootfs import locked
 FOLDER = Path(__file__).resolve().parents[2] / ".dev" / "prometheus"
 LONGEST = 600  # seconds for one command
 MISSING = (
-    "{name} is not on this machine, and neither apt-get nor micromamba could get it. Install the"
+    "{name} is not on this machine, and apt-get could not download it. Install the"
     " package prometheus, or put {name} on the PATH."
 )
 
@@ -31,11 +32,11 @@ def program(name: str) -> str:
     if found := shutil.which(name):
         return found
     with locked(FOLDER / "lock"):
-        for fetch in (_from_debian, _from_conda_forge):
-            if not _unpacked(name):
-                fetch(name)
-        if found := _unpacked(name):
-            return found
+        path = str(FOLDER / "debian" / "usr" / "bin" / name)
+        if not _succeeds(path, "--version"):  # also after an interrupted download
+            _from_debian(name)
+        if _succeeds(path, "--version"):
+            return path
     raise LookupError(MISSING.format(name=name))
 
 
@@ -48,12 +49,6 @@ def promtool_or_skip() -> str:
     if os.environ.get("AETHER_REQUIRE_PROMTOOL") == "1":
         pytest.fail(f"{reason} This run may not skip the tests of the alert rules.", pytrace=False)
     pytest.skip(reason)
-
-
-def _unpacked(name: str) -> str | None:
-    """One that does not run, as after an interrupted download, does not count."""
-    paths = (FOLDER / "debian" / "usr" / "bin" / name, FOLDER / "conda" / "bin" / name)
-    return next((str(path) for path in paths if _succeeds(str(path), "--version")), None)
 
 
 def _from_debian(name: str) -> None:
@@ -73,11 +68,6 @@ def _from_debian(name: str) -> None:
 def _download(name: str, folder: Path, options: list[str]) -> bool:
     packages = dict.fromkeys((name, "prometheus"))
     return any(_succeeds("apt-get", *options, "download", each, cwd=folder) for each in packages)
-
-
-def _from_conda_forge(_name: str) -> None:
-    options = ["--prefix", str(FOLDER / "conda"), "--override-channels", "--channel", "conda-forge"]
-    _succeeds("micromamba", "create", "--quiet", "--yes", *options, "prometheus")
 
 
 def _succeeds(*command: str, cwd: Path | None = None) -> bool:
