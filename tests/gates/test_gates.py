@@ -41,6 +41,7 @@ def deploy_cart(cluster, instances):
     cluster.wait(lambda: active_instances(cluster) == instances, "the instances")
 
 
+@pytest.mark.slow
 def test_the_last_host_verifies_and_unlocks(hosts):
     hosts.host_variables["n2"].update(OTHER_HEAP)
     run = hosts.run([play("aether_roll")])
@@ -76,9 +77,10 @@ def test_no_member_stops_that_the_majority_needs(hosts):
 
 
 def test_a_quorum_that_is_lost_after_a_change_ends_the_play(hosts):
-    hosts.before(QUORUM_AFTER, "n1", partial(hosts.lose, "n2", "n3"))
-    run = hosts.run([play("aether_roll", vars=OTHER_HEAP)])
-    assert_stopped(run, "n1", QUORUM_AFTER, started=["n1"])
+    hosts.host_variables["n2"].update(OTHER_HEAP)
+    hosts.before(QUORUM_AFTER, "n2", partial(hosts.lose, "n1", "n3"))
+    run = hosts.run([play("aether_roll")])
+    assert_stopped(run, "n2", QUORUM_AFTER, started=["n2"])
 
 
 def test_no_own_task_follows_the_loss_of_a_healthy_member(hosts):

@@ -31,6 +31,7 @@ def test_a_play_that_changes_nothing_does_each_thing_once(hosts):
     assert hosts_of(run, "Verify the JAR, and remember the wanted release") == each_once
     assert hosts_of(run, "Wait for the members that were healthy in the plan") == each_once
     assert hosts_of(run, "Look at the host") == ["n1", *each_once]  # again with the lock
+    assert hosts_of(run, "Check that every slice is active") == ["n3"]
 
 
 @pytest.mark.slow
