@@ -433,7 +433,7 @@ class RunState:
         self.host = host
         self._by_host: dict[str, HostResults] = {}
         self.own = self.of(host)
-        self.plan = self._as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
+        self.plan = self.as_followed(self.own.plan() or RegisteredPlan(NO_PLAN))
 
     @classmethod
     def of_newest_plan(
@@ -449,10 +449,10 @@ class RunState:
         if not plans:
             return None
         run = cls(hostvars, max(plans, key=lambda host: plans[host].at))
-        run.plan = run._as_followed(plans[run.host])
+        run.plan = run.as_followed(plans[run.host])
         return run
 
-    def _as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
+    def as_followed(self, plan: RegisteredPlan) -> RegisteredPlan:
         """Switch to the fallback if the new node that starts first has not got in sync."""
         if plan.data.get("fallback") and self.of(plan.steps[0].host).given_up_plan == plan.at:
             return plan.with_fallback()
