@@ -78,8 +78,9 @@ def _keeping_capacity(cluster: Situation, plan: Plan) -> Plan:
     try:
         steps = with_new_node_first(cluster, Change(cluster.peers, join=new))
     except NotFirst as reason:
-        note = f"No new node can start before a member restarts: {reason}."
-        return replace(plan, notes=(*plan.notes, note))
+        first, *later = plan.steps
+        why = f"{first.reason} No new node can start before a member restarts: {reason}."
+        return replace(plan, steps=(replace(first, reason=why), *later))
     explained = _with_reasons(cluster, steps, min(cluster.running))
     return replace(plan, steps=tuple(explained), fallback=plan.steps)
 

@@ -77,7 +77,7 @@ def test_every_drain_has_room_and_the_new_node_is_drained_last(growth):
     first = plan.steps[0]
     if not first.has_short_list:
         assert plan.fallback == ()
-        assert plan.notes[-1].startswith("No new node can start before a member restarts: ")
+        assert "No new node can start before a member restarts: " in first.reason
         first_follower = min(set(members) - {leader})
         has_candidate = any(new > first_follower for new in set(inventory) - set(members))
         assert not has_candidate or len(first.peers) % 2 == 0
@@ -101,7 +101,7 @@ def test_a_stop_after_any_step_or_within_it_is_resumed(growth, is_within):
             model.stop(steps[done].node)
             model.elect()
         rest = plan_for(model, inventory).steps
-        if steps[1].peers == inventory:  # else it may take another size in between
+        if len(inventory) - len(members) <= 2:  # else it may take another size in between
             assert len(rest) <= len(steps) - done + 1
         carry_out(model, inventory, rest)
         assert model.lists == dict.fromkeys(inventory, inventory)
@@ -134,7 +134,7 @@ def test_the_fallback_works_whoever_leads_by_then(growth, data):
 def test_orders_of_a_busy_cluster(model, inventory, expected):
     plan = plan_for(model, inventory)
     assert order(plan) == expected
-    assert plan.notes == ()
+    assert "No new node" not in plan.summary()[0]
 
 
 def test_the_first_peer_list_lacks_the_present_leader():
@@ -162,7 +162,7 @@ def test_a_resumed_growth_has_the_rest_of_the_same_order():
 def test_the_plan_says_why_a_member_restarts_first(inventory, want, expected, why):
     plan = plan_for(Busy(THREE), inventory, want)
     assert order(plan) == expected
-    assert why in plan.summary()[-1]
+    assert why in plan.summary()[0]
 
 
 def test_a_member_that_is_down_comes_first():
@@ -170,12 +170,13 @@ def test_a_member_that_is_down_comes_first():
     model.stop("n3")
     plan = plan_for(model, FIVE)
     assert order(plan) == "+n3 | n1 +n4 n2 n3 +n5"
-    assert "a member is down" in plan.summary()[-1]
+    assert "a member is down" in plan.summary()[0]
 
 
 def test_without_drains_no_count_is_lowered_and_no_restart_is_added():
     plan = plan_for(Busy(THREE), FIVE, replace(BUSY, drains=False))
-    assert (order(plan), plan.notes) == ("n1 +n4 n2 n3 +n5", ())
+    assert order(plan) == "n1 +n4 n2 n3 +n5"
+    assert "No new node" not in plan.summary()[0]
 
 
 @pytest.mark.parametrize(
