@@ -40,6 +40,7 @@ def test_an_expression_fits_on_a_line(path):
 
 # --- what a task reads is its own
 
+SETTINGS = "aether_install/tasks/settings.yml"
 ROLE = re.compile(r"pragmatica\.aether\.(aether_\w+)")
 
 
@@ -73,6 +74,8 @@ def test_nothing_reads_what_a_role_registers_that_it_does_not_include(name):
         new = (named & set(ROLES)) - known
         known |= new
     own = makes(texts).union(*(MADE.get(role, set()) for role in known))
+    if any(SETTINGS in text for text in texts):  # roles import that file by its path
+        own |= makes([(ROOT / "roles" / SETTINGS).read_text(encoding="utf-8")])
     others = set().union(*MADE.values()) - own
     read = set(re.findall(r"\baether__\w+", "\n".join(re.sub(r"#.*", "", text) for text in texts)))
     assert read & others == set()

@@ -17,6 +17,6 @@
   vars:
     aether__hosts_to_check: "{{ ansible_play_hosts | select('in', groups[aether_group | default('aether_nodes')]) | list }}"
     aether__is_serial: "{{ ansible_play_batch | length < ansible_play_hosts | length }}"
-    aether__is_due: "{{ inventory_hostname in aether__hosts_to_check[:1] or aether__look is not defined }}"
+    aether__is_due: "{{ aether__hosts_to_check[:1] == [inventory_hostname] or aether__look is not defined }}"
     aether__leads_batch: "{{ aether__is_serial and aether__is_due and inventory_hostname == ansible_play_batch[0] }}"
   when: aether__checked.checks_all_hosts | default(aether__leads_batch)
