@@ -11,7 +11,6 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import subprocess
 import sys
 from importlib import import_module
@@ -310,5 +309,5 @@ def test_inside_the_process_a_wait_says_live_what_it_waits_for(three, capfd):
     say = made._progress
     made._progress = lambda line: (say(line), seen.append(capfd.readouterr()))
     assert made.run(task_vars={})["failed"]
-    assert seen and all(re.fullmatch(r"    n3: no connection to \S+ .*; is the node running\?.*\n", shown.err) for shown in seen), seen
+    assert seen and all(shown.err == "    Waiting for n3 to be healthy.\n" for shown in seen), seen
     assert all(shown.out == "" for shown in seen)

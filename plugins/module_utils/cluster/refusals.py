@@ -109,7 +109,7 @@ REFUSALS = {
     "no_majority": (
         "The cluster has no healthy majority. %s If a member was lost just now, a new leader"
         " needs half a minute. Otherwise fix the hosts that are down and run site. If they"
-        " are gone for good, use recover."
+        " are gone for good, run recover."
     ),
     "only_copy": (
         "Some of the cluster's state is only on %s, and a restart could lose it for good. Save it"

@@ -54,7 +54,9 @@ def run(params: Options, session: Session) -> Data:
     def purpose() -> str:
         if looks[-1].answering and not looks[-1].leader:
             return "Waiting for the members to elect a leader."
-        return "Waiting for all members to be healthy." if requirement == "complete" else ""
+        awaited = [node for node in looks[-1].ids if node not in looks[-1].healthy]
+        names = ", ".join(awaited) or "all members"
+        return f"Waiting for {names} to be healthy." if requirement == "complete" else ""
 
     waited = session.wait(poll, params["timeout"], params["stable_for"], purpose=purpose)
     # On a busy machine, the last look may have come too late for all answers.
