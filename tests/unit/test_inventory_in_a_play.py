@@ -359,4 +359,4 @@ def test_it_does_not_ask_from_a_host_of_another_cluster(incomplete):
 def test_a_wait_shows_progress_while_it_waits(incomplete):
     answers, shown = incomplete
     assert answers["waiting"]["msg"].startswith("After 1 s: ")
-    assert "    no connection to " in shown
+    assert "    Waiting for n4 to become ready." in shown

@@ -52,9 +52,12 @@ def run(params: Options, session: Session) -> Data:
         return False, look.why_not(requirement)
 
     def purpose() -> str:
-        if looks[-1].answering and not looks[-1].leader:
+        look = session.last
+        if not look.answering:  # then the reason says more
+            return ""
+        if not look.leader:
             return "Waiting for the members to elect a leader."
-        awaited = [node for node in looks[-1].ids if node not in looks[-1].healthy]
+        awaited = [node for node in look.ids if node not in look.healthy]
         names = ", ".join(awaited) or "all members"
         return f"Waiting for {names} to be healthy." if requirement == "complete" else ""
 
