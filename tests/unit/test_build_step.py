@@ -153,3 +153,9 @@ def test_only_a_member_that_is_out_runs_a_hook_or_a_drain(more, overlaps):
     step = build_step(run_with(restart, planned("n4", "join")), restart, {**GRACEFUL, **more})
     assert (step.leaves_during_drain, step.leaves_balancer) == (overlaps, not overlaps)
     assert set(step.restores_counts_among) == set(THREE)
+
+
+def test_a_replacement_restores_no_count_before_the_new_host_has_joined():
+    restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
+    run = run_with(restart, planned("n4", "join"), change="replace")
+    assert build_step(run, restart, GRACEFUL).restores_counts_among == ()

@@ -53,7 +53,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     own_parts = _parts(after_hook, waits_for_balancer)
     checks_quorum = _checks_quorum(run, planned, variables)
     starts_keeper = _starts_keeper(run, planned, variables)
-    keeps_capacity = graceful is not None and restores_counts(planned, plan.steps)
+    keeps_capacity = graceful is not None and _restores_counts(run, planned)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
     is_busy = keeps_capacity or (plan.change == "add" and bool(planned.numbers))
     leaves_during_drain = leaves_balancer and is_busy and drains_next
@@ -182,6 +182,14 @@ def _checks_quorum(run: RunState, planned: Step, variables: Variables) -> bool:
     if any(set(peers) != set(planned.peers) for peers in planned.disk_lists.values()):
         return False
     return run.plan.change != "start" and planned.action != "form"
+
+
+def _restores_counts(run: RunState, planned: Step) -> bool:
+    """The old host's drain comes before the plan, and its counts may need the new host's room."""
+    steps = run.plan.steps
+    later_join = any(step.action == "join" for step in steps[planned.number :])
+    awaits_new_host = run.plan.change == "replace" and later_join
+    return restores_counts(planned, steps) and not awaits_new_host
 
 
 def _starts_keeper(run: RunState, planned: Step, variables: Variables) -> bool:
