@@ -66,11 +66,10 @@ QUESTIONS = (
         "serves 10 requests a second, and rejects one that would wait for 2 s. So 24 a second\n"
         "are 80 % of what three members can serve, and 36 are too many. `shop` gets 5 orders a\n"
         "second. The client continues for 100 s. At 24 a second, no request may be rejected for\n"
-        "overload, at most 2 may fail for each member that stops, and at most 0.1 % of the\n"
-        "messages may be lost. At 36, the overload must end before the fifth step. At the end,\n"
-        "every instance must get its share.\n"
-        "Where the playbook is killed, or new ids sort first, failed requests and lost messages\n"
-        "have no limit.",
+        "overload, and at most 2 may fail for each member that stops. At 36, the overload must\n"
+        "end before the fifth step. At most 0.1 % of the messages may be lost, and at the end\n"
+        "every instance must get its share. Where the playbook is killed, or new ids sort\n"
+        "first, failed requests and lost messages have no limit.",
     ),
     Question(
         "Do other changes keep the capacity?",
