@@ -186,7 +186,6 @@ class NodeChange:
             **node_result(arrival.look, node),
         )
 
-    @finished_first()  # the host would go on, and nobody would know how long
     def say_step_done(self, text: str, has_started: bool) -> None:
         """``text``: the task's message, which serves where no node has started."""
         step = self.step
@@ -200,6 +199,7 @@ class NodeChange:
         effort = f"{time.monotonic() - self.began:.0f} s{starts}"
         self.session.say(f"Step {step.number} of {step.count} done: {text.rstrip('.')} ({effort}).")
 
+    @finished_first()  # the host would go on, and nobody would know how long
     def on_host(self, **options: Any) -> Data:
         """Run aether_service on the node's host."""
         arguments = {**self.service, "node_id": self.name, "state": self.state, **options}
