@@ -321,3 +321,19 @@ def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_l
     hosts.settle()
     assert hosts.cluster.get("n1", "/api/logging/levels") == {"org.example": "DEBUG"}
     assert hosts.ending() == []
+
+
+def test_keepers_that_do_not_know_the_leader_restart_no_member(program, tmp_path, monkeypatch):
+    """A growth was interrupted after a new id that sorts first had joined."""
+    for name, seconds in {**QUICK, "aether.generations.alpha.own_node.STUCK": 0.0}.items():
+        monkeypatch.setattr(name, seconds)
+    monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
+    known = ["n2", "n3", "n4"]
+    with Hosts(program, tmp_path, SimCluster(5)) as hosts:
+        hosts.fill()
+        hosts.config["options"] = {"endpoints": hosts.cluster.endpoint_list(known), "members": known}
+        for node in known:
+            hosts.start_again(node)
+        for _round in range(4):
+            hosts.round()
+        assert hosts.ending() == []

@@ -59,6 +59,13 @@ def installed_id(seen: Seen) -> str:
     return node_id if _returns(seen) else name_in(node_id)
 
 
+def listed_members(seen: Seen) -> set[str]:
+    """The ids in the peer list of a running node. Empty where that list may be outdated."""
+    if not (seen.get("active") and _returns(seen)):
+        return set()
+    return {entry.partition(":")[0] for entry in seen["peers"] if entry.count(":") == 2}
+
+
 def _returns(seen: Seen) -> bool:
     return NODES[api_of(generation_on(seen))].RETURNS
 

@@ -23,6 +23,7 @@ from ..collection_version import collection_version, is_newer
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of
 from ..inventory.default_key import default_key
 from ..inventory.variables import Variables, options, value_of
+from ..render.generations import listed_members
 from ..render.program_files import keeper_files
 from ..run_state import HostResults, RunState
 from .run_end import members_at_end
@@ -58,6 +59,8 @@ def keeper_service(
     if before_change and not (may_have_keeper(run) or may_have_joined):
         return None
     _check_downgrade(variables.host, run.own.inspection or HostResults(variables).keeper_inspection)
+    if not run.is_planned:  # a plan has compared the inventory with the peer lists
+        _check_members(inventory, members)
     files = keeper_files(_settings(inventory, run), members, own["id"])
     if not run.own.has_keeper_role_run and has_files(run.own.running_keeper, files):
         return None
@@ -75,6 +78,20 @@ def keeper_service(
     stale_mark = f"{value_of('aether_install_dir', variables)}/{MARK}"
     absent = [stale_mark] if run.is_planned else []
     return {**started, "timeout": START_TIMEOUT, "enabled": True, "absent": absent}
+
+
+def _check_members(inventory: Inventory, members: Sequence[Member]) -> None:
+    """Refuse a keeper that would not know every member, and so could not find the majority."""
+    listed = listed_members(HostResults(inventory.here).keeper_inspection)
+    lacking = listed.difference((member["id"] for member in members), inventory.retired())
+    if lacking:
+        sentence = (
+            f"The keeper of {inventory.here.host} stays as it is: the inventory lacks"
+            f" {', '.join(sorted(lacking))}, which the node's peer list names. Use the current"
+            " inventory. If a host is gone for good, run status, which prints the command that"
+            " replaces or removes it."
+        )
+        raise AnsibleError(with_code(sentence, "not_in_inventory"))
 
 
 def _check_downgrade(host: str, inspection: Variables) -> None:

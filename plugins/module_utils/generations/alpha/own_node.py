@@ -202,6 +202,13 @@ class OwnNode:
             self.host.say(text % (other, RENEWAL // 60))
             self.host.ignore(other)
             return
+        if look.is_majority_unconfirmed:  # the cluster works, so a restart could only do harm
+            self.host.say(
+                f"Nothing is saved: this keeper does not know {', '.join(look.absent_running)}."
+                " Finish the change of members, or run keeper with the current inventory."
+            )
+            self.due = None
+            return
         self.host.say("Nothing is saved while the cluster has no majority.")
         if is_locked(self.host.config.lock):
             self.due = None

@@ -9,6 +9,7 @@ from __future__ import annotations
 import hashlib
 
 import pytest
+from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import unpacked
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
@@ -69,3 +70,31 @@ def test_a_keeper_that_is_not_wanted_stops(installed):
     assert options_for(installed, aether_keeper=False)["state"] == "stopped"
     assert options_for(installed, members=("n2", "n3"), aether_purge=True)["purge"] is True
     assert options_for(installed, aether_keeper=False, before_change=True) is None
+
+
+def without_a_plan(generation="alpha", active=True, retired=()):
+    """The inventory has n1 to n3, and the peer list also n4 and n5."""
+    inspection = {
+        "python": "/usr/bin/python3",
+        "active": active,
+        "peers": [f"n{number}:n{number}:8090" for number in range(1, 6)],
+        "jar_releases": {"current": {"generation": generation}},
+    }
+    groups = {"aether_nodes": ["n1", "n2", "n3"], "aether_retired": list(retired)}
+    hosts = {
+        name: {"inventory_hostname": name, "aether__keeper_look": inspection}
+        for name in (*groups["aether_nodes"], *retired)
+    }
+    return keeper_service(Inventory({**hosts["n1"], "hostvars": hosts, "groups": groups}), False)
+
+
+def test_an_older_inventory_does_not_make_a_keeper_forget_members():
+    with pytest.raises(AnsibleError, match=r"lacks n4, n5, .*\[not_in_inventory\]"):
+        without_a_plan()
+
+
+@pytest.mark.parametrize(
+    "reason", [{"retired": ["n4", "n5"]}, {"active": False}, {"generation": "rc4"}]
+)
+def test_a_peer_list_that_may_name_previous_members_refuses_no_keeper(reason):
+    assert without_a_plan(**reason)["state"] == "started"
