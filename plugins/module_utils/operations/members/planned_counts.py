@@ -72,4 +72,11 @@ def planned_counts(
     last = plan.to_raise(len(on_duty))
     if not first:
         last.update(plan.to_lower(above=len(staying)))
-    return PlannedCounts(plan.ruled, first, last, plan.running)
+    ruled = _only_warning(plan.ruled) if want.change == "replace" else plan.ruled
+    return PlannedCounts(ruled, first, last, plan.running)
+
+
+def _only_warning(ruled: RuledCounts) -> RuledCounts:
+    """Turn refusals into warnings: an impossible count must not keep a dead member in place."""
+    sentences = [refusal.sentence for refusal in ruled.refusals]
+    return replace(ruled, refusals=(), warnings=[*ruled.warnings, *sentences])

@@ -191,3 +191,13 @@ def test_a_restore_lowers_a_count_after_a_peak(tmp_path, has_routes):
         cluster.autoscale_to("cart", 3)
         run(state, cluster, path=path, overwrite=True)
         assert len(cluster.hosts("cart")) == 2
+
+
+@pytest.mark.parametrize("april", [3], indirect=True)
+@pytest.mark.parametrize("value, raised", [("80%", {CART: 3}), ({"org.example:cart": 9}, {})])
+def test_a_replacement_raises_the_counts_and_is_not_refused_for_them(april, value, raised):
+    april.cluster.stop("n3")
+    april.counts = {"slice_instances": value}
+    replacement = plan(april, "replace", replace="n3", confirmed_dead=["n3"])
+    assert replacement["refusals"] == []
+    assert replacement["counts_last"] == raised
