@@ -47,6 +47,8 @@ COLUMNS = {
     "date": "-",
 }
 WITH_TOPICS = "with topics"  # among the conditions
+PROCESSORS = "--processors"
+CHOICES = (WITH_TOPICS, PROCESSORS, "aether_slice_instances")  # each gets a row of its own
 SHARED = "In all rows: "  # the conditions that stand once, above their table
 
 
@@ -181,7 +183,7 @@ def labels(record: Mapping[str, object]) -> list[str]:
 def key_of(cells: Sequence[str]) -> tuple[Question, str, str, tuple[str, ...]]:
     """Return what a row answers: the question, the playbook, the Aether version, and choices."""
     question = next(q for q in QUESTIONS if re.search(q.pattern, " ".join(cells[:3])))
-    choices = tuple(each for each in (WITH_TOPICS, "aether_slice_instances") if each in cells[2])
+    choices = tuple(each for each in CHOICES if each in cells[2])
     return question, cells[0], cells[1], choices
 
 

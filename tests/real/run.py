@@ -28,10 +28,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar im
 from api_keys import LabWithKey  # noqa: E402
 from built import Application  # noqa: E402
 from client import Ask  # noqa: E402
-from cluster import Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
+from cluster import SMALL, Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
-from results import WITH_TOPICS, Results  # noqa: E402
+from results import PROCESSORS, WITH_TOPICS, Results  # noqa: E402
 from scenarios import SCENARIOS  # noqa: E402
 from topics import Topic, read_topics  # noqa: E402
 
@@ -123,6 +123,13 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         help="TOML with a [[topic]] for each of its topics, as tests/real/topics.py shows: clients"
         " also publish, and lost messages are counted; needs --schema",
     )
+    add(
+        "--processors",
+        type=int,
+        metavar="N",
+        help="each node counts so many processors. It takes the load of this whole machine for its"
+        " own, so on two cores the autoscaler adds instances unless this is about 5",
+    )
     add("--api-keys", action="store_true", help="the nodes require an API key")
     add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
     add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
@@ -192,10 +199,11 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
     with_database = ["with a database"] if options.schema else []
     with_keys = ["with API keys"] if options.api_keys else []
     with_topics = [WITH_TOPICS] if options.topics else []
+    processors = [f"{PROCESSORS} {options.processors}"] if options.processors else []
     release = of_jar(str(options.jar))
     run_of = {
         "release": release.name if release else hashlib.sha256(options.jar.read_bytes()).hexdigest()[:12],
-        "conditions": ", ".join([*options.variables, *writes, *with_database, *with_keys, *with_topics]) or "-",
+        "conditions": ", ".join([*options.variables, *writes, *with_database, *with_keys, *with_topics, *processors]) or "-",
     }
 
     def report(record: dict) -> None:
@@ -216,7 +224,10 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         config = tomllib.loads(options.config.read_text(encoding="utf-8")) if options.config else {}
         config.update(database.section if database else {})
         variables = {"aether_config": config, **(lab.key_variables if options.api_keys else {})}
-        if config or options.api_keys:
+        if options.processors:
+            counted = f"-XX:ActiveProcessorCount={options.processors}"
+            variables["aether_java_options"] = [*SMALL["aether_java_options"], counted]
+        if config or options.api_keys or options.processors:
             config_file = folder / "config.json"
             config_file.write_text(json.dumps(variables), encoding="utf-8")
             play_options += ["-e", f"@{config_file}"]

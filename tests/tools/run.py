@@ -267,12 +267,17 @@ def chosen_parts(options: argparse.Namespace) -> list[Part]:
     return chosen
 
 
-def set_environment(is_all: bool) -> None:
-    os.environ.setdefault("PYTHONUNBUFFERED", "1")
+def keep_compiled_code() -> None:
+    """Ansible shares the processors with all nodes, so it should take little of them."""
     if os.environ.setdefault("AETHER_SANDBOX_KEEP_COMPILED", "1"):
         os.environ["AETHER_COMPILED"] = str(ROOT / ".dev" / "compiled")
         paths = [str(ROOT / "tests" / "sandbox" / "compiled"), os.environ.get("PYTHONPATH")]
         os.environ["PYTHONPATH"] = os.pathsep.join(filter(None, paths))
+
+
+def set_environment(is_all: bool) -> None:
+    os.environ.setdefault("PYTHONUNBUFFERED", "1")
+    keep_compiled_code()
     if sys.version_info >= (3, 12):
         os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default costs a third of the time
     if is_all:
@@ -281,6 +286,7 @@ def set_environment(is_all: bool) -> None:
 
 def main(argv: list[str]) -> int:
     if argv[:1] == ["real"]:
+        keep_compiled_code()
         return subprocess.run([sys.executable, "tests/real/run.py", *argv[1:]], cwd=ROOT).returncode
     options = parse(argv)
     REPORTS.mkdir(parents=True, exist_ok=True)
