@@ -15,7 +15,7 @@ aether__left_out: "{{ aether__cluster_hosts | difference(aether__lock_batch) }}"
 aether__is_first: "{{ inventory_hostname == (aether__lock_batch or [inventory_hostname])[0] }}"  # empty after a failure
 # Hosts that are gone for good do not count.
 aether__dead: "{{ aether__leaving if aether_remove_dead | default(false) | bool else [] }}"
-aether__leaving: "{{ aether_remove | default('') | split(',') | map('trim') }}"
+aether__leaving: "{{ [aether_remove | default('')] | flatten | join(',') | split(',') | map('trim') }}"
 aether__lock_request:
   doing: "{{ aether_doing }}"
   seconds: "{{ aether_lock_planning_seconds | float + aether__extra_lock_seconds | default(0) }}"
