@@ -107,8 +107,8 @@ class Cloud:
         return commands.pop().split()
 
     def follow_last_lines(self, output):
-        if "pragmatica.aether.monitoring" in output:
-            self.play("monitoring")
+        self.expect("pragmatica.aether.monitoring" in output, "nothing says to run monitoring")
+        self.play("monitoring")
 
     def expect(self, is_true, finding):
         if not is_true:

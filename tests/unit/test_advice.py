@@ -441,6 +441,19 @@ def lost_host_is_still_listed(april):
     april.names.remove("n2")
 
 
+@case("not_replaced", size=5)
+def two_lost_hosts_are_still_listed(april):
+    april.drift["n1"] = {"jar_releases": {"current": {"generation": "alpha", "name": "alpha"}}}
+    april.unreachable = {"n2", "n4"}
+    terminate(april, "n2", "n4")
+    add_hosts(april, "n6", "n7")
+    april.names += ["n2", "n4"]
+    yield
+    del april.names[-2:]
+    april.unreachable = set()
+    give_old_ids(april, n6="n2", n7="n4")
+
+
 @case("lost_members")
 def two_of_three_terminated(april):
     terminate(april, "n2", "n3")

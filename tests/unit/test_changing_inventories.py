@@ -180,3 +180,25 @@ def test_a_node_that_runs_is_never_told_to_take_another_id():
     finding = advised(cluster(*short, *grown))[0]
     assert finding.code == "not_replaced"
     assert "n9" not in finding.sentence
+
+
+@pytest.mark.parametrize("everyone, new", [(THREE, ["x", "y", "z"]), (FIVE, ["x", "y"])])
+def test_hosts_that_replace_nobody_wait_until_the_replacement_is_done(everyone, new):
+    (finding,) = advised(seen_with([*everyone[1:], *new], everyone, ["n1"]))
+    assert finding.play.startswith("replace_node")
+    assert f"Keep {', '.join(new[1:])} out of aether_nodes" in finding.sentence
+
+
+def test_a_graceful_replacement_at_a_new_address_is_refused_beside_a_growth():
+    look = replace(seen_with(FIVE, THREE, ["n2"]), moved=["n2"])
+    want = Want("replace", replace="n2", gone=["n2"], moved=["n2"], misled=["n1", "n3"])
+    assert not plan_changes(look, want).refusals
+    (refusal,) = plan_changes(look, replace(want, drains=True)).refusals
+    assert "Take n4, n5 out of aether_nodes" in refusal.sentence
+    assert "Keep n4, n5 out" in advised(look, ["n1", "n3"])[0].sentence
+
+
+@pytest.mark.parametrize("listed, is_even", [(FIVE[:4], True), (FIVE, False)])
+def test_the_advice_to_add_a_host_says_when_another_one_is_needed(listed, is_even):
+    (finding,) = advised(seen_with(listed, THREE))
+    assert ("first add one more host" in finding.sentence) == is_even

@@ -18,7 +18,7 @@ from ...module_utils.cluster.refusals import found
 from ...module_utils.cluster.report import short
 from ...module_utils.operations.repair_log import RepairLog
 from ..inventory.variables import Variables, value_of
-from ..report.closing_notes import closing_notes, closing_table, inventory_to_change
+from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import RunState
 
 SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
@@ -169,8 +169,7 @@ def left_to_do(run: RunState, variables: Variables) -> list[str]:
 def monitoring_notes(run: RunState, variables: Variables) -> list[str]:
     is_watched = (variables.get("groups") or {}).get("aether_monitoring")
     is_done = changes_members(run) and not variables.get("ansible_check_mode")
-    is_said = inventory_to_change(run, variables)  # that line names the playbook, too
-    return [WATCH] if is_watched and is_done and not is_said else []
+    return [WATCH] if is_watched and is_done else []
 
 
 def repairs(run: RunState) -> list[str]:

@@ -28,6 +28,7 @@ NOT_ADDED = (
     "The inventory has %s, and not every peer list does. If it was removed, take it out of the"
     " inventory. If its removal was interrupted, run remove_node again. Otherwise add it."
 )
+ONE_MORE = "For that, first add one more host, because the number of members must be odd."
 JOINED_FIRST = (
     "The peer list of %s lacks a member, so a change has not finished. If that was a removal, run"
     " remove_node again. Otherwise resume add_node."
@@ -109,14 +110,16 @@ def _with_majority(
     down = [i for i in look.ids if i in causes and causes[i].code == "down"]
     hostless = [node for node in down if hosts_up and node not in hosts_up]
     replaced = [node for node in hostless if node in look.moved]
+    has_odd_size = (len(look.ids) - len(new)) % 2 == 1
     if replaced:
-        advice = replacement_on_new_hosts(replaced)
-    elif len(hostless) == len(new) == 1 and len(look.ids) % 2 == 0:
+        advice = replacement_on_new_hosts(replaced, new)
+    elif hostless and len(hostless) == len(new) and has_odd_size:
         replaced = hostless
         without_it = replace(look, ids=tuple(i for i in look.ids if i not in replaced))
-        advice = replacement_of_unreachable(replaced[0], new[0], not _takes_new_id(without_it))
+        advice = replacement_of_unreachable(replaced, new, not _takes_new_id(without_it))
     else:
-        return [*causes.values(), *of_nodes("not_added", new, NOT_ADDED)]
+        sentence = NOT_ADDED if len(look.listed) % 2 else f"{NOT_ADDED} {ONE_MORE}"
+        return [*causes.values(), *of_nodes("not_added", new, sentence)]
     return [advice, *(entry for node, entry in causes.items() if node not in replaced)]
 
 

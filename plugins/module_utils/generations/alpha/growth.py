@@ -41,6 +41,8 @@ def with_new_node_first(cluster: Situation, change: Change) -> list[Step]:
     running = cluster.running
     if not cluster.want.new_node_first:
         raise NotFirst("that needs two steps on one host, which only the playbook add_node makes")
+    if cluster.look.retired:
+        raise NotFirst("the peer lists name retired nodes")
     if any(listed != running.keys() for listed in cluster.lists.values()):
         raise NotFirst("a member is down or out of sync, or the members' peer lists differ")
     leader = cluster.look.leader or ""

@@ -14,18 +14,25 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from ...basics.findings import Finding
 from ...cluster.plan import FINISH, PREPARE, Step
 from ...cluster.quorum import needed
+from ...cluster.refusals import Refused
 from ...cluster.situation import Situation
 
 CUT_OFF_AFTER = 19  # seconds
+NOT_WHILE_GROWING = (
+    "{moved} cannot get a new address while the cluster grows: the members would cut it off during"
+    " their drains. Take {new} out of aether_nodes, and run the playbook again. Afterwards, put"
+    " them back and run add_node."
+)
 
 
 def before_cut_off(cluster: Situation, steps: Sequence[Step]) -> list[Step]:
     """Rearrange safe steps, so that the new node keeps its quorum.
 
     The members restart before it starts, if the cluster can spare one without it. Otherwise one of
-    them restarts directly after its start.
+    them restarts directly after its start. Raises Refused.
     """
     want = cluster.want
     moved = [node for node in want.moved if node == want.replace or node not in cluster.running]
@@ -35,6 +42,11 @@ def before_cut_off(cluster: Situation, steps: Sequence[Step]) -> list[Step]:
     others = {*cluster.running, *(step.node for step in returns)}.difference(moved)
     quorum = needed(cluster.peers)
     keeps_ids = not want.remove and all(p == set(cluster.peers) for p in cluster.running.values())
+    new = sorted(set(cluster.staying).difference(*cluster.running.values()))
+    grows = len(cluster.peers) > max(map(len, cluster.running.values()))
+    if moved and grows and want.drains:
+        sentence = NOT_WHILE_GROWING.format(moved=", ".join(moved), new=", ".join(new))
+        raise Refused(Finding("grow", sentence))
     if not (moved and restarts and keeps_ids) or len(others) < quorum:
         return list(steps)
     can_spare_one = len(others) > quorum

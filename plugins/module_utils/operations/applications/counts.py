@@ -34,10 +34,8 @@ ARGUMENT_SPEC = {
 }
 # As at the end of any change of members, an instance that the product withholds is only reported.
 AFTER_CHANGE = Policy(allowed=frozenset(), accepts_minimum=True)
-WAIT_THEN_RUN = (
-    "Aether usually replaces a stuck instance by itself within six minutes. Wait for that, and then"
-    " run the playbook site, which starts what is still missing"
-)
+WAIT = "Aether usually replaces a stuck instance by itself within six minutes. Wait for that."
+RUN_SITE = "Then run the playbook site, which starts what is still missing:"
 
 
 def run(params: Options, session: Session) -> Data:
@@ -49,7 +47,7 @@ def run(params: Options, session: Session) -> Data:
     given = {artifact: int(count) for artifact, count in params["counts"].items()}
     plan = plan_given_counts(session, given) if given else plan_counts(session, rule, members)
     scaling = _Scaling(session, plan, AFTER_CHANGE)
-    scaling.advice = f"{WAIT_THEN_RUN}:\n{params['command']} pragmatica.aether.site"
+    scaling.advice = f"{WAIT} {RUN_SITE}\n{params['command']} pragmatica.aether.site"
     if given:
         scaling.advice = "The playbook continues, and looks at the counts again at its end."
     with failing_with(scaling.result):
@@ -93,12 +91,12 @@ def apply_exactly(
 class _Scaling:
     """Changes the counts of several slices, and reports them as one change.
 
-    A slice that does not reach its count holds back no other. ``advice``: what to do about it.
+    A slice that does not reach its count holds back no other. ``advice``: for one that is stuck.
     """
 
     def __init__(self, session: Session, plan: CountPlan, policy: Policy, rolls_back: bool = False):
         self.remarks: list[str] = []
-        self.advice = f"{WAIT_THEN_RUN}."
+        self.advice = f"{WAIT} Then run the same command again."
         self._session = session
         self._policy = policy
         self._rolls_back = rolls_back
@@ -200,8 +198,9 @@ class _Scaling:
             verdict = f"{verb}: {describe_changes(self._before, reached)}."
         of_rollouts = [remark for rollout in self._rollouts for remark in rollout.outcome.remarks]
         remarks = once_each([*self.remarks, *of_rollouts])
-        if shortfalls:
-            remarks += [*shortfalls.values(), self.advice]
+        remarks += shortfalls.values()
+        if self._slow_slices(shortfalls):  # any other error has its own advice
+            remarks.append(self.advice)
         is_stuck = self._rollouts and any(after[a] > count for a, count in self._requested.items())
         return common_result(
             session,

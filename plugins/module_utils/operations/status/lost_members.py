@@ -41,24 +41,26 @@ def replacement(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) ->
     return _replacing(dead, " ".join(sentences))
 
 
-def replacement_of_unreachable(dead: str, new: str, needs_old_id: bool) -> ToFix:
-    """The same for a member whose host is still in the inventory."""
+def replacement_of_unreachable(
+    dead: Sequence[str], new: Sequence[str], needs_old_ids: bool
+) -> ToFix:
+    """The same for members whose hosts are still in the inventory."""
     sentences = [
-        f"{dead}: neither the member nor its host answers. If the host is gone for good, take it"
-        " out of aether_nodes.",
-        *_successors([dead], [new], needs_old_id),
+        f"{', '.join(dead)}: neither the member nor its host answers. If the host is gone for good,"
+        " take it out of aether_nodes.",
+        *_successors(dead, new, needs_old_ids),
         "Otherwise start that host.",
     ]
-    return _replacing([dead], " ".join(sentences))
+    return _replacing(dead, " ".join(sentences))
 
 
-def replacement_on_new_hosts(members: Sequence[str]) -> ToFix:
+def replacement_on_new_hosts(members: Sequence[str], new: Sequence[str]) -> ToFix:
     """The same once the inventory gives the ids of these members to new hosts."""
     sentence = (
         f"{', '.join(members)}: the inventory has a new host for the member, and no node is"
         " installed there yet. If the old host is gone for good, replace it."
     )
-    return _replacing(members, sentence)
+    return _replacing(members, " ".join([sentence, *_added_later(new)]))
 
 
 def without_effects(to_fix: Sequence[ToFix]) -> list[ToFix]:
@@ -83,4 +85,10 @@ def _successors(dead: Sequence[str], new: Sequence[str], needs_old_ids: bool) ->
         f"To replace {member}, first add a host with 'aether_node_id: {member}' to the inventory."
         for member in dead[len(new) :]
     ]
-    return [*pairs, *lacking]
+    return [*pairs, *lacking, *_added_later(new[len(dead) :])]
+
+
+def _added_later(hosts: Sequence[str]) -> list[str]:
+    names = ", ".join(hosts)
+    sentence = f"Keep {names} out of aether_nodes until the replacement is done."
+    return [sentence] if hosts else []

@@ -56,3 +56,14 @@ def test_lower_count_is_named():
     end = end_with(n1=[CART], n2=[TAX])
     assert end.has_enough_instances
     assert "cart wanted 2 instances before, and runs 1." in end.closing_lines
+
+
+def test_a_removal_ends_with_the_inventory_and_then_with_monitoring():
+    step = {"node": "n2", "host": "n2", "action": "stop"}
+    plan = {"change": "remove", "steps": [step], "members": ["n1"], "at": 2.5}
+    status = {"settled": True, "slices": {}}
+    hostvars = {"n1": {"aether__plan": {"plan": plan}, "aether__status": status}, "n2": {}}
+    groups = {"aether_nodes": ["n1", "n2"], "aether_monitoring": ["m1"]}
+    end = build_run_end(RunState(hostvars, "n1"), {"aether_remove": "n2", "groups": groups})
+    assert end.closing_lines[-2].startswith("Now take n2 out of aether_nodes")
+    assert "pragmatica.aether.monitoring" in end.closing_lines[-1]

@@ -4,6 +4,7 @@
 
 """A new node joins simulated members before any of them stops, and no count is lowered."""
 
+import signal
 from contextlib import closing
 
 import pytest
@@ -142,6 +143,20 @@ def test_nothing_starts_if_another_member_leads_since_the_plan(april):
     assert (result["falls_back"], result["changed"], april.started) == (True, False, [])
 
 
+def test_ctrl_c_waits_while_a_host_starts_or_restarts_its_node(april):
+    start = april.cluster.start
+    is_deferred = []
+
+    def noting_signals(node, peers):
+        is_deferred.append(signal.SIGINT in signal.pthread_sigmask(signal.SIG_BLOCK, ()))
+        start(node, peers)
+
+    april.patches.setattr(april.cluster, "start", noting_signals)
+    for step in plan_of(april)["steps"][:2]:
+        graceful(april, step)
+    assert is_deferred == [True, True]
+
+
 def test_a_stuck_slice_holds_back_no_other():
     with routed.routed_cluster(5, SLICES, time_factor=1.0) as cluster:
         cluster.set("n1", stuck_loads=1)
@@ -166,7 +181,7 @@ def test_scale_slices_fails_only_after_it_has_raised_the_other_slices(rolls_back
     assert failure.value.kind == "not_settled"
     assert failure.value.message.startswith("Scaled: cart, mail 3 -> 4.")
     assert "billing runs" in failure.value.message
-    assert "run the playbook site" in failure.value.message
+    assert "run the same command again" in failure.value.message
 
 
 def test_a_count_that_cannot_be_restored_holds_back_no_other(tmp_path, monkeypatch):
