@@ -18,3 +18,6 @@ bugfixes:
   - >-
     A dry run that has steps ends with what it would do. That of a removal no longer reports the
     members that are to leave as missing in the inventory.
+  - >-
+    keeper - a keeper that does not know the leader no longer takes the majority for lost and
+    restarts its healthy node. The playbook refuses an inventory that lacks members.

@@ -51,7 +51,8 @@
     slice_instances: "{{ lookup('pragmatica.aether._variable', 'aether_slice_instances') if aether__scales else omit }}"
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:
-    aether__scales: "{{ aether_change in ['apply', 'start', 'add', 'remove', 'replace'] and aether__stage is not defined }}"
+    aether__scaling_changes: [apply, start, add, remove, replace]
+    aether__scales: "{{ aether_change in aether__scaling_changes and aether__stage is not defined }}"
     aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan
