@@ -55,7 +55,7 @@ plugin_routing:
     marked:
       tombstone:
         removal_version: 0.2.0
-        warning_text: An interrupted run leaves no marks any more. To continue, run the same play again.
+        warning_text: An interrupted run leaves no marks any more. To continue, run the same playbook again.
     restarted:
       tombstone:
         removal_version: 0.2.0

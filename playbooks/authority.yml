@@ -6,7 +6,7 @@
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
-- name: Create the private authority and the certificate of the plays
+- name: Create the private authority and the certificate of the playbooks
   hosts: "{{ aether_group | default('aether_nodes') }}"
   strategy: linear
   any_errors_fatal: false

@@ -3,13 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Removed. This play fails, and says what replaces it.
-- name: Refuse a play of an earlier release
+- name: Refuse a playbook of an earlier release
   hosts: localhost
   strategy: linear
   any_errors_fatal: false
   timeout: 0
   gather_facts: false
   tasks:
-    - name: Refuse a play of an earlier release
+    - name: Refuse a playbook of an earlier release
       ansible.builtin.fail:
-        msg: The play remove_plan is gone. To see the plan, run remove_node with --check. No changes were made. [former_name]
+        msg: The playbook remove_plan is gone. To see the plan, run remove_node with --check. No changes were made. [former_name]

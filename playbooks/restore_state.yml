@@ -30,7 +30,7 @@
           - (aether__given_path or aether__on_hosts) | length > 0
           - aether__given_path | length > 0 or aether_state_host | default('') | length == 0
         fail_msg: >-
-          No changes were made. {{ aether_state_host | default('No host', true) }} has no saved state that this play can choose. Name one with
+          No changes were made. {{ aether_state_host | default('No host', true) }} has no saved state that this playbook can choose. Name one with
           -e aether_state_path=DIRECTORY. [no_saved_state]
         quiet: true
       run_once: true

@@ -20,7 +20,7 @@
     - name: Check that an application is named
       ansible.builtin.assert:
         that: aether__blueprint is search(':')
-        fail_msg: "No changes were made. Name the application as the play slices shows it: -e aether_blueprint=org.example:shop [no_blueprint]"
+        fail_msg: "No changes were made. Name the application as the playbook slices shows it: -e aether_blueprint=org.example:shop [no_blueprint]"
         quiet: true
       run_once: true
 

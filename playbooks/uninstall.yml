@@ -94,7 +94,7 @@
 
         - name: Show the outcome
           ansible.builtin.debug:
-            msg: The cluster {{ aether__cluster }} is removed. The play site forms a new, empty one.
+            msg: The cluster {{ aether__cluster }} is removed. The playbook site forms a new, empty one.
           run_once: true
           when: not ansible_check_mode
 

@@ -23,7 +23,7 @@ PLAYBOOKS = os.path.dirname(os.path.dirname(os.path.realpath(__file__)))
 BAD_OPTIONS = 5  # Ansible's own exit code
 TEXT = (
     "No changes were made. --start-at-task leaves out the plan and the cluster's lock, which the"
-    " other tasks need. Run the same command without it: a play that was stopped resumes by itself."
+    " other tasks need. Run the same command without it: a stopped playbook resumes by itself."
 )
 STEP = (
     "No changes were made. With --step, an answer can leave out the cluster's lock or a check that"

@@ -100,5 +100,5 @@
     msg: >-
       The full restart failed, and was undone. {{ aether__failed }} {{ aether__back.msg }}
       {{ aether__served.msg }} The inventory still describes what failed: correct it before you run
-      another play. [went_back]
+      another playbook. [went_back]
   run_once: true

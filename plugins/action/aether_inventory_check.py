@@ -72,8 +72,8 @@ class ActionModule(ActionBase):
             if set(self._task.tags) <= {"always"} and check.only_this_collection(playbooks):
                 yield with_code(
                     "--tags or --skip-tags leaves out every step, because the tasks of this"
-                    " collection have no tags. No changes were made. Run the play without it. To"
-                    " choose hosts, use --limit.",
+                    " collection have no tags. No changes were made. Run the playbook without it."
+                    " To choose hosts, use --limit.",
                     "no_tasks",
                 )
         else:
@@ -123,7 +123,7 @@ class ActionModule(ActionBase):
         sources = self._variables.get("ansible_inventory_sources") or ()
         for folder in check.unread_folders(places, sources, [*names, *self._hosts]):
             self._warnings.append(
-                "The plays of this collection do not read %s. They read group_vars and host_vars"
+                "This collection's playbooks do not read %s. They read group_vars and host_vars"
                 " beside the inventory. Move the folder there." % folder
             )
 

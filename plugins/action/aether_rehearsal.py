@@ -120,5 +120,5 @@ def _verdict(release: str, result: Data, path: str) -> str:
     where = "The exchanges with the nodes are in %s." % path
     if not result["not_good"]:
         return "The JAR (%s) does all that was tried. %s" % (release, where)
-    text = "The JAR (%s) has not shown what the plays rely on, in the rows: %s. %s"
+    text = "The JAR (%s) has not shown what the playbooks rely on, in the rows: %s. %s"
     return with_code(text % (release, ", ".join(result["not_good"]), where), "rehearsal")

@@ -87,7 +87,7 @@ options:
     type: int
     default: 3
   paths:
-    description: Files and folders to describe, so that a play writes only those that differ. Files
+    description: Files and folders to describe, so that a playbook writes only what differs. Files
       are read completely, for their checksum.
     type: list
     elements: path

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: command_line
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: For older plays - the value of ExecStart for a program and its arguments
+  short_description: For older playbooks - the value of ExecStart for a program and its arguments
   description:
     - Quotes the arguments so that systemd passes them on as they are. Refuses line breaks and other control characters.
   options:

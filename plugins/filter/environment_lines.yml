@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: environment_lines
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: For older plays - the lines of an environment file of systemd
+  short_description: For older playbooks - the lines of an environment file of systemd
   description:
     - Quotes the values. Refuses control characters, and names that systemd would ignore.
   options:

@@ -5,10 +5,10 @@ DOCUMENTATION:
   name: machines
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
-  short_description: For older plays - size and load of the members' hosts
+  short_description: For older playbooks - size and load of the members' hosts
   description:
     - What M(pragmatica.aether.aether_host_info), registered as C(aether__host), has measured on each host.
-    - The modules of the collection find this by themselves. New plays do not need this filter.
+    - The modules of the collection find this by themselves. New playbooks do not need this filter.
   positional: hosts
   options:
     _input:

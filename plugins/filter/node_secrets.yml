@@ -7,7 +7,7 @@ DOCUMENTATION:
   version_added: 0.3.0
   short_description: Part of role aether_tls - make the environment file with the secrets of a node
   description:
-    - The cluster's secret and the API keys, as the product reads them. Empty without any.
+    - The cluster's secret and the API keys, as Aether reads them. Empty without any.
   positional: api_keys
   options:
     _input:

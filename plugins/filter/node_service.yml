@@ -5,10 +5,10 @@ DOCUMENTATION:
   name: node_service
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.3.0
-  short_description: For older plays - make unit, command line and files of a node
+  short_description: For older playbooks - make unit, command line and files of a node
   description:
     - Merges C(aether_config) into what the collection sets, and writes it as C(aether.toml).
-    - Passwords and other secrets go to the environment, where the product can read them there.
+    - Passwords and other secrets go to the environment, where Aether can read them there.
     - Fails with all errors at once, if a value cannot be written as it is.
   positional: step, lock
   options:

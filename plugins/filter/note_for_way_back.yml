@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: note_for_way_back
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of play full_restart - what a host keeps, so that a full restart can be undone
+  short_description: Part of playbook full_restart - what a host keeps, so that a full restart can be undone
   description:
     - Names the files that the host's step of the newest plan writes, and describes the node that runs there now.
   positional: host, endpoints

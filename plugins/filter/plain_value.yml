@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: plain_value
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: For older plays - check a value for a unit of systemd
+  short_description: For older playbooks - check a value for a unit of systemd
   description:
     - Refuses blanks, line breaks and characters that systemd changes.
   positional: name

@@ -5,10 +5,10 @@ DOCUMENTATION:
   name: preflight_hosts
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
-  short_description: For older plays - what role aether_preflight has found on the hosts
+  short_description: For older playbooks - what role aether_preflight has found on the hosts
   description:
     - What role C(aether_preflight) has registered on each host, for M(pragmatica.aether.aether_preflight).
-    - The modules of the collection find this by themselves. New plays do not need this filter.
+    - The modules of the collection find this by themselves. New playbooks do not need this filter.
   positional: hosts, play_hosts
   options:
     _input:

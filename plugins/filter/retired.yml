@@ -5,10 +5,10 @@ DOCUMENTATION:
   name: retired
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.1.0
-  short_description: For older plays - ids of removed nodes that stay in the peer lists
+  short_description: For older playbooks - ids of removed nodes that stay in the peer lists
   description:
     - Ids of the hosts in the group C(aether_retired).
-    - The modules of the collection find this by themselves. New plays do not need this filter.
+    - The modules of the collection find this by themselves. New playbooks do not need this filter.
   positional: groups
   options:
     _input:

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: starts_at_once
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of several plays - how many nodes start at the same time when the newest plan forms a cluster
+  short_description: Part of several playbooks - how many nodes start at the same time when the newest plan forms a cluster
   description:
     - All of them from 1.0.0-rc4 on. Nodes of earlier Aether versions find each other only one after the other.
   options:

@@ -6,7 +6,7 @@ DOCUMENTATION:
   name: switchover_hosts
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.7.0
-  short_description: Part of play switchover - the hosts that run a stage now
+  short_description: Part of playbook switchover - the hosts that run a stage now
   description:
     - A stage has no hosts if the plan lacks it, or if an earlier one has failed.
     - The stages that return the traffic have hosts only after a failure.

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: unchecked
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: Part of every play - the hosts, unless check_inventory.yml has checked them already
+  short_description: Part of every playbook - the hosts, unless check_inventory.yml has checked them already
   description:
     - The playbook C(check_inventory.yml) uses it, so that its check runs only once.
   positional: hostvars

@@ -6,7 +6,7 @@ DOCUMENTATION:
   name: uninstall_plan
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of play uninstall - what is removed from which host
+  short_description: Part of playbook uninstall - what is removed from which host
   description:
     - Reads what M(pragmatica.aether.aether_uninstall) has found in check mode, from the variable C(aether__installed) of each host.
   positional: groups, group, play_hosts, cluster, dead
@@ -43,6 +43,6 @@ EXAMPLES: |
 RETURN:
   _value:
     description:
-      - C(msg), why the play must not begin, else empty; C(parts), by host, those that belong to the cluster; C(done), whether nothing is left to do.
+      - C(msg), why the playbook must not begin, else empty; C(parts), by host, those that belong to the cluster; C(done), whether nothing is left to do.
       - C(members), the hosts of the cluster; C(summary), lines for people.
     type: dict

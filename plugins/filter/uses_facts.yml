@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: uses_facts
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: Part of every play - whether variables of a host use its facts
+  short_description: Part of every playbook - whether variables of a host use its facts
   description:
     - The playbook C(check_inventory.yml) uses it to gather facts only where the inventory needs them, also if a cache has them.
   positional: hostvars, change

@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: watching
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.3.2
-  short_description: Part of play monitoring - the monitoring hosts of one cluster
+  short_description: Part of playbook monitoring - the monitoring hosts of one cluster
   description:
     - Leaves out the hosts whose own C(aether_group) names another cluster. With C(-e), that variable has the same value on every host.
     - A monitoring host that watches both sides of a blue-green pair counts for both.

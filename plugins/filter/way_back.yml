@@ -5,7 +5,7 @@ DOCUMENTATION:
   name: way_back
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.5.0
-  short_description: Part of play full_restart - plan the rollback after a full restart has failed
+  short_description: Part of playbook full_restart - plan the rollback after a full restart has failed
   description:
     - Reads what the hosts have noted before the first stop, from C(aether__former) of each.
     - Hosts with C(aether__back_failure) have failed during the rollback, and get no step.

@@ -6,10 +6,10 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: _aether_end
-short_description: Private - say how the play verify ends a run
+short_description: Private - say how the playbook verify ends a run
 version_added: 0.8.0
 description:
-  - The play C(verify) reads the result. It runs on the controller. Any version may change it.
+  - The playbook C(verify) reads the result. It runs on the controller. Any version may change it.
 extends_documentation_fragment:
   - pragmatica.aether.read_only
 author: Contributors to the pragmatica.aether project (!UNKNOWN)

@@ -10,7 +10,7 @@ module: _aether_side
 short_description: Private - ask or prepare one cluster of a switchover
 version_added: 0.7.0
 description:
-  - Part of the play C(switchover). Any version may change it.
+  - Part of the playbook C(switchover). Any version may change it.
 options:
   check:
     description:

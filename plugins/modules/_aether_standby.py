@@ -10,7 +10,7 @@ module: _aether_standby
 short_description: Private - read or change what a switchover has noted on a host
 version_added: 0.7.0
 description:
-  - Part of the play C(switchover). Any version may change it.
+  - Part of the playbook C(switchover). Any version may change it.
   - Without O(note) and O(proof), it only inspects the host.
 options:
   note:
@@ -34,7 +34,7 @@ attributes:
     description: Only inspects the host.
   diff_mode:
     support: none
-    description: The plan of the play shows the changes.
+    description: The plan of the playbook shows the changes.
 extends_documentation_fragment:
   - pragmatica.aether.installed_node
   - pragmatica.aether.installed_node.needs

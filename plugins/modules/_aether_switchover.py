@@ -10,7 +10,7 @@ module: _aether_switchover
 short_description: Private - check, plan or sum up a switchover
 version_added: 0.7.0
 description:
-  - Part of the play C(switchover). It runs on the controller. Any version may change it.
+  - Part of the playbook C(switchover). It runs on the controller. Any version may change it.
 options:
   step:
     description: Check the two groups, make the plan, or tell how the run has ended.

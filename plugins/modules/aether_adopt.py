@@ -7,14 +7,14 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_adopt
-short_description: Part of play adopt - prepare a host whose node was installed by hand
+short_description: Part of playbook adopt - prepare a host whose node was installed by hand
 version_added: 0.5.0
 description:
   - Keeps a copy of the node's unit and configuration in C(/var/backups/SERVICE-before-adopt).
   - Copies the JAR that runs to the builds in O(install_dir), and every JAR of the node's Maven
     repository to O(data_dir). That folder and O(user) must exist.
   - A node without a unit gets one with its present command, which is not started.
-  - The node runs on as it is. The play C(adopt) restarts it afterwards.
+  - The node runs on as it is. The playbook C(adopt) restarts it afterwards.
   - Does nothing on a host that is adopted, or on which no node runs. Run it as root.
 attributes:
   check_mode:

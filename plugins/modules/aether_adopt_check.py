@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_adopt_check
-short_description: Part of play adopt - compare nodes that were installed by hand with the inventory
+short_description: Part of playbook adopt - compare nodes installed by hand with the inventory
 version_added: 0.5.0
 description:
   - Makes variables of what M(pragmatica.aether.aether_adopt_info) has registered as

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_adopt_info
-short_description: Part of play adopt - read a node that was installed by hand
+short_description: Part of playbook adopt - read a node that was installed by hand
 version_added: 0.5.0
 description:
   - Finds the node's process on the host, and reads its command, environment, unit and
@@ -61,7 +61,7 @@ def main() -> None:
     try:
         found = find_node(module).as_data()
     except (OSError, LookupError) as error:  # no_log would hide the reason of a failure
-        text = "The node cannot be read (%s). It may have ended just now. Run the play again."
+        text = "The node cannot be read (%s). It may have ended just now. Run the playbook again."
         found = Found(why_not=text % error).as_data()
     module.exit_json(changed=False, **found)
 

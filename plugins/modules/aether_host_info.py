@@ -190,7 +190,7 @@ last_id:
 foreign:
   description:
     - Paths of the service's unit and of C(aether.toml), if the collection has not written them.
-    - Only the play C(adopt) replaces such files.
+    - Only the playbook C(adopt) replaces such files.
   returned: always
   type: list
   elements: str

@@ -7,10 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_inventory_check
-short_description: Part of every play - refuse an inventory or a command that is wrong
+short_description: Part of every playbook - refuse an inventory or a command that is wrong
 version_added: 0.2.0
 description:
-  - The first task of every play of this collection. It runs on the controller, and changes nothing.
+  - The first task of every playbook of this collection. It runs on the controller, and changes
+    nothing.
   - It refuses a cluster without hosts, tags that leave out every step, and variables of earlier
     collection versions that have no equivalent, and values that cannot be used.
   - It refuses parts of the command that Ansible would cut, drop or redirect, or that have no effect
@@ -24,11 +25,12 @@ options:
     elements: str
     default: []
   change:
-    description: Whether the play needs all variables of its nodes. Each must have a usable value.
+    description: Whether the playbook needs all variables of its nodes. Each must have a usable
+      value.
     type: bool
     default: false
   only_command:
-    description: Whether to check the command alone, for a play that needs no usable inventory.
+    description: Whether to check the command alone, for a playbook that needs no usable inventory.
     type: bool
     default: false
     version_added: 0.5.0
@@ -46,13 +48,13 @@ EXAMPLES = r"""
 
 RETURN = r"""
 role_folders:
-  description: Where the plays look for the roles of your hooks, besides C(roles_path).
+  description: Where the playbooks look for the roles of your hooks, besides C(roles_path).
   returned: when the inventory was checked
   type: list
   elements: str
   version_added: 0.7.0
 msg:
-  description: Why the play is refused, all reasons at once.
+  description: Why the playbook is refused, all reasons at once.
   returned: on failure
   type: str
 translated:

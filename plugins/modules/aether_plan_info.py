@@ -79,7 +79,7 @@ options:
     elements: str
     default: []
   to_fence:
-    description: For O(change=replace), accept that the member to replace still runs, because the play stops it before the first step.
+    description: For O(change=replace), accept that the member to replace still runs, because the playbook stops it before the first step.
     type: bool
     default: false
     version_added: 0.3.2
@@ -134,7 +134,7 @@ options:
     default: false
   repeated_replacements:
     description: Allow a rolling restart of several members of Aether 1.0.0-rc4. Set it only if the
-      play C(rehearse) answers C(second_replacement) with yes for your JAR.
+      playbook C(rehearse) answers C(second_replacement) with yes for your JAR.
     type: bool
     default: false
     version_added: 0.6.0

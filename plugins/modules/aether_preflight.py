@@ -34,7 +34,8 @@ options:
     default: []
   key_role:
     description:
-      - The role that O(api_key) must have for what plays will write. Nodes that run are asked whether they let the plays in and the key do that, by requests
+      - The role that O(api_key) must have for what playbooks will write.
+        Nodes that run are asked whether they let the playbooks in and the key do that, by requests
         that change nothing.
       - V(VIEWER) asks no member.
     type: str

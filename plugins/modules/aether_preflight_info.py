@@ -18,7 +18,7 @@ description:
   - Run it as root. Other users do not see which process uses a port.
 options:
   java_package:
-    description: The package that the plays install on a host without a suitable Java.
+    description: The package that the playbooks install on a host without a suitable Java.
     type: str
     default: openjdk-25-jre-headless
     version_added: 0.5.0

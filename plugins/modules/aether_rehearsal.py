@@ -6,14 +6,15 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_rehearsal
-short_description: Part of play rehearse - try what the plays rely on, with three nodes on one host
+short_description: Part of playbook rehearse - try a JAR with three nodes on one host
 version_added: 0.5.0
 description:
-  - Starts three nodes of a JAR on the host, and does with them what the plays do with a cluster.
+  - Starts three nodes of a JAR on the host, and does with them what the playbooks do with a
+    cluster.
     It forms one, reads, writes, changes a member, does a full restart and restores the state.
   - The nodes run as those of M(pragmatica.aether.aether_scratch) do. They reach no member and no
     database, and systemd removes them and the JAR also if this task is killed.
-  - The task only reports. The play C(rehearse) fails if RV(not_good) is not empty.
+  - The task only reports. The playbook C(rehearse) fails if RV(not_good) is not empty.
   - Run it as root. The host needs systemd and Java. It takes some minutes.
 options:
   jar:
@@ -61,7 +62,7 @@ RETURN = r"""
 rows:
   description:
     - For each row its C(name), C(text), C(result), C(evidence) and C(seconds), and whether it is
-      a C(question). C(affects) names the plays that rely on it.
+      a C(question). C(affects) names the playbooks that rely on it.
     - The result is C(good), C(bad) or C(not tried). A question has C(answer) or C(unknown) in the
       place of the first two.
   returned: success

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_scratch
-short_description: Part of several plays - start nodes that reach nothing, to see whether they start
+short_description: Part of several playbooks - start isolated nodes, to see whether they start
 version_added: 0.5.0
 description:
   - Starts scratch nodes on the host, waits until each answers or has ended, and removes them.

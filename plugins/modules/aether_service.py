@@ -294,7 +294,7 @@ start:
       between are left out.
     - C(command), the command line of the process; C(jar) and its C(sha256); C(release), the name of
       the Aether version.
-    - C(config), the configuration file; C(placeholders) in it, which the product does not replace;
+    - C(config), the configuration file; C(placeholders) in it, which Aether does not replace;
       C(keys), whether API keys are
       configured.
   returned: unless the service was stopped, or would be changed in check mode, or O(report=false)

@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_start_check
-short_description: For older plays - fail if a node runs without parts of its configuration
+short_description: For older playbooks - fail if a node runs without parts of its configuration
 version_added: 0.1.0
 description:
   - Aether also starts without its configuration file, keys, TLS, peers or ports, and only its
     journal shows that.
-  - M(pragmatica.aether.aether_node) does this check after each start, so new plays do not need
+  - M(pragmatica.aether.aether_node) does this check after each start, so new playbooks do not need
     this module.
 options:
   name:

@@ -238,7 +238,7 @@ table:
   type: list
   elements: str
 packed:
-  description: One file with the whole saved state. It is deleted at the end of the play.
+  description: One file with the whole saved state. It is deleted at the end of the playbook.
   returned: when O(packed) and the state was saved
   type: str
 restored:

@@ -21,7 +21,7 @@ options:
     description: A directory with directories of saved states, to list.
     type: path
   temporary:
-    description: For a full restart, return a RV(path) that lasts as long as the play, instead of one in O(directory).
+    description: For a full restart, return a RV(path) that lasts as long as the playbook, instead of one in O(directory).
     type: bool
     default: false
     version_added: 0.4.0

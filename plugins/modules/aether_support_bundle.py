@@ -7,12 +7,12 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_support_bundle
-short_description: Part of play support_bundle - write the bundle, without secrets
+short_description: Part of playbook support_bundle - write the bundle, without secrets
 version_added: 0.2.0
 description:
   - Asks every member for its own view, and writes an archive with these views and what M(pragmatica.aether.aether_support_info) has collected on the hosts. Its
     file C(README.md) begins with what looks wrong.
-  - Never fails because members or hosts do not answer. The play C(support_bundle) is the usual way to use it.
+  - Never fails because members or hosts do not answer. The playbook C(support_bundle) is the usual way to use it.
   - Values of inventory variables that are secret by their names, of C(aether_extra_env) and of C(aether_java_options) are replaced by C(********).
 options:
   hosts:
@@ -21,12 +21,12 @@ options:
     elements: dict
     default: []
   remove:
-    description: Ids of the members that a stopped play was to remove, so that the bundle says what is left to do.
+    description: Ids of the members that a stopped playbook was to remove, so that the bundle says what is left to do.
     type: list
     elements: str
     default: []
   replace:
-    description: Id of the member that a stopped play was to replace.
+    description: Id of the member that a stopped playbook was to replace.
     type: str
     default: ""
   directory:
@@ -38,7 +38,7 @@ options:
     type: str
     default: aether
   stopped:
-    description: A file on the controller with what a play showed until it stopped.
+    description: A file on the controller with what a playbook showed until it stopped.
     type: path
 extends_documentation_fragment:
   - pragmatica.aether.connection

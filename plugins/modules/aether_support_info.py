@@ -7,7 +7,7 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_support_info
-short_description: Part of play support_bundle - collect logs and facts of a node's host
+short_description: Part of playbook support_bundle - collect logs and facts of a node's host
 version_added: 0.2.0
 description:
   - Returns journal, unit, configuration, disks and clock of the host, without secrets.
@@ -96,7 +96,7 @@ disks:
   elements: dict
   sample: [{path: /var/lib/aether, size_mb: 20480, free_mb: 9120, inodes: true}]
 lock:
-  description: Which play has the cluster's lock, as a sentence. Empty without a lock.
+  description: Which playbook has the cluster's lock, as a sentence. Empty without a lock.
   returned: always
   type: str
 clock:

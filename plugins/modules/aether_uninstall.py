@@ -7,11 +7,11 @@ from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: aether_uninstall
-short_description: Part of play uninstall - remove the node, the keeper and the exporter from a host
+short_description: Part of playbook uninstall - remove a host's node, keeper and exporter
 version_added: 0.5.0
 description:
   - Stops these services, and removes their units, files and users. It asks no other member, and
-    does not check to which cluster they belong. The play C(uninstall) does that first.
+    does not check to which cluster they belong. The playbook C(uninstall) does that first.
   - A unit of the collection says where the files of its service are. The options count only on a
     host without that unit.
   - Files of others, packages, and what another service uses stay. Run it as root.

@@ -231,7 +231,7 @@ class OperationAction(ActionBase):
                 done = self._execute_module(module, given, task_vars=task_vars)
                 return {**done, "msg": " ".join(reason(done))} if done.get("failed") else done
             except AnsibleConnectionFailure as error:
-                text = "the host is unreachable (%s). Fix the host and run the play again."
+                text = "the host is unreachable (%s). Fix the host and run the playbook again."
                 return {"unreachable": True, "msg": text % str(error).strip()}
 
         try:

@@ -65,7 +65,7 @@ def test_the_wait_for_a_package_ends_and_says_so(bare):
     role = {"include_role": {"name": "pragmatica.aether.aether_install", "tasks_from": "packages"}}
     play = bare.play_of([{**role, "vars": {"aether__packages": ["demo"]}}], "n1")
     result = bare.play(play, THREE, ok=False, aether_package_timeout=3)
-    assert "n1 installs demo if needed. The play waits at most 3 s." in result.text
+    assert "n1 installs demo if needed. The playbook waits at most 3 s." in result.text
     assert "demo: Its package manager has not finished within 3 s" in result.text, result.tail()
 
 

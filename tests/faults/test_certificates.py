@@ -137,7 +137,7 @@ def lab(empty):
 
 def test_wrong_files_reach_no_new_host(empty):
     lab = empty
-    lab.refuses("the product ignores such files", lab.own(roles=[TLS]), aether_api="auto")
+    lab.refuses("Aether ignores such files", lab.own(roles=[TLS]), aether_api="auto")
     n3 = Issued("n3", A, lab.ips["n3"])
     private_file(lab.folder / "n3.pem", n3.pem + n3.key_file(passphrase=b"words"))
     for name in ("preflight", "site", lab.own(roles=[TLS])):

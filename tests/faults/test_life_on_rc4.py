@@ -54,7 +54,7 @@ def test_the_life_of_a_cluster(tmp_path, answers):
         for play in ("site", "rolling_restart"):
             result = lab.play(play, ok=play not in refused)
             if play in refused:
-                assert "full_restart.yml" in result.text
+                assert "full_restart" in result.text
                 forms_anew(lab, witness, "full_restart", FIVE, FIVE)
             assert lab.is_cluster(FIVE) and lab.serves(FIVE)
 

@@ -67,7 +67,7 @@ def test_what_the_product_would_ignore_is_refused(lab, tmp_path):
     """Files of certificates, which v1 checks and does not use, a secret that is easily guessed, and keys of which none may do everything."""
     files = {"aether_tls_%s" % name: str(tmp_path / name) for name in ("ca", "cert", "key")}
     result = lab.play("preflight", FOUR, ok=False, aether_cluster_secret="sesame", aether_api_keys=[{"key": "key-that-may-read-4712", "name": "reader"}], **files)
-    for part in ("the product ignores such files", "needs 16 characters or more", "has no key with the role ADMIN"):
+    for part in ("Aether ignores such files", "needs 16 characters or more", "has no key with the role ADMIN"):
         assert part in result.text, result.tail()
     assert result.changed == 0
 

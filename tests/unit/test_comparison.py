@@ -344,7 +344,7 @@ def test_only_what_the_play_leaves_remains_for_its_end(shop):
     shop.seen("n3")["enabled"] = False
     plan = shop.plan("start")
     copies, at_boot = plan["notes"]
-    assert "This play copies it." in copies and plan["remaining"] == [at_boot]
+    assert "This playbook copies it." in copies and plan["remaining"] == [at_boot]
 
 
 def test_site_copies_a_missing_jar(shop):

@@ -331,7 +331,10 @@ def test_keepers_that_do_not_know_the_leader_restart_no_member(program, tmp_path
     known = ["n2", "n3", "n4"]
     with Hosts(program, tmp_path, SimCluster(5)) as hosts:
         hosts.fill()
-        hosts.config["options"] = {"endpoints": hosts.cluster.endpoint_list(known), "members": known}
+        hosts.config["options"] = {
+            "endpoints": hosts.cluster.endpoint_list(known),
+            "members": known,
+        }
         for node in known:
             hosts.start_again(node)
         for _round in range(4):

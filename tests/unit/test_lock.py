@@ -154,7 +154,7 @@ def test_the_file_says_who_has_it_and_is_gone_afterwards(tmp_path):
     assert (
         code == 1
         and lost["msg"].startswith("This run has lost the lock of the cluster: ann@here, ")
-        and lost["msg"].endswith("run this play again. [lock_lost]")
+        and lost["msg"].endswith("run this playbook again. [lock_lost]")
     )
     assert module(path, run="there/2/2", owner="bob@there", instead_of=["here/1/1"])[1]["held"]
     assert module(path, state="kept", run="here/1/1", boot="another")[0] == 1

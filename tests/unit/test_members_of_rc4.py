@@ -221,7 +221,7 @@ def test_a_restart_of_several_is_refused_and_keeps_the_replacement(formed):
     site = formed(founder_retires=False)
     site.repeated = False
     error = failure(site.play, "restart")
-    assert codes(error) == ["one_replacement"] and "full_restart.yml" in error.message
+    assert codes(error) == ["one_replacement"] and "full_restart" in error.message
     hosts = [{**site.host(name), "in_play": name == "n2"} for name in site.names]
     limited = site.task(plan_info, change="restart", hosts=hosts)["plan"]
     assert order(limited) == [("restart", "n2-2")] and "only one" in limited["notes"][0]
@@ -268,7 +268,7 @@ def test_a_record_that_never_ends_stops_the_restart_soon_with_a_whole_cluster(fo
     site = formed(founder_retires=False)
     began = site.world.now
     error = failure(site.play, "restart")
-    assert error.kind == "cannot_replace" and "full_restart.yml" in error.message
+    assert error.kind == "cannot_replace" and "full_restart" in error.message
     assert site.is_whole() and site.world.now - began < 90
     for later in (0, 400):  # before and after the product gives up
         site.world.advance(later)
@@ -280,7 +280,7 @@ def test_site_warns_of_a_record_that_never_ends(formed):
     site = formed(founder_retires=False)
     site.reboot("n3")
     (result,) = site.play()
-    assert site.is_whole() and "full_restart.yml" in result["warnings"][0]
+    assert site.is_whole() and "full_restart" in result["warnings"][0]
 
 
 @pytest.mark.parametrize("switch", ["has_replace", "remembers_dead"])
@@ -289,13 +289,13 @@ def test_without_a_reservation_no_host_is_touched(formed, switch):
     site.reboot("n3")
     site.world.advance(200)
     error = failure(site.play)
-    assert codes(error) == ["cannot_replace"] and "full_restart.yml" in error.message
+    assert codes(error) == ["cannot_replace"] and "full_restart" in error.message
     assert site.touched == []
 
 
 def test_a_successor_without_a_seat_costs_one_member_only(formed):
     site = formed(address_reusable=False)
-    assert "full_restart.yml" in failure(site.play, "restart").message
+    assert "full_restart" in failure(site.play, "restart").message
     failure(site.play, "restart")
     assert site.touched == ["n2"] and site.world.witness.spans == []
 
@@ -373,7 +373,7 @@ def test_a_play_that_is_killed_anywhere_goes_on(formed, change):
 def test_a_node_does_not_start_without_a_plan(formed):
     site = formed()
     assert not site.task(node, name="n2", state="started")["changed"]
-    assert "rolling_restart.yml" in failure(site.task, node, name="n2", state="restarted").message
+    assert "rolling_restart" in failure(site.task, node, name="n2", state="restarted").message
     assert site.touched == []
 
 

@@ -379,7 +379,7 @@ def test_a_member_that_never_gets_ready_gets_its_former_files_back(three):
     assert error.kind == "not_changed" and error.data["changed_files"] == [FILE]
     assert "After 2 starts: n2: not ready." in error.message
     assert "n2 has its previous configuration and JAR again (%s)" % FILE in error.message
-    assert "run upgrade.yml -e aether_release=old for the previous JAR" in error.message
+    assert "run upgrade -e aether_release=old for the previous JAR" in error.message
     assert n2.content == "old" and run(node, three, name="n2", timeout=20)["node"]["in_sync"]
     history = error.data["result"]["history"]
     assert [m["can_lose"] for m in history["cluster"]][:2] == [1, 0] and all(m["majority"] for m in history["cluster"])

@@ -118,7 +118,7 @@ FOUND = [
     ("port_privileged", ERROR, dict(management_port=443), "needs root, but the node runs as another user"),
     ("path", ERROR, dict(facts=dict(obstacles=[dict(code="path", message="/opt is no folder.")])), "/opt is no folder."),
     ("jar", ERROR, dict(facts=dict(releases=[]), jar=""), "No Aether version is installed here"),
-    ("java", NOTE, dict(facts=dict(java_version=17)), "'java' is Java 17, and this Aether version needs Java 25. The play installs it"),
+    ("java", NOTE, dict(facts=dict(java_version=17)), "'java' is Java 17, and this Aether version needs Java 25. The playbook installs it"),
     ("java", ERROR, dict(facts=dict(java_version=0), java_install=False), "'java' is Java (missing)"),
     ("java", ERROR, dict(facts=dict(java_version=17), java="/opt/j/java"), "Install it, or set aether_java to its path."),
     ("java", ERROR, dict(facts=dict(java_version=17, package_manager="")), "Install it, or set aether_java to its path."),
@@ -168,7 +168,7 @@ def test_a_port_that_somebody_else_holds_is_named_with_its_holder_and_not_asked(
 def test_a_listener_that_was_left_behind_is_told_as_such():
     entries = hosts(3)
     entries[1]["facts"]["ports"][0].update(state="other", process=listening.LISTENER, pid=42)
-    assert "Run the play again in a minute" in one(check_hosts(open_network(entries)), "port_taken").sentence
+    assert "Run the playbook again in a minute" in one(check_hosts(open_network(entries)), "port_taken").sentence
 
 
 def test_clocks_that_the_time_on_the_way_explains_are_not_judged():

@@ -87,7 +87,7 @@ def test_no_other_member_stops_if_the_upgraded_one_is_worse(monkeypatch):
         with pytest.raises(AetherError) as caught:
             run(node, cluster, on_host=pytest.fail, **given)
     assert "heap of n2" in caught.value.message
-    assert "upgrade.yml -e aether_release=" + OLD in caught.value.message
+    assert "upgrade -e aether_release=" + OLD in caught.value.message
 
 
 @pytest.mark.parametrize("note_of_n2", ["", "2020-01-31T22:00:00Z", "2026-0"])

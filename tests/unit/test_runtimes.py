@@ -112,7 +112,9 @@ def test_whether_a_system_lacks_the_package(tmp_path, monkeypatch, system, days,
 )
 def test_preflight_names_a_way_that_exists(facts, code, level, way):
     found = one(check_hosts(open_network(hosts(facts=facts))), code)
-    assert found.level == level and way in found.sentence and "play installs" not in found.sentence
+    assert (
+        found.level == level and way in found.sentence and "playbook installs" not in found.sentence
+    )
 
 
 @pytest.mark.parametrize(("told", "is_old"), [("239 (239-82.el8)", True), ("247 (247.3)", False)])

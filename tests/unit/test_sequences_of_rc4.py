@@ -80,7 +80,7 @@ def follow_advice(site):
                 site.world.advance(610)
             else:
                 break
-    assert "full_restart.yml" in named[-1]
+    assert "full_restart" in named[-1]
     site.play("full_restart")
 
 

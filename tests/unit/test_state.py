@@ -494,7 +494,7 @@ def test_a_blueprint_that_the_product_removed_is_named(full, tmp_path):
     node = full.nodes["n2"]
     node.event("BLUEPRINT_DEPLOYED", "Blueprint deployed", {"artifactCoords": OLD})
     node.event("DEPLOYMENT_FAILED", "Failed", {"artifact": RELIC, "nodeId": "n2", "reason": "no such section"})
-    said = "The product has removed the blueprint %s, because %s could not start on n2 (no such section)." % (OLD, RELIC)
+    said = "Aether has removed the blueprint %s, because %s could not start on n2 (no such section)." % (OLD, RELIC)
     assert said in save(full, tmp_path / "s")["msg"] and said in run(state_info, full)["msg"]
 
 

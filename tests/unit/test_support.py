@@ -45,9 +45,9 @@ def examined(node="n1", unit=None, disk=None, **differs):
 
 @pytest.mark.parametrize(("differs", "sentence"), [
     ({}, ""),
-    ({"unit": {"ActiveState": "inactive", "SubState": "dead"}}, "n1 does not run: its service is stopped since Sat 12:00. The play site starts it."),
+    ({"unit": {"ActiveState": "inactive", "SubState": "dead"}}, "n1 does not run: its service is stopped since Sat 12:00. The playbook site starts it."),
     ({"unit": {"SubState": "start-pre"}}, "n1 waits for other members before it starts. Its journal says for which."),
-    ({"unit": {"LoadState": "not-found"}}, "n1 has no service on its host. The play site installs a member."),
+    ({"unit": {"LoadState": "not-found"}}, "n1 has no service on its host. The playbook site installs a member."),
     ({"unit": {"Result": "oom-kill"}}, "n1 was killed because its host had no memory left."),
     ({"unit": {"NRestarts": "3"}}, "n1 has crashed: systemd has started it again 3 times."),
     ({"findings": ["n1 ended with exit code 1."]}, "n1 ended with exit code 1."),

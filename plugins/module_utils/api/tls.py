@@ -60,7 +60,7 @@ MEANINGS = (
         r"|unsupported[ _]certificate|decrypt[ _]error|access[ _]denied)",
         "it refuses the client certificate, which comes from another authority or has expired."
         " Use one that it accepts: members must trust a new authority first (step 1). If only this"
-        " node has wrong files, stop its service and run site.yml",
+        " node has wrong files, stop its service and run site",
     ),
     (
         r"wrong[ _]version[ _]number|record[ _]layer[ _]failure|http[ _]request",

@@ -47,7 +47,7 @@ class Delivery:
         if self.overridden:
             sentences.append(
                 f"A topic name is overridden on {', '.join(sorted(self.overridden))}, to protect a"
-                " subscription. Unless its play still runs, remove the override: a slice that"
+                " subscription. Unless its playbook still runs, remove the override: a slice that"
                 " starts there would publish to the wrong topic."
             )
         return sentences

@@ -20,7 +20,9 @@ from .situation import Situation
 # Phases of an interrupted full restart in which the saved state may be the only one.
 # ``stopped`` was noted by the first release, after ``stopping``.
 UNFINISHED = ("stopping", "stopped", "formed")
-AVOID_DOWNTIME = "To avoid the downtime, use the play switchover, which moves to a second cluster."
+AVOID_DOWNTIME = (
+    "To avoid the downtime, use the playbook switchover, which moves to a second cluster."
+)
 
 
 def plan_full_restart(cluster: Situation) -> Plan:
@@ -56,7 +58,7 @@ def plan_full_restart(cluster: Situation) -> Plan:
     )
     if save and want.recover:
         notes.append(
-            "If the hosts of the other members can come back, run site.yml instead: then nothing is"
+            "If the hosts of the other members can come back, run site instead: then nothing is"
             " lost."
         )
     saved = "The state is saved and read back first."

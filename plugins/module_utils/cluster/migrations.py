@@ -51,7 +51,7 @@ def still_migrating(told: Mapping[str, Schema]) -> list[Finding]:
     """No slice becomes active while a migration is not over (docs/product.md 6)."""
     text = (
         "The migration %s of %s is not over. No slice can start meanwhile, and a restart of members"
-        " would stop the application. Wait until it is over. If it hangs, the play migrations"
+        " would stop the application. Wait until it is over. If it hangs, the playbook migrations"
         " repairs it."
     )
     unfinished = [
@@ -66,7 +66,7 @@ def holding(told: Mapping[str, Schema]) -> list[Finding]:
     """Failed migrations that keep slices from starting (docs/product-rc4.md 9)."""
     text = (
         "The migration %s of %s has failed, and no instance of %s can start until it is repaired."
-        " Deploy a corrected one, or repair it with the play migrations."
+        " Deploy a corrected one, or repair it with the playbook migrations."
     )
     return [
         Finding("migrating", text % (schema.last, section, schema.holds))

@@ -115,6 +115,6 @@ def lost_messages(replaced: Sections, has_durable_topics: bool) -> Iterator[str]
         exception = " Only a durable topic may keep them." if has_durable_topics else ""
         yield (
             f"Messages to {', '.join(sorted(topics))} are lost while the subscriber is replaced,"
-            f" also in a rollback.{exception} The play switchover avoids that, on a second"
+            f" also in a rollback.{exception} The playbook switchover avoids that, on a second"
             " cluster."
         )

@@ -86,7 +86,7 @@ def port_findings(config: Any, nodes: int) -> Iterator[str]:
     if abs(cluster - management) < nodes:
         yield (
             "aether_management_port is %d and aether_cluster_port %d. They must be %d or more"
-            " apart, else the product drops its whole configuration." % (management, cluster, nodes)
+            " apart, else Aether drops its whole configuration." % (management, cluster, nodes)
         )
 
 
@@ -113,13 +113,13 @@ def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[
     if own_ca or any(files):
         yield (
             "aether_tls_own_ca, aether_tls_ca, aether_tls_cert or aether_tls_key is set, but with"
-            " the API v1 the product ignores such files. Remove them: certificates come from"
+            " the API v1 Aether ignores such files. Remove them: certificates come from"
             " aether_cluster_secret. For nodes with the runbook's API, set aether_api to runbook."
         )
     if secret and (len(secret) < SHORTEST_SECRET or re.search(r"\$\{|\n", secret)):
         yield (
             "aether_cluster_secret needs %d characters or more, else it can be guessed, without"
-            " line breaks and placeholders, which the product does not replace." % SHORTEST_SECRET
+            " line breaks and placeholders, which Aether does not replace." % SHORTEST_SECRET
         )
     yield from ("aether_api_keys: %s." % wrong for wrong in _of_keys(api_keys))
 

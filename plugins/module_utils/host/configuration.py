@@ -242,13 +242,13 @@ def _error(name: str, value: Any, refused: Tree = OWN, is_rc4: bool = False) -> 
         return "has a dot or another character that no key may have. Write a section in a section"
     if not all(map(_is_read, parts)):
         return (
-            "has no value that the product reads. Use a text without control characters, a number"
+            "has no value that Aether reads. Use a text without control characters, a number"
             " below 2^63, true, false, or a list of these"
         )
     text = "\n".join(map(str, parts))
     is_unknown = is_rc4 and name.startswith(OF_SLICES)
     if "${" in text and not (is_unknown or name.startswith("cloud.")):
-        return "has a placeholder, which the product does not replace. Give the value itself"
+        return "has a placeholder, which Aether does not replace. Give the value itself"
     if CREDENTIALS.search(text) and not is_hidden(name):
         return (
             "has a password in its URL, and every API key could read it. Set username and password"
@@ -283,12 +283,12 @@ def _incomplete(given: Tree) -> Iterator[str]:
         for pattern, needed in NEEDED.items():
             lacks = ", ".join(key for key in needed if "%s.%s" % (section, key) not in given)
             if lacks and re.fullmatch(pattern, section):
-                text = "aether_config: %s lacks %s, and the product would not use it."
+                text = "aether_config: %s lacks %s, and Aether would not use it."
                 yield text % (section, lacks)
         has_ipv6 = "://[" in str(given.get(section + ".async_url"))
         if has_ipv6 and re.fullmatch(DATABASE, section) and section + ".host" not in given:
             yield (
-                "aether_config: the product misreads the IPv6 address in %s.async_url. Use a name,"
+                "aether_config: Aether misreads the IPv6 address in %s.async_url. Use a name,"
                 " or give the address in %s.host as well, without brackets." % (section, section)
             )
 
@@ -303,5 +303,5 @@ def _of_access(given: Tree, access: str, keys: bool) -> Iterator[str]:
     elif has_url and not keys:
         yield (
             "aether_app_access is jwt, but there are no aether_api_keys. Set some: without them,"
-            " the management port refuses everybody, the plays too."
+            " the management port refuses everybody, the playbooks too."
         )

@@ -99,7 +99,7 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
             if former.get("format", FORMAT) > FORMAT:
                 text = (
                     "The lock in %s was made by a newer version of this collection. Use that"
-                    " version. If no play of it runs any more, remove the file."
+                    " version. If no playbook of it runs any more, remove the file."
                 )
                 module.fail_json(msg=with_code(text % path, "newer_lock"))
             record = decide(former, state, lock, boot, now)
@@ -125,7 +125,7 @@ def change_lock(module: Any, state: str, **lock: Any) -> Data:
     if state == "kept" and not is_held:
         text = (
             "This run has lost the lock of the cluster: %s Another run broke it, or it expired"
-            " during a pause. No further changes are made. Look at status.yml, and run this play"
+            " during a pause. No further changes are made. Run status, and then run this playbook"
             " again." % text
         )
         module.fail_json(msg=with_code(text, "lock_lost"), **answer)

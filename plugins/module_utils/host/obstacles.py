@@ -78,7 +78,8 @@ def not_root() -> Iterator[Obstacle]:
     if os.geteuid() != 0:
         yield Obstacle(
             "not_root",
-            "The play needs root on this host, and runs as user %d. Remove ansible_become: false"
+            "The playbook needs root on this host, and runs as user %d."
+            " Remove ansible_become: false"
             " and ansible_become_user from the inventory, and become_user from ansible.cfg."
             % os.geteuid(),
         )

@@ -233,13 +233,13 @@ def _java(facts: Entry, wants: Entry) -> Iterator[Finding]:
     if installs and facts.get("lacks_java_package"):
         installs = False
         fix = (
-            "This system has no package %s. Unpack a JDK %d, such as Temurin, into /opt: the plays"
-            " find it there. Or add a repository that has one, and set aether_java_package"
-            % (wants["java_package"], needed)
+            "This system has no package %s. Unpack a JDK %d, such as Temurin, into /opt: the"
+            " playbooks find it there. Or add a repository that has one, and set"
+            " aether_java_package" % (wants["java_package"], needed)
         )
     elif installs:
         fix = (
-            "The play installs it, if the repositories of the host have it. Else unpack a JDK %d"
+            "The playbook installs it, if the host's repositories have it. Else unpack a JDK %d"
             " into /opt" % needed
         )
     yield Finding(
@@ -260,7 +260,7 @@ def _ports(facts: Entry) -> Iterator[Finding]:
                 text = f"{where} is in use by {process}. Set another aether_keeper_port."
                 yield Finding("port_taken", text, level=WARNING)
         elif port["process"] == LISTENER:
-            text = "%s is in use by another preflight. Run the play again in a minute."
+            text = "%s is in use by another preflight. Run the playbook again in a minute."
             yield Finding("port_taken", text % where)
         elif port["state"] == "other":
             text = (

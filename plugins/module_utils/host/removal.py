@@ -98,7 +98,7 @@ def run(module: Any, program: str, *words: str) -> None:
 
 
 def _fail(module: Any, what: str) -> None:
-    module.fail_json(msg=with_code(what + ". Fix that, and run the play again.", "not_removed"))
+    module.fail_json(msg=with_code(what + ". Fix that, and run the playbook again.", "not_removed"))
 
 
 def _remove_paths(paths: Iterable[str]) -> None:

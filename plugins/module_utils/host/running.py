@@ -28,8 +28,8 @@ from .shared_file import own_lines
 from .unit import MARK, UNIT, Unit, UnitFiles, drop_ins, foreign, is_foreign, main_process
 
 NOT_OURS = (
-    "the collection has not written %s. The play adopt takes over a cluster that was installed by"
-    " hand. If no node needs such a file, move it away."
+    "the collection has not written %s. The playbook adopt takes over a cluster that was installed"
+    " by hand. If no node needs such a file, move it away."
 )
 SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
 SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE

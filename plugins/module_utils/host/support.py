@@ -28,7 +28,7 @@ PAGE = """# Support bundle %s
 
 %s
 
-## The play that stopped
+## The playbook that stopped
 
 ```
 %s
@@ -81,13 +81,13 @@ def host_findings(host: Host) -> Iterator[str]:
         return
     unit = report["service"]
     if unit["LoadState"] == "not-found":
-        yield "%s has no service on its host. The play site installs a member." % node
+        yield "%s has no service on its host. The playbook site installs a member." % node
     elif look.get("fenced"):
         yield "%s does not run on this host: it was replaced, so its service is blocked." % node
     elif unit["SubState"] == "start-pre":
         yield "%s waits for other members before it starts. Its journal says for which." % node
     elif unit["ActiveState"] == "inactive" and unit["Result"] == "success":
-        text = "%s does not run: its service is stopped since %s. The play site starts it."
+        text = "%s does not run: its service is stopped since %s. The playbook site starts it."
         yield text % (node, unit["InactiveEnterTimestamp"] or "the boot")
     else:
         yield from report["findings"]

@@ -270,7 +270,7 @@ class WrittenFiles:
             if self.is_real:
                 separate(repository)
         except OSError as error:
-            message = f"{error}. Fix that, and run the play again."
+            message = f"{error}. Fix that, and run the playbook again."
             self.module.fail_json(msg=with_code(message, "path"))
 
     def write(self, file: File) -> None:

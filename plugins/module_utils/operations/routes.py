@@ -70,5 +70,7 @@ def check_routes(session: Session) -> None:
     routing = confirmed_routing(session, REACHABLE_WITHIN)
     if routing.problems():
         problems = " ".join(routing.problems())
-        message = f"Requests or messages do not reach every slice. {problems} Run the play status."
+        message = (
+            f"Requests or messages do not reach every slice. {problems} Run the playbook status."
+        )
         raise AetherError("lost_routes", message, routes=routing.as_data())

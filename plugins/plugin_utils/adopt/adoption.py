@@ -146,7 +146,7 @@ class Adoption:
     def _refusals_of(self, host: HostVariables) -> Iterator[Finding]:
         read, member = self.read[host.host], self.foreign.get(host.host)
         if "adopted" not in read:
-            text = "The host is unreachable, or cannot be read. Fix it, and run the play again."
+            text = "The host is unreachable, or cannot be read. Fix it, and run the playbook again."
             yield Finding("unreachable", text)
             return
         release = member.facts["release"] if member else None

@@ -108,7 +108,7 @@ def inventory_text(group: str, hosts: Mapping[str, Data], comments: Sequence[str
     if secrets.names:
         lines.append("Put these secrets into a vault: %s." % ", ".join(secrets.names.values()))
     if first["aether_api_keys"] or "AETHER_API_KEYS" in first["aether_extra_env"]:
-        lines.append("The plays need one of the keys in aether_api_key.")
+        lines.append("The playbooks need one of the keys in aether_api_key.")
     tree = {group: {"hosts": each, "vars": common}}
     text = yaml.dump(tree, Dumper=Dumper, sort_keys=False, allow_unicode=True, width=1000)
     return "".join("# %s\n" % line for line in lines) + text

@@ -81,7 +81,7 @@ class Cluster:
             else:
                 text = (
                     "--limit leaves %(host)s out, and uninstall removes the whole cluster. Run it"
-                    " without --limit. The play remove_node removes single members."
+                    " without --limit. The playbook remove_node removes single members."
                 )
                 yield with_code(text % member, "left_out")
         missing = ",".join(self._missing())
@@ -119,7 +119,7 @@ class Cluster:
             if other_side and is_alone and self._owns_exporter(host):
                 yield (
                     f"Warning: the exporter on {host} does not watch {other_side}. If that cluster"
-                    f" runs, first run the play monitoring with -e aether_group={other_side}."
+                    f" runs, first run the playbook monitoring with -e aether_group={other_side}."
                 )
 
     def going(self) -> list[str]:
@@ -127,7 +127,7 @@ class Cluster:
         return _lists("This is removed from %s:", things)
 
     def staying(self, play_hosts: Sequence[str]) -> list[str]:
-        things = {host: ["everything: the play does not reach it"] for host in play_hosts}
+        things = {host: ["everything: the playbook does not reach it"] for host in play_hosts}
         for host, look in self.looks.items():
             own = self.parts_on(host)
             kinds = ("node", "exporter") if host in self.nodes else ("exporter",)

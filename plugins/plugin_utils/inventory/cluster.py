@@ -251,7 +251,7 @@ def wrong_members(found: Sequence[Member]) -> dict[str, str]:
         elif ":" in address or not is_host(address):
             text = (
                 "the address of %(host)s is '%(address)s'. Set aether_address to a host name or an"
-                " IPv4 address: the product cannot read an IPv6 address in a peer list"
+                " IPv4 address: Aether cannot read an IPv6 address in a peer list"
             )
         elif are_apart and LOOPBACK.fullmatch(address):
             text = (

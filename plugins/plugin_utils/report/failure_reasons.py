@@ -32,7 +32,7 @@ _NEEDS_PASSWORD = (
 # A sign in what was said -> what to do.
 _ADVICE = {
     "must have a tty": with_code(
-        "The plays use sudo without a terminal, and this host does not allow that. Remove"
+        "The playbooks use sudo without a terminal, and this host does not allow that. Remove"
         " 'Defaults requiretty' from its sudoers, or add 'Defaults:USER !requiretty' there.",
         "requiretty",
     ),

@@ -27,7 +27,7 @@ def why_unwatched(inventory: Inventory, source: str, target: str) -> Iterator[st
             is_pair = target in watched_groups(inventory.hostvars, host, source, named)
             first = "Run" if is_pair else f"Set {NAMED}: [{source}, {target}] for {host}, and run"
             yield (
-                f"Warning: the exporter on {host} does not watch {target}. {first} the play"
+                f"Warning: the exporter on {host} does not watch {target}. {first} the playbook"
                 f" monitoring with -e aether_group={source}."
             )
 

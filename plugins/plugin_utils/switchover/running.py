@@ -124,7 +124,7 @@ class Run:
             yield f"Warning: {hosts} could not be reached. Run this again as soon as that is fixed."
         yield from why_unwatched(inventory, source, target)
         if not self.plan.is_paused:
-            yield f"Run the other plays with -e aether_group={target}."
+            yield f"Run the other playbooks with -e aether_group={target}."
 
 
 def _command(inventory: Inventory, source: str, target: str, *flags: str) -> str:

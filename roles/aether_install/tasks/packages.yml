@@ -26,7 +26,7 @@
 
 - name: Announce the wait for the packages
   ansible.builtin.debug:
-    msg: "{{ inventory_hostname }} installs {{ aether__packages | join(', ') }} if needed. The play waits at most {{ aether_package_timeout }} s."
+    msg: "{{ inventory_hostname }} installs {{ aether__packages | join(', ') }} if needed. The playbook waits at most {{ aether_package_timeout }} s."
 
 # After the timeout the package manager runs on: to kill it could damage the host.
 - name: Install {{ aether__packages | join(', ') }}

@@ -10,7 +10,7 @@
 - name: Verify the JAR on the controller
   ansible.builtin.import_tasks: verify.yml
 
-- name: Start three nodes, and try what the plays rely on (some minutes)
+- name: Start three nodes, and try what the playbooks rely on (some minutes)
   pragmatica.aether.aether_rehearsal:
     jar: "{{ aether__local_jar }}"
     directory: "{{ aether_bundle_dir | default(omit) }}"
@@ -24,7 +24,7 @@
 
 - name: Say that check mode starts no node
   ansible.builtin.debug:
-    msg: Nothing is tried in check mode. Run the play without --check.
+    msg: Nothing is tried in check mode. Run the playbook without --check.
   when: ansible_check_mode
 
 - name: Fail if a row is not good

@@ -7,7 +7,7 @@ argument_specs:
     short_description: Check whether hosts are ready for a cluster
     description:
       - Checks each host and the network between the hosts, and shows all findings in one list. Changes nothing, and works the same in check mode.
-      - Options of the product's configuration have no type here, so that wrong values become findings, too.
+      - Options of Aether's configuration have no type here, so that wrong values become findings, too.
     options:
       aether_profile:
         type: str

@@ -29,7 +29,7 @@
 - name: Refuse to reboot the controller
   ansible.builtin.fail:
     msg: >-
-      No changes were made. This play runs on {{ inventory_hostname }}, and would end if that host
+      No changes were made. This playbook runs on {{ inventory_hostname }}, and would end if that host
       rebooted. Run it on another machine, or set aether_reboot to never for that host.
       [reboots_controller]
   when:

@@ -7,7 +7,7 @@ argument_specs:
     short_description: Write the secrets of a node, for its next start
     description:
       - With the API C(v1), the cluster's secret and the API keys go into an environment file that only root can read. They are not in the configuration
-        file, because everybody who may read from the product's API can see that file.
+        file, because everybody who may read from Aether's API can see that file.
       - With the API of the runbook, the node's certificate and key are written beside its configuration.
       - Restarts nothing. Removes the environment file if the node has no secrets any more.
     options: &options

@@ -52,7 +52,7 @@
         selfsigned_not_after: "+{{ aether_tls_ca_days }}d"
         mode: "0644"
 
-- name: Create the key and the certificate of the plays
+- name: Create the key and the certificate of the playbooks
   ansible.builtin.import_tasks: certificate.yml
   vars:
     aether__owner: pragmatica.aether

@@ -67,7 +67,7 @@
       {% for sentence in aether__run_end.lost_routes + aether__run_end.repairs %}
       - {{ sentence }}
       {% endfor %}
-      The play status shows which play helps. [lost_routes]
+      Run status, which prints the command that helps. [lost_routes]
   run_once: true
   when: aether__run_end.lost_routes is truthy
 
@@ -80,7 +80,7 @@
       {% for sentence in aether__run_end.unsettled + aether__run_end.repairs %}
       - {{ sentence }}
       {% endfor %}
-      The play status shows which play helps. [not_settled]
+      Run status, which prints the command that helps. [not_settled]
   run_once: true
 
 - name: Note that later playbooks may remove what ran before this change

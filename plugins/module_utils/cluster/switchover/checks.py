@@ -140,7 +140,7 @@ def _no_balancer(source: Side, target: Side, needs_keepers: bool) -> Iterator[Fi
         yield Finding(
             "not_switchable",
             f"The keepers of {', '.join(source.survey.unfit_keepers)} do not answer, or are too"
-            f" old for standby. Run the play keeper with -e aether_group={source.group} first.",
+            f" old for standby. Run the playbook keeper with -e aether_group={source.group} first.",
         )
     elif source.survey.balancers:
         if not all(host.has_keeper for host in target.hosts):

@@ -37,7 +37,7 @@ class LeftOverride:
             self._unneeded = Lasting()
         is_unneeded = override and look.layout.states.get(me) != DRAINING
         if self._unneeded.has_lasted(is_unneeded, LEFT_AFTER):
-            log(f"A play has left topic names overridden on {me}. The keeper restores them.")
+            log(f"A playbook has left topic names overridden on {me}. The keeper restores them.")
             with self._host.connect() as writing:
                 writing.observe()
                 remove_left_overrides(writing, [me])

@@ -21,6 +21,6 @@ def lowered_counts(session: Session) -> list[str]:
             if targets.get(artifact) == counts["to"] < counts["from"]:
                 sentences.append(
                     f"A drain has lowered {artifact} from {counts['from']} to {counts['to']}"
-                    " instances. Unless its play still runs, restore the number."
+                    " instances. Unless its playbook still runs, restore the number."
                 )
     return list(dict.fromkeys(sentences))

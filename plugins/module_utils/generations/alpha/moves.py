@@ -85,7 +85,7 @@ class Moves:
 
         def lacks() -> list[str]:
             is_done = self._shows(artifact, count) and not unsettled(self.session.last, [artifact])
-            return [] if is_done else [f"{short(artifact)} goes to {count} instances"]
+            return [] if is_done else [f"Waiting for {short(artifact)} to run {count} instances."]
 
         self.set_count(artifact, count, waits=True)
         if not self.session.check_mode:

@@ -88,9 +88,9 @@ FALLS_BACK = (
 RESTART_IT = "Restart the service of the member that leaves, and run the playbook again."
 ADVICE = (
     "%s has its previous configuration and JAR again (%s), and is in sync. To continue, correct"
-    " the inventory and run the same play again, without aether_since. To roll back, run"
-    " upgrade.yml -e aether_release=%s for the previous JAR, or rolling_restart.yml with the old"
-    " configuration. If all members must change at once, such as their ports, use full_restart.yml."
+    " the inventory and run the same playbook again, without aether_since. To roll back, run"
+    " upgrade -e aether_release=%s for the previous JAR, or rolling_restart with the old"
+    " configuration. If all members must change at once, such as their ports, use full_restart."
 )
 
 
@@ -402,7 +402,7 @@ class NodeChange:
                 self.as_it_is()
             except AetherError as failed_start:
                 outcome = f"is stopped, and does not start ({failed_start.message.rstrip('.')})"
-            text = "%s. %s %s. Run the play again."
+            text = "%s. %s %s. Run the playbook again."
             error.message = text % (error.message.rstrip("."), self.name, outcome)
             raise
 

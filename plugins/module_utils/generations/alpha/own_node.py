@@ -158,7 +158,9 @@ class OwnNode:
         lost = ", ".join(artifact for artifact, node in missing if node == me)
         why = "%s does not run %s." % (me, lost)
         if not (below_minimum(missing, look.layout) or can_stop_unnoticed(session, me)):
-            self.host.say(f"{why} Its restart would fail requests, and is left to the play site.")
+            self.host.say(
+                f"{why} Its restart would fail requests, and is left to the playbook site."
+            )
             return
         self._restart_gracefully(session, look, why)
 

@@ -30,7 +30,7 @@ from .executor import Executor
 from .missing_instances import apply_again
 
 CONTINUE_AFTER_RESTART = (
-    " The play rolling_restart makes the routes known again, and then continues; with"
+    " The playbook rolling_restart makes the routes known again, and then continues; with"
     " aether_graceful, scale_slices restarts a member by itself. To accept failed requests instead,"
     " set allow_lost_routes: true."
 )

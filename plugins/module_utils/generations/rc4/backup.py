@@ -33,8 +33,8 @@ def _wait_for_writes(session: Session, timeout: float) -> None:
             session.client.write(leader, *session.dialect.change_nothing(), lambda: False)
         except EndpointTrouble as error:
             if error.trouble.kind != "unauthorized":  # the next write reports such a key
-                return False, f"the product restores its backup ({error})"
-        return True, "the product has restored its backup"
+                return False, f"Aether restores its backup ({error})"
+        return True, "Aether has restored its backup"
 
     waited = session.wait(takes_writes, timeout)
     if not waited.met:

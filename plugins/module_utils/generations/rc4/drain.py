@@ -22,7 +22,7 @@ from .refusals import NO_REQUEST, never_ends, refusal, replacing
 from .seats import KEPT_BOTH, Seats
 
 TIMEOUT = 60.0  # seconds; the node finishes its requests for up to 30 s
-FOR_GOOD = "A drain cannot be undone: site.yml starts %s again, under a fresh id."
+FOR_GOOD = "A drain cannot be undone: the playbook site starts %s again, under a fresh id."
 
 
 def run(params: Options, session: Session) -> Data:
@@ -94,7 +94,7 @@ def _refusals(seats: Seats, name: str, allow: Collection[str]) -> list[Finding]:
         text = "%s runs the only active instance of %s." % (name, ", ".join(last))
         refusals.append(Finding("only_instance", text, "allow: [only_instance]"))
     if set(seats.vacant) - {seats.ids[name]} and "unhealthy" not in allow:
-        text = "The member %s is not healthy. Run site.yml first." % ", ".join(seats.vacant)
+        text = "The member %s is not healthy. Run site first." % ", ".join(seats.vacant)
         refusals.append(Finding("unhealthy", text, "allow: [unhealthy]"))
     return refusals
 
@@ -110,7 +110,7 @@ def send_drain(session: Session, name: str, node_id: str) -> None:
         write_through(session, rc4.drain(node_id), "drain %s" % name, has_begun)
     except AetherError as error:
         if leads:  # docs/product-rc4.md 11
-            error.message += " The product may drain no leader, which can only be stopped."
+            error.message += " Aether may drain no leader, which can only be stopped."
         raise
 
 

@@ -50,7 +50,7 @@ SLICES_TIMEOUT = 20.0  # for instances that an earlier step has stopped
 
 NEEDS_PLAN = (
     "A node of Aether 1.0.0-rc4 starts only under a fresh id, which a step of aether_plan_info has."
-    " site.yml starts %s if it is down, and rolling_restart.yml with --limit restarts it."
+    " The playbook site starts %s if it is down, and rolling_restart with --limit restarts it."
 )
 
 
@@ -152,7 +152,7 @@ class NodeChange:
         if self.seats.ids.get(self.name) in self.voters_of_any() and not look.survives({self.name}):
             raise self.refused(found(no_margin=True))
         self.on_host("stopped")
-        text = "%s %s stopped. Only site.yml starts it again, under a fresh id."
+        text = "%s %s stopped. Only the playbook site starts it again, under a fresh id."
         return text % (self.name, "would be" if self.session.check_mode else "is")
 
     def hand_over(self) -> str:
@@ -196,7 +196,7 @@ class NodeChange:
             return "%s runs as %s, and waits for the others." % (self.name, step.node_id)
         self.waited = session.wait(self.has_formed, self.seat_timeout, longest_pause=FIRST_PAUSE)
         if not self.waited.met:
-            text = "After %.0f s: %s Is the network between them open? Then run the play again."
+            text = "After %.0f s: %s Is the network between them open? Then run the playbook again."
             text %= (self.waited.seconds, self.waited.last)
             raise AetherError("not_formed", text, node=self.name)
         return self.waited.last
@@ -257,7 +257,7 @@ class NodeChange:
         try:
             self.on_host("restarted")
         except AetherError as error:
-            text = "%s. %s stays reserved for ten minutes. The same play resumes with it."
+            text = "%s. %s stays reserved for ten minutes. The same playbook resumes with it."
             error.message = text % (error.message.rstrip("."), self.step.node_id)
             raise
 
@@ -367,12 +367,10 @@ class NodeChange:
     def what_helps(self) -> str:
         record = self.observe().record_of(self.step.node_id)
         if not self.seats.look.holds("majority"):
-            return "The cluster has no majority now. Run site.yml."
+            return "The cluster has no majority now. Run site."
         is_waiting = record and record.phase not in (DONE, ROLLED_BACK)
         when = " from %s on, at the latest" % utc(record.ends) if record and is_waiting else ""
-        text = (
-            "The cluster runs without %s. When the cause is gone, site.yml brings it back%s. Or %s"
-        )
+        text = "The cluster runs without %s. Fix the cause, and run site to bring it back%s. Or %s"
         return text % (self.name, when, ANEW)
 
     def check_record(self) -> None:
@@ -402,6 +400,6 @@ class NodeChange:
         try:
             Canary(self.params, self.session).watch(seconds)
         except AetherError as error:
-            text = " %s keeps its configuration. Correct the inventory, and run the play again."
+            text = " %s keeps its configuration. Correct the inventory, and run the playbook again."
             error.message += text % self.name
             raise

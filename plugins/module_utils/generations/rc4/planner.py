@@ -35,7 +35,7 @@ from .seats import KEPT_BOTH, WAITS_FOR_NODE, Seats
 
 UNPROVEN = (
     "Support of Aether 1.0.0-rc4 is a preview: built from its sources, not yet run on a real node."
-    " The play rehearse tries it with your JAR, and touches no member."
+    " The playbook rehearse tries it with your JAR, and touches no member."
 )
 USES_UP = (
     "The cluster probably takes only one replacement, which goes to %s. Any other member that is"
@@ -121,9 +121,7 @@ class Planner:
             instead = "A cluster forms only when all its members run. Leave that out."
             found.append(refusal("no_meaning", "aether_keep_lists, or a retired node,", instead))
         if self.want.change == "adopt":
-            instead = (
-                "Stop the nodes that were installed by hand, and form a cluster with site.yml."
-            )
+            instead = "Stop the nodes that were installed by hand, and run site to form a cluster."
             found.append(refusal("no_meaning", "adopt", instead))
         refuse(found)
 

@@ -10,18 +10,18 @@ from ...basics.findings import Finding
 from ...basics.times import utc
 from ...cluster.model import Replacement
 
-ANEW = "full_restart.yml restarts all members, with a downtime. switchover has none."
+ANEW = "The playbook full_restart restarts all members, with a downtime. switchover has none."
 NO_REQUEST = "its Aether version has no request for that"
 
 REFUSALS = {
     "member_count": "Aether 1.0.0-rc4 runs with 3, 5, 7 or 9 members, and this would be %d.",
     "in_between": (
         "%s runs and is no healthy member: %s. Without a majority a node halts within a minute, and"
-        " site.yml then starts it. If it stays so, stop its service and run site.yml."
+        " The playbook site then starts it. If it stays so, stop its service and run site."
     ),
     "replacing": (
         "The cluster replaces %s by %s, and takes no other replacement before that ends, at %s at"
-        " the latest. Run the same play again then. Or " + ANEW
+        " the latest. Run the same playbook again then. Or " + ANEW
     ),
     "cannot_replace": "The cluster cannot replace a member: %s. " + ANEW,
     "one_replacement": (
@@ -34,10 +34,10 @@ REFUSALS = {
         " replacement may not get any either. " + ANEW
     ),
     "vacant_seat": (
-        "The member %s is not healthy, and a new node would take its seat. Run site.yml, and then"
-        " the same play again."
+        "The member %s is not healthy, and a new node would take its seat. Run site, and then"
+        " the same playbook again."
     ),
-    "outdated_plan": "The plan is out of date: %s. Run the play again.",
+    "outdated_plan": "The plan is out of date: %s. Run the playbook again.",
     "no_meaning": "%s has no meaning on Aether 1.0.0-rc4. %s",
 }
 

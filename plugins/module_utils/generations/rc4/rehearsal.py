@@ -109,7 +109,7 @@ def is_open_with_public_app(cluster: ScratchCluster) -> str:
         mode = 'security_mode = "api-key"'
         return toml.replace(mode, 'security_mode = "none"') + "\n[management]\n%s\n" % mode
 
-    return _is_open(cluster, public, "Every play that starts a node refuses that setting.")
+    return _is_open(cluster, public, "Every playbook that starts a node refuses that setting.")
 
 
 # --- the first cluster
@@ -126,7 +126,7 @@ def accept_derived_key(cluster: ScratchCluster) -> str:
 
 def refuse_few_instances(cluster: ScratchCluster) -> str:
     errors = errors_of(cluster, BLUEPRINT % 2)
-    expect(errors, "It accepts 2 instances, which the plays refuse.")
+    expect(errors, "It accepts 2 instances, which the playbooks refuse.")
     return errors
 
 

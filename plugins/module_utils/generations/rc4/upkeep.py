@@ -19,7 +19,7 @@ class Upkeep:
 
     def before_saving(self, session: Session, look: Look) -> bool:
         if not look.holds("majority"):
-            self.host.say("Nothing is saved while the cluster has no majority. Run site.yml.")
+            self.host.say("Nothing is saved while the cluster has no majority. Run site.")
         return look.holds("majority")
 
     def after_saving(self, session: Session, look: Look) -> None:

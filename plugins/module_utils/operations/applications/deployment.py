@@ -211,5 +211,5 @@ def _outage(session: Session, plan: SlicePlan, params: Options) -> list[str]:
     names = some([short(artifact) for artifact in unserved])
     return [
         f"There is an outage: requests to {names} fail until the new version has started.",
-        "The play switchover deploys without one, on a second cluster.",
+        "The playbook switchover deploys without one, on a second cluster.",
     ]

@@ -31,8 +31,8 @@ from .released import Record, keep_file, read_documents
 LAGGING = 5.0  # seconds that a member may need to show a change, before it counts as out of sync
 REST_WITHIN = 12.0  # seconds for the other instances, when each slice has its minimum
 WHERE_JARS_GO = (
-    " Deploy the slice with the play deploy, or copy its JAR with aether_artifact. If it was"
-    " uploaded with the product's command line or mvn deploy, set aether_repositories:"
+    " Deploy the slice with the playbook deploy, or copy its JAR with aether_artifact. If it was"
+    " uploaded with Aether's command line or mvn deploy, set aether_repositories:"
     " [builtin, local], and run rolling_restart."
 )
 

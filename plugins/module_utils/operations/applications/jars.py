@@ -360,7 +360,7 @@ class Jars:
                 raise AetherError("jar_disk", text % (node, reason), node=node)
             del self.folders[node]
             self.unreachable[node] = reason
-            text = "%s gets its JARs when a play starts it next (%s)"
+            text = "%s gets its JARs when a playbook starts it next (%s)"
             self.session.say(text % (node, reason))
         return answers.values
 

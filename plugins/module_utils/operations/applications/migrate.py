@@ -76,7 +76,7 @@ def wait_for(session: Session, sections: Sequence[str], timeout: float) -> None:
     failing = {section: Lasting() for section in sections}
     advice = (
         "The databases are not migrated: %s. The new version does not run. Correct the migration"
-        " and deploy it again, or repair it with the play migrations."
+        " and deploy it again, or repair it with the playbook migrations."
     )
 
     def poll() -> Polled:

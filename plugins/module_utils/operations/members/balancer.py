@@ -169,7 +169,7 @@ class PlaceInBalancer:
             message = (
                 f"A member is not back in the load balancer after {waited.seconds:.0f} s."
                 f" {waited.last} {outcome} Check that host's firewall and keeper, and the"
-                f" balancer. Then run the play again. {OVERRIDE}"
+                f" balancer. Then run the playbook again. {OVERRIDE}"
             )
             raise AetherError("not_in_balancer", message, node=self._member)
 

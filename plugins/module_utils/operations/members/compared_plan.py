@@ -69,7 +69,7 @@ def drift(
     refusals = merged(filter(is_refused, found.findings))
     left = [finding for finding in found.findings if not is_ended(finding)]
     lacking = merged(f for f in found.findings if f.code == "missing_jar" and f.node not in leaving)
-    copies = [finding.sentence + " This play copies it." for finding in lacking]
+    copies = [finding.sentence + " This playbook copies it." for finding in lacking]
     notes = [_note(session, finding) for finding in merged(left)]
     untouched = [host for host in hosts if host.id not in {*starts, *leaving}]
     notes += [_note(session, finding) for finding in merged(_not_compared(untouched))]

@@ -75,7 +75,7 @@ def check(config: Mapping[str, Any], generation: Generation) -> Iterator[str]:
             document = toml.loads(config["content"])
         except toml.TOMLDecodeError as error:
             yield (
-                "aether.toml: %s. The product would drop the whole file and run with defaults,"
+                "aether.toml: %s. Aether would drop the whole file and run with defaults,"
                 " without keys and TLS." % error
             )
     given = {"node.heap": config["heap"], "node.gc": config["gc"]}

@@ -16,7 +16,7 @@ from ...cluster.plan import Step
 
 LATER = (
     "Aether %s is later than the versions that this collection knows, and is operated like"
-    " 1.0.0-rc4. The play rehearse shows whether it does what the plays rely on."
+    " 1.0.0-rc4. The playbook rehearse shows whether it does what the playbooks rely on."
 )
 
 

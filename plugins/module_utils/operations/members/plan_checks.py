@@ -197,7 +197,8 @@ def without_place(look: Look, leaving: Sequence[str]) -> list[Finding]:
         "%s has %d instances, and %d members would be left, which run one each. Scale it first:"
         " scale_slices -e aether_artifact=%s -e aether_instances=%d, or let it follow the members"
         " with aether_slice_instances. To remove them all the same:"
-        " -e aether_allow_overload=true. The play then ends with an error about these instances."
+        " -e aether_allow_overload=true. The playbook then ends with an error about these"
+        " instances."
     )
     crowded = sorted((a, n) for a, n in seen.targets.items() if left < n <= len(seen.on_duty))
     return [Finding("no_place", sentence % (a, n, left, a, left)) for a, n in crowded]

@@ -108,5 +108,5 @@ def _wait_until_serving(session: Session, node: str, path: str, headers: dict[st
         purpose = f"Waiting for {node} to serve the application."
         waited = session.wait(poll, SERVES_WITHIN, longest_pause=SOON, purpose=purpose)
     if not waited.met:
-        text = "%s No further member is changed. Check its journal, and run the play again."
+        text = "%s No further member is changed. Check its journal, and run the playbook again."
         raise AetherError("not_serving", text % waited.last, node=node)

@@ -151,7 +151,7 @@ def after_trial(params: Options, session: Session) -> Options:
     except AetherError as error:
         text = (
             " %s has the new Aether version from an earlier run, and keeps it. No other member was"
-            " changed. To roll back, run upgrade.yml -e aether_release=%s."
+            " changed. To roll back, run upgrade -e aether_release=%s."
         )
         error.message += text % (step.untried, step.former or "ID")
         raise

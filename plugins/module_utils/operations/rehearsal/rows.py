@@ -24,18 +24,18 @@ LINES_KEPT = 400  # of each end of what a process wrote
 AFFECTS = {
     row: plays
     for rows, plays in {
-        "keys": "every play that starts a node with aether_api_keys",
-        "derived_key": "every play that has the cluster secret, and no API key",
+        "keys": "every playbook that starts a node with aether_api_keys",
+        "derived_key": "every playbook that has the cluster secret, and no API key",
         "threshold": "thresholds, restore_state",
         "settings": "deploy, restore_state, full_restart",
         "validate instances": "deploy, scale_slices",
         "restart leader": "rolling_restart, upgrade, add_node, remove_node, replace_node",
         "replace": "rolling_restart, replace_node",
         "revive spent_id": "site for a member that is down, replace_node",
-        "save restore": "save_state, restore_state, keeper, every play that stops all nodes",
-        "form_anew": "full_restart, recover, every other play that stops all nodes",
+        "save restore": "save_state, restore_state, keeper, every playbook that stops all nodes",
+        "form_anew": "full_restart, recover, every other playbook that stops all nodes",
         "halt after_halt": "site and recover after a lost majority",
-        "drain": "rolling_restart, your plays with aether_drain",
+        "drain": "rolling_restart, your playbooks with aether_drain",
     }.items()
     for row in rows.split()
 }
@@ -76,7 +76,7 @@ def rehearse(rows: Sequence[Row], cluster: ScratchCluster, client: RecordingClie
             "question": row.is_question,
             "result": result,
             "evidence": evidence,
-            "affects": "" if row.is_question else AFFECTS.get(row.name, "every play"),
+            "affects": "" if row.is_question else AFFECTS.get(row.name, "every playbook"),
             "seconds": round(time.monotonic() - began, 1),
         }
         cluster.session.say("Row %s: %s. %s" % (row.name, result, evidence))
@@ -108,7 +108,7 @@ def _attempt(row: Row, cluster: ScratchCluster) -> tuple[str, str]:
 def table(rows: Sequence[Data]) -> list[str]:
     """What the plays rely on, then the questions. All but good rows show their evidence."""
     lines, width = [], max(len(row["name"]) for row in rows)
-    for is_question, title in ((False, "what the plays rely on"), (True, "open question")):
+    for is_question, title in ((False, "what the playbooks rely on"), (True, "open question")):
         part = [row for row in rows if row["question"] == is_question]
         for row in [{"result": "result", "name": "row", "text": title}, *part] if part else ():
             lines.append("%-9s  %-*s  %s" % (row["result"], width, row["name"], row["text"]))

@@ -137,7 +137,7 @@ def _wait_for_state(cluster: ScratchCluster, wanted: Data) -> None:
 FORMED = ("form",)
 FIRST_ROWS = (
     Row("form", "Three nodes start with the collection's files, and form.", ScratchCluster.form),
-    Row("read", "Each member answers all that the plays read.", read_views, FORMED),
+    Row("read", "Each member answers all that the playbooks read.", read_views, FORMED),
     Row("keys", "The management API refuses a missing or wrong key.", refuse_without_key, FORMED),
     Row("threshold", "All members show a threshold that was written.", write_threshold, FORMED),
     Row("settings", "All members show an override and a logging level.", write_settings, FORMED),

@@ -74,7 +74,8 @@ def note(session: Session, path: str, phase: str | None, source: str) -> Data:
         found = gathered.difference.sentences()
         if found:
             text = (
-                "No node was stopped. The cluster changed after the save: %s. Run the play again."
+                "No node was stopped. The cluster changed after the save: %s."
+                " Run the playbook again."
             )
             raise AetherError("late_change", text % "; ".join(found), difference=found)
     return {

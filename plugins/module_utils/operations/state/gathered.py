@@ -240,7 +240,7 @@ class Gathered:
         """Note what the product has removed, although nobody wanted that."""
         present = [blueprint.id for blueprint in self.state.blueprints]
         text = (
-            "The product has removed the blueprint %s, because %s could not start on %s (%s). It is"
+            "Aether has removed the blueprint %s, because %s could not start on %s (%s). It is"
             " not in this state. If you need it, apply it again."
         )
         found = sorted(removed_by_product(self.session.events(), present).items())
@@ -356,7 +356,7 @@ def losses(
     if is_hidden:
         text = (
             "No member that answers is ready or shows any state, so the state of the cluster is"
-            " unknown. Start the members with site.yml."
+            " unknown. Start the members with the playbook site."
         )
         yield Finding("nothing", text)
     for key, value in state.overrides.items():

@@ -143,7 +143,7 @@ class Host:
         """Why the keeper must not change the cluster now, else empty."""
         is_changed = is_locked(self.config.lock)
         forming = self._upkeep.still_forming(look) if self._upkeep else ""
-        return forming or ("A play changes the cluster." if is_changed else "")
+        return forming or ("A playbook changes the cluster." if is_changed else "")
 
     def may_change(self, look: Look) -> bool:
         """Whether the keeper may restart its node or apply something now."""

@@ -63,7 +63,7 @@ class SavedState:
         if action == keeping.RESTORE:
             wait, files = self.host.why_wait(look), self.shelf.copy_of(version)
             if not self.host.config.restore:
-                why = keeping.FORMED_ANEW + " Run restore_state.yml (aether_restore is 'never')."
+                why = keeping.FORMED_ANEW + " Run restore_state (aether_restore is 'never')."
             elif wait:
                 why = "%s %s" % (keeping.FORMED_ANEW, wait)
             elif files:

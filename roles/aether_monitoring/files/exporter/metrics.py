@@ -17,7 +17,7 @@ BY_LABELS = {
         "aether_member_led": "1: it follows the leader of the others, which answers",
         "aether_member_healthy": "1: ready, with a quorum, in sync, and led",
         "aether_member_leads": "1: the member is the leader",
-        "aether_member_ended": "1: its process has ended, and only a play starts another one",
+        "aether_member_ended": "1: its process has ended, and only a playbook starts another one",
         "aether_member_lifecycle_since_timestamp_seconds": "When that state began",
         "aether_member_answer_seconds": "Time that the member took to answer",
         "aether_cpu_usage_ratio": "The node's own share of its cores, since the previous poll",
@@ -55,7 +55,7 @@ BY_LABELS = {
         "aether_cluster_complete": "1: every member is healthy, and all agree",
         "aether_cluster_locked": "1: a playbook holds the cluster's lock; absent without keepers",
         "aether_cluster_stopped": "1: a switchover has stopped the cluster; else absent",
-        "aether_cluster_halted": "1: no node runs, and only a play starts them",
+        "aether_cluster_halted": "1: no node runs, and only a playbook starts them",
         "aether_cluster_leaderless_since_timestamp_seconds": "Since when no leader",
         "aether_exporter_observation_seconds": "Duration of the last look at the cluster",
         "aether_exporter_last_success_timestamp_seconds": "When a member answered last",
@@ -78,7 +78,7 @@ BY_LABELS = {
         "aether_slice_lost_routes": "Routes of a slice that the member answers with 404",
     },
     "blueprint": {
-        "aether_blueprint_removed": "1: the product removed it, because a slice did not start",
+        "aether_blueprint_removed": "1: Aether removed it, because a slice did not start",
     },
 }
 METRICS = {

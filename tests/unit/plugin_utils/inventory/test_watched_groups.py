@@ -108,7 +108,7 @@ def test_a_switchover_warns_of_an_exporter_that_lacks_the_target(sides, warnings
     content = b64encode(json.dumps(written(hostvars, *sides)[0]).encode()).decode()
     hostvars["m1"]["aether__exporter_config"] = {"content": content}
     warning = (
-        "Warning: the exporter on m1 does not watch green. Run the play monitoring with"
+        "Warning: the exporter on m1 does not watch green. Run the playbook monitoring with"
         " -e aether_group=blue."
     )
     assert list(why_unwatched(seen_by_task(hostvars), "blue", "green")) == [warning] * warnings
