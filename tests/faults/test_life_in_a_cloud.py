@@ -93,8 +93,8 @@ class Cloud:
         assert starts == [self.lab.started(host) for host in self.running]
         return self.play(name, *options)
 
-    def change_members(self, name, *options):
-        with self.lab.witness() as witness:
+    def change_members(self, name, *options, staying=None):
+        with self.lab.witness(baseline=staying) as witness:
             output = self.change(name, *options)
         self.lab.judge(witness)
         return output
@@ -172,7 +172,8 @@ def remove_two_with_the_leader(cloud):
     leader = cloud.lab.get(SUCCESSOR, "/api/status")["leader"]
     leaving = sorted([leader, max(cloud.running)])
     options = ["-e", f"aether_remove={','.join(leaving)}", "-e", "aether_yes=true"]
-    output = cloud.change_members("remove_node", *options)
+    staying = [host for host in cloud.running if host not in leaving]
+    output = cloud.change_members("remove_node", *options, staying=staying)
     named = re.search(r"take (.*?) out of aether_nodes", output)
     assert named and sorted(named[1].split(", ")) == leaving, output
     cloud.terminate(*leaving)
