@@ -15,6 +15,8 @@ from .model import UNASKED, View
 
 DAY = 86400  # seconds
 WIDTH = 96  # characters of a line, which is indented in a terminal of 100
+TABLE_WIDTH = 78  # the same for the table of members, in a terminal of 80
+NARROWEST_NAMES = 16  # characters of its last column, beside long ids
 NAMES_WIDTH = 32  # characters for names of slices within a line
 LINES_OF_NAMES = 3  # of one member in the table
 VERSION_LINE = "Aether version: %s."
@@ -76,7 +78,8 @@ def _absent_row(look: Look, node: str) -> list[str]:
 def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) -> list[str]:
     """Add the column SLICES to a table. Names that do not fit continue in the next lines."""
     head = columns([[*row, "SLICES"] for row in rows])[0]
-    width = max(NAMES_WIDTH, WIDTH - head.rindex("SLICES"))
+    longest = max((len(f"{name},") for own in names for name in own), default=0)
+    width = max(NARROWEST_NAMES, longest, TABLE_WIDTH - head.rindex("SLICES"))
     table = [[*rows[0], "SLICES"]]
     for row, own in zip(rows[1:], names):
         first, *others = _wrapped(own, width)

@@ -19,4 +19,10 @@ def test_long_names_continue_below():
 def test_many_names_are_counted_after_three_lines():
     lines = _with_slices(ROWS, [[f"slice-number-{n}" for n in range(10, 30)], ["cart"]])
     assert len(lines) == 5
-    assert lines[3].endswith("slice-number-15 and 14 more")
+    assert lines[3].endswith("slice-number-12 and 17 more")
+
+
+def test_the_indented_table_fits_into_80_columns():
+    lines = _with_slices(ROWS, [["shop-billing", "shop-mail", "shop-orders", "shop-work"], []])
+    assert lines[2].endswith("shop-orders, shop-work")
+    assert max(len(f"  {line}") for line in lines) <= 80
