@@ -214,7 +214,10 @@ class Eviction:
         names_by_change: dict[tuple[int, int], list[str]] = {}
         for artifact in sorted(counts.keys() & running.keys()):
             change = (running[artifact], counts[artifact])
-            names_by_change.setdefault(change, []).append(short(artifact))
+            if counts[artifact] < running[artifact]:  # else a drain has only left a surplus
+                names_by_change.setdefault(change, []).append(short(artifact))
+        if not names_by_change:
+            return
         changes = ", and ".join(
             f"{some(names)} from {before} instances to {after}"
             for (before, after), names in names_by_change.items()
