@@ -56,8 +56,9 @@ def busy_grow_middle_ids(cluster: Cluster) -> None:
 
 
 def busy_grow_killed(cluster: Cluster) -> None:
-    """as busy-grow, killed after step 1 and after step 3, and run again each time"""
-    with growing(cluster, ids(3), ("n4", "n5"), ", killed after steps 1 and 3") as (run, grown):
+    """as busy-grow-middle-ids, killed after step 1 and after step 3, and run again each time"""
+    remark = ", new ids sort between, killed after steps 1 and 3"
+    with growing(cluster, ids(3), ("n1b", "n2b"), remark) as (run, grown):
         run.most_failed = float("inf")  # nobody finishes the drain that the kill may have begun
         run.most_lost = 1
         with run.disturbed():

@@ -149,6 +149,7 @@ class April(Plays):
         self.given = {"api_key": self.cluster.key}
         self.peers = dict.fromkeys(self.names, self.names)
         self.started = []
+        self.disabled = []
         self.cluster.start_all()
         self.put_jar(CART)
         self.cluster.deploy("shop", cart=2)
@@ -225,6 +226,8 @@ class April(Plays):
 
     def step(self, step, **options):
         def service(_module, arguments):
+            if arguments.get("enabled") is False:
+                self.disabled.append(step["node"])
             return self._service(step["node"], arguments["state"], step.get("peers"))
 
         state = STATES.get(step.get("action"), "restarted")

@@ -130,6 +130,7 @@ def test_a_first_node_that_is_out_of_sync_stops_and_the_fallback_succeeds(april)
     april.patches.setattr(april.cluster, "start", out_of_sync_once)
     assert graceful(april, plan["steps"][0])["falls_back"]
     assert april.started == ["n4"]
+    assert april.disabled == ["n4"], "a reboot would start it with its short list"
     assert april.cluster.running() == ["n1", "n2", "n3"]
     assert [step["node"] for step in plan["fallback"]] == ["n1", "n4", "n2", "n3", "n5"]
     for step in plan["fallback"]:
