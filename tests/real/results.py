@@ -26,10 +26,12 @@ names another version. **No playbook has run on a real node of 1.0.0-rc4.**
 * *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
 * *failed requests*: of all runs together. A client sends 10 requests a second through
   [HAProxy](site/load-balancers.md), with a timeout of 10 s and no retries. It continues after the
-  playbook: 20 to 30 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
+  playbook: 10 to 100 s with `aether_slice_instances`, else 1 to 2 min with topics or `ecommerce`.
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
+* *--processors 5*: each node counts five processors. A node takes the load of the whole test machine
+  for its own. With two processors that looks like an overload, and the autoscaler adds instances.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
   `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
 """
@@ -67,11 +69,12 @@ QUESTIONS = (
         "With README's settings. Beside `shop`, the slice `work` runs. Each of its instances\n"
         "serves 10 requests a second, and rejects one that would wait for 2 s. So 24 a second\n"
         "are 80 % of what three members can serve, and 36 are too many. `shop` gets 5 orders a\n"
-        "second. The client continues for 100 s. At 24 a second, no request may be rejected for\n"
-        "overload, and at most 2 may fail for each member that stops. At 36, the overload must\n"
+        "second. At 24 a second, no request may be rejected for overload,\n"
+        "and at most 2 may fail for each member that stops. At 36, the overload must\n"
         "end before the fifth step. At most 0.1 % of the messages may be lost, and at the end\n"
         "every instance must get its share. Where the playbook is killed, or new ids sort\n"
-        "first, failed requests and lost messages have no limit.",
+        "first, failed requests and lost messages have no limit. The client continues for\n"
+        "100 s, but only for 20 s with other ids, seven members or 1.0.0-alpha.",
     ),
     Question(
         "Do other changes keep the capacity?",
