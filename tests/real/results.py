@@ -30,7 +30,7 @@ names another version. **No playbook has run on a real node of 1.0.0-rc4.**
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
-* *--processors 5*: each node counts five processors. A node takes the load of the whole test machine
+* *--processors 5*: each node counts five processors. A node takes the load of the whole machine
   for its own. With two processors that looks like an overload, and the autoscaler adds instances.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
   `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
