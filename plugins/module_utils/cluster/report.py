@@ -79,7 +79,9 @@ def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) 
     """Add the column SLICES to a table. Names that do not fit continue in the next lines."""
     head = columns([[*row, "SLICES"] for row in rows])[0]
     longest = max((len(f"{name},") for own in names for name in own), default=0)
-    width = max(NARROWEST_NAMES, longest, TABLE_WIDTH - head.rindex("SLICES"))
+    start = head.rindex("SLICES")
+    widest = max(NAMES_WIDTH, WIDTH - start)  # longer names are only counted
+    width = max(NARROWEST_NAMES, TABLE_WIDTH - start, min(longest, widest))
     table = [[*rows[0], "SLICES"]]
     for row, own in zip(rows[1:], names):
         first, *others = _wrapped(own, width)
