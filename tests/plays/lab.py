@@ -88,6 +88,8 @@ REDIRECT = """table ip front {
   }
 }
 """
+# status wraps a finding into several items of a list, and indents all but the first by two blanks.
+CONTINUED_FINDING = re.compile(r'",\n +"  (?! )')
 RECAP = re.compile(r"^(\S+)\s+: ok=(\d+)\s+changed=(\d+)\s+unreachable=(\d+)\s+failed=(\d+)\s+skipped=(\d+)\s+rescued=(\d+)", re.M)
 
 
@@ -133,7 +135,8 @@ class Result:
     @property
     def text(self) -> str:
         """The output without line breaks that only wrap it."""
-        return " ".join(self.output.split())
+        findings_joined = CONTINUED_FINDING.sub(" ", self.output)
+        return " ".join(findings_joined.split())
 
     @property
     def phase(self) -> str:

@@ -218,10 +218,10 @@ def test_each_command_stands_once_below_what_it_fixes():
 
 def test_a_long_sentence_is_wrapped_and_its_command_is_not():
     sentence = (
-        "org.example:" + "a-long-name-" * 5 + "x:1.0.0 does not start. " + "It says why. " * 9
+        "org.example:" + "a-long-name-" * 4 + "x:1.0.0 does not start. " + "It says why. " * 9
     )
     _empty, _head, *lines, command = attention_lines([Advised("", sentence, "site")], "x" * 100)
-    assert len(lines) == 3 and max(map(len, lines)) <= 96
+    assert len(lines) == 3 and max(map(len, lines)) <= 78
     assert " ".join(lines).split() == ["-", *sentence.split()]
     assert command.endswith("x pragmatica.aether.site")
 

@@ -14,9 +14,8 @@ from .look import Look
 from .model import UNASKED, View
 
 DAY = 86400  # seconds
-WIDTH = 96  # characters of a line, which is indented in a terminal of 100
-TABLE_WIDTH = 78  # the same for the table of members, in a terminal of 80
-NARROWEST_NAMES = 16  # characters of its last column, beside long ids
+WIDTH = 78  # characters of a line, which is indented in a terminal of 80
+NARROWEST_NAMES = 16  # characters of the column of slices, beside long ids of members
 NAMES_WIDTH = 32  # characters for names of slices within a line
 LINES_OF_NAMES = 3  # of one member in the table
 VERSION_LINE = "Aether version: %s."
@@ -79,9 +78,8 @@ def _with_slices(rows: Sequence[Sequence[str]], names: Sequence[Sequence[str]]) 
     """Add the column SLICES to a table. Names that do not fit continue in the next lines."""
     head = columns([[*row, "SLICES"] for row in rows])[0]
     longest = max((len(f"{name},") for own in names for name in own), default=0)
-    start = head.rindex("SLICES")
-    widest = max(NAMES_WIDTH, WIDTH - start)  # longer names are only counted
-    width = max(NARROWEST_NAMES, TABLE_WIDTH - start, min(longest, widest))
+    room = max(NARROWEST_NAMES, WIDTH - head.rindex("SLICES"))
+    width = max(room, min(longest, NAMES_WIDTH))  # longer names are only counted
     table = [[*rows[0], "SLICES"]]
     for row, own in zip(rows[1:], names):
         first, *others = _wrapped(own, width)
