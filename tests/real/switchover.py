@@ -159,7 +159,7 @@ def switchover_bad_version(cluster: Cluster) -> None:
     """A version that cannot start gets no traffic."""
     pair = serving_pair(cluster)
     _version, options = pair.next_version(broken=next(iter(pair.application.slices)))
-    pair.measure("a version that cannot start", *options, failing_with="apply the blueprint")
+    pair.measure("a version that cannot start", *options, failing_with="Applying the blueprint")
 
 
 def switchover_no_balancer(cluster: Cluster) -> None:

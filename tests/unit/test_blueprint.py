@@ -144,7 +144,7 @@ def test_from_nothing_twice_changed_and_away(three):
     assert done["changed"] and done["diff"] == plan["diff"] and "is applied" in done["msg"] and "would be applied" in plan["msg"]
     assert done["diff"]["after"]["slices"][0] == {"artifact": CART, "instances": 2, "minAvailable": 1} and done["diff"]["before"]["slices"] == []
     assert all(settled(three, n) and count(three, SHOP, n) == 3 for n in three.ids) and sorted(done["instances"][SHOP].values()) == ["ACTIVE"] * 3
-    assert any("of 5 instances run; waiting for" in line for line in lines), lines
+    assert any("of 5 instances run. Waiting for" in line for line in lines), lines
     again = applied(three, id=ID, slices=entries(shop=(3, 2), cart=(2, 1)))
     assert not again["changed"] and again["actions"] == [] and again["diff"]["before"] == again["diff"]["after"] and "Nothing differs" in again["msg"]
     gone = applied(three, id=ID, state="absent")

@@ -247,7 +247,7 @@ def test_what_is_stuck_is_named():
     observation, plan = cluster(*views), made_plan(blueprints.Slice(CART, 4, 0), blueprints.Slice(SHOP, 1, 0), blueprints.Slice(PAY, 0, 0))
     told = "; ".join(lacks(observation, plan))
     assert "%s has 1 of 4 active (n2 is ACTIVATING)" % CART in told and "%s has 0 of 1 active (n1 is FAILED no port)" % SHOP in told
-    assert slice_plan.progress(observation, plan) == "1 of 5 instances run; waiting for cart, checkout"
+    assert slice_plan.progress(observation, plan) == "1 of 5 instances run. Waiting for cart, checkout to start."
 
 
 def test_the_table_names_a_wanted_slice_without_instances_and_a_node_off_duty():

@@ -399,7 +399,11 @@ def progress(look: Look, plan: SlicePlan) -> str:
         wanted = sum(min(count, len(running_on(look, a))) for a, count in plan.counts.items())
     shown = {(entry.artifact, entry.node) for view in look.reliable for entry in view.instances}
     leaving = sum(artifact in plan.gone for artifact, _node in shown)
-    words = ["%d of %d instances run" % (wanted - sum(late.values()), wanted)] if wanted else []
-    words += ["waiting for %s" % some([short(artifact) for artifact in late])] if late else []
-    words += ["%d still to remove" % leaving] if leaving else []
-    return "; ".join(words)
+    sentences = []
+    if wanted:
+        sentences.append(f"{wanted - sum(late.values())} of {wanted} instances run.")
+    if late:
+        sentences.append(f"Waiting for {some([short(artifact) for artifact in late])} to start.")
+    if leaving:
+        sentences.append(f"Waiting for old instances to stop: {leaving} left.")
+    return " ".join(sentences)

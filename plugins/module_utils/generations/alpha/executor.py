@@ -82,7 +82,7 @@ class Executor(executor.Executor):
                     # Only a blueprint that is deleted takes old entries along (docs/product.md 5).
                     self._delete("removes instances that do not run")
                     may_start_anew = False
-                self.session.say(f"apply the blueprint again: {reason}")
+                self.session.say(f"Applying the blueprint again: {reason}.")
             wait_until_removed(self.session, minimums(plan))
             self._documents = read_documents(self.session)
 

@@ -114,7 +114,7 @@ class Rollout(PlainRollout):
         room = len(self.session.last.layout.on_duty)
         for artifact, entry in self.plan.slices.items():
             if entry.minimum < entry.instances == room and artifact not in self.executor.running:
-                self.session.say(f"{short(artifact)} gets its last instance at the end")
+                self.session.say(f"{short(artifact)} gets its last instance at the end.")
                 self.executor.hold_at(artifact, room - 1)
 
     # --- afterwards

@@ -236,7 +236,7 @@ class RouteGuard:
         """
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
-        self.session.say(f"scale {names(artifacts)} down first, so that others keep their routes")
+        self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
         if for_good:
             self._moves.allow(dict.fromkeys(artifacts, 1))
         self._follow(RoutePlanner.shrinking, artifacts)
@@ -416,7 +416,7 @@ class RouteGuard:
         elif move.kind == "unload":
             self._unload(move.subject)
         else:
-            self.session.say(f"start an extra instance to keep {short(move.subject)} reachable")
+            self.session.say(f"Starting an extra instance to keep {short(move.subject)} reachable.")
             self._repair.add([move.subject])
             waiting = [f"waiting for {short(move.subject)}"]
             self._moves.until(
@@ -462,7 +462,7 @@ class RouteGuard:
             view = self._moves.leaders_view()
             return view.lifecycle.get(member) != DRAINING
 
-        self.session.say(f"move the instances of {member}, so that all members learn their routes")
+        self.session.say(f"Moving {member}'s instances, so that all members learn their routes.")
         is_noted = bool(self._intents.get(member))  # by an earlier step, with counts to restore
         if not is_noted:
             self._intents.store(self._intents.make(member, {}, hold=False))

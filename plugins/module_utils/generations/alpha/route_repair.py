@@ -56,12 +56,12 @@ class RouteRepair:
         untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
         blocked = list(filter(planner.is_blocked, untreated))
         if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
-            self._announce("replace an instance", _damage(planner.routing, blocked))
+            self._announce("Replacing an instance", _damage(planner.routing, blocked))
             self._replace(blocked)
             return blocked
         due = list(filter(planner.can_add, untreated))
         if due:
-            self._announce("start one more instance", _damage(planner.routing, due))
+            self._announce("Starting one more instance", _damage(planner.routing, due))
             self.add(planner.order_of_adding(due, starting))
         return due
 
@@ -123,7 +123,7 @@ class RouteRepair:
 
         if not fewer:
             return
-        self._session.say(f"make room for the repair of {names(fewer)}")
+        self._session.say(f"Making room for the repair of {names(fewer)}.")
         for artifact, count in fewer.items():
             self._moves.set_count(artifact, count)
         self._moves.until(lacks, UNLOADS_WITHIN)
@@ -146,7 +146,7 @@ class RouteRepair:
         self._tables.note(self._tables.noted(), minimums={})
 
     def _announce(self, remedy: str, damage: str) -> None:
-        self._session.say(f"{remedy} to repair {damage}")
+        self._session.say(f"{remedy} to repair {damage}.")
         RepairLog(self._session.folder).note(damage)
 
     def _note(self, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None) -> None:

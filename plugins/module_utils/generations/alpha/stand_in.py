@@ -35,7 +35,7 @@ def start(session: Session, plan: SlicePlan, previous: Blueprint, jars: JarStore
     """Start a copy of the slices that the plan replaces."""
     try:
         copy = _copied(session, plan, previous, jars)
-        session.say("start a copy of the previous version, which serves during the change")
+        session.say("Starting a copy of the previous version, which serves during the change.")
         session.slices.apply(copy, Policy(timeout=ACTIVE_WITHIN))
     except (AetherError, UnfitJar) as error:
         session.say(

@@ -116,7 +116,8 @@ class Deployer:
         jars = self.deployment.jars
         copies = self.deployment.copies
         if copies:
-            self.session.say(f"copy {some([short(artifact) for artifact in copies])} to the hosts")
+            slices = some([short(artifact) for artifact in copies])
+            self.session.say(f"Copying {slices} to the hosts.")
         jars.store_all(copies)
         needed = jars.needed(entry.artifact for entry in self.deployment.blueprint.slices)
         jars.complete(needed.difference(copies))
@@ -136,7 +137,7 @@ class Deployer:
         session = self.session
         for identity in self.deployment.leftovers:
             session.slices.delete(identity, Policy())
-        session.say("apply the blueprint")
+        session.say("Applying the blueprint.")
         # A migration may have taken long.
         if refusals := unsafe_to_write(session.look(), self.params["allow_starting"]):
             raise refused(refusals)

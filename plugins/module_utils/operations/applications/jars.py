@@ -203,7 +203,7 @@ class Jars:
     def _fetch_from(self, node: str, files: Mapping[str, Path]) -> dict[str, str]:
         """Artifact -> SHA-1 of what came. Each file is checked while the next one is on its way."""
         sizes = {name: self.on_disk(name)[1] for name in files}
-        total, doing = sum(sizes.values()), "fetch JARs from " + node
+        total, doing = sum(sizes.values()), "Fetching JARs from " + node
         if shutil.disk_usage(files[min(files)].parent).free < total:  # no fault of the host
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
         checks: dict[str, Future[str]] = {}
@@ -292,7 +292,7 @@ class Jars:
                 size += sizes[left[0]]
                 batch.append(left.pop(0))
             nodes = [node for node in nodes if node in self.folders]
-            self._progress("copy JARs to " + ", ".join(nodes), done, sum(sizes.values()))
+            self._progress("Copying JARs to " + ", ".join(nodes), done, sum(sizes.values()))
             sources = {name: files[name] for name in batch}
             checksums = {name: facts[name]["sha1"] for name in batch}
             self._values(self.disks.send(nodes, "store_jars", sources, checksums=checksums))
@@ -300,7 +300,7 @@ class Jars:
 
     def _progress(self, doing: str, done: int, total: int) -> None:
         if total >= LARGEST_UPLOAD:
-            self.session.say("%s (%d of %d MiB done)" % (doing, done >> 20, total >> 20))
+            self.session.say("%s (%d of %d MiB done)." % (doing, done >> 20, total >> 20))
 
     @contextmanager
     def _temporary(self, artifacts: Iterable[str]) -> Iterator[dict[str, Path]]:

@@ -45,7 +45,7 @@ def roll_back(
     session: Session, steps: Sequence[Step], error: AetherError, policy: Policy
 ) -> AetherError:
     """Return the error with the outcome. ``policy``: that of the change that has failed."""
-    session.say("the change has failed: roll back")
+    session.say("The change has failed. Rolling back.")
     sentence = "Restored the previous state."
     is_restored = True
     try:
@@ -99,5 +99,5 @@ def _until_kept(session: Session, step: Step, policy: Policy) -> None:
         except AetherError as error:
             if error.kind not in ("overruled", "rejected"):
                 raise
-        session.say("apply the blueprint again: the cluster has not kept it")
+        session.say("Applying the blueprint again: the cluster has not kept it.")
     step(policy)

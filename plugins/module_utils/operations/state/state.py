@@ -416,7 +416,7 @@ class Restore:
             plan = self.expected(look)
             is_done = not lacking(look, plan)
             needs_another_round = self.slices.watch(look, () if is_done else plan.wanted)
-            return is_done or needs_another_round, progress(look, plan) or "nothing to wait for"
+            return is_done or needs_another_round, progress(look, plan) or "No slice has to start."
 
         timeout, stable_for = self.params["timeout"], self.params["stable_for"]
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
@@ -429,7 +429,7 @@ class Restore:
                 "The state is restored, but after %.0f s not every slice is active: %s. Run this"
                 " again, and it continues."
             )
-            text = text % (self.waited.seconds, "; ".join(left) or self.waited.last)
+            text = text % (self.waited.seconds, "; ".join(left) or self.waited.last.rstrip("."))
             raise AetherError("not_settled", text, left=left)
         if self.params["since"]:
             self.downtime = round(time.time() - stable_for - self.params["since"], 1)
