@@ -30,7 +30,7 @@ description:
 notes:
   - The hosts of a play take turns, and that wait uses up no timeout. With C(poll=0) on several
     hosts or in a loop, the task returns only when its job has ended, so that no two drains overlap.
-    M(ansible.builtin.async_status) reads the job's result as usual.
+    C(ansible.builtin.async_status) reads the job's result as usual.
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
   - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request
     each time, and the task reports no change.

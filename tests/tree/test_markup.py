@@ -24,6 +24,7 @@ DOCUMENTED = (
     "roles/*/meta/argument_specs.yml",
 )
 MARKUP = re.compile(r"ignore:|\b(RV|[BCEILMOPRUV])\(|``")
+FOREIGN_LINK = re.compile(r"(?:\b[MP]\(|- (?:module|plugin): )(?!pragmatica\.aether\.)[\w.]+")
 
 
 def documents(path):
@@ -45,3 +46,10 @@ def test_all_markup_is_rendered(pattern):
     ]
     assert printed
     assert [(name, text) for name, text in printed if MARKUP.search(text)] == []
+
+
+@pytest.mark.parametrize("pattern", DOCUMENTED)
+def test_no_link_leads_to_a_plugin_of_another_collection(pattern):
+    """bin/docs fails over such a link, because the site has no page for it."""
+    texts = [document for path in ROOT.glob(pattern) for document in documents(path)]
+    assert FOREIGN_LINK.findall("\n".join(texts)) == []
