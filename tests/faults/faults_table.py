@@ -8,14 +8,19 @@ from __future__ import annotations
 
 import re
 
-HEAD = """# What goes wrong, and what happens then
+HEAD = """# Tested faults
 
-Written by `bin/test --all` from its own run (part `faults`): each line is a test on systemd hosts, with its playbooks' real ends. A run of single tests, `bin/test tests/faults/FILE`, renews the lines of
-those tests. The majority is sampled every 200 ms from outside, by a witness that shares no code with the collection; a dash: that witness is not used.
-*Afterwards*: the playbook that ran when the fault was fixed. Where a test provokes several faults one after the other, one playbook at its end serves them all;
-a dash: the playbook survived the fault, or the test ends there.
+Each row is a test that causes a fault on sandbox hosts, and records how the playbook ended. All nodes
+here are simulated. No playbook has run on a real node of 1.0.0-rc4, and
+[Results on real nodes](real.md) has the runs on the April builds.
 
-All nodes here are simulated. No playbook has run on a real node of 1.0.0-rc4; [real.md](real.md) has the runs on the April builds.
+* *while*: what was going on when the fault happened.
+* *majority*: whether the cluster kept its majority. A separate program, which shares no code with the
+  collection, checks that every 200 ms. A dash means that the test does not use this program.
+* *afterwards*: the playbook that ran after the fault was fixed. If a test causes several faults, one
+  playbook follows them all. A dash means that the playbook survived the fault, or that the test ends there.
+
+`bin/test faults` writes this page. `bin/test tests/faults/FILE` renews only the rows of that file's tests.
 
 | while | fault | API | what happened | majority | afterwards |
 |---|---|---|---|---|---|

@@ -62,7 +62,7 @@ def test_another_secret_is_refused_before_anything_is_touched(lab):
     lab.play("status", THREE)
 
 
-@pytest.mark.fault("known beforehand", "a secret that is easily guessed, files of TLS that the product ignores, no key that may do everything")
+@pytest.mark.fault("known beforehand", "a secret that is easily guessed, files of TLS that Aether ignores, no key that may do everything")
 def test_what_the_product_would_ignore_is_refused(lab, tmp_path):
     """Files of certificates, which v1 checks and does not use, a secret that is easily guessed, and keys of which none may do everything."""
     files = {"aether_tls_%s" % name: str(tmp_path / name) for name in ("ca", "cert", "key")}

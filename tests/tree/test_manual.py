@@ -57,3 +57,10 @@ def test_links_lead_to_files_and_headings():
 def test_every_page_is_in_the_table_of_contents():
     listed = [target.removeprefix("../") for target in LINK_TARGET.findall("".join(contents()))]
     assert sorted([*listed, "index.md"]) == sorted(page.name for page in MANUAL)
+
+
+def test_the_table_of_contents_calls_each_page_by_its_title():
+    """The site's sidebar shows the titles, so a page would have two names."""
+    for name, target in re.findall(r"\[(.*?)\]\((.*?)\)", "".join(contents())):
+        page = (ROOT / "docs" / "site" / target).resolve()
+        assert re.search(r"^# (.*)", PAGES[page], re.M)[1] == name
