@@ -351,7 +351,7 @@ scale_slices:
     type: path
     description: >-
       A blueprint file in TOML on the controller, for C(deploy), C(switchover) or C(scale_slices).
-      C(undeploy) also takes the id of a blueprint.
+      C(deploy) also takes a blueprint JAR with migrations, and C(undeploy) the id of a blueprint.
   aether_prune:
     aliases: [prune]
     type: bool
@@ -399,7 +399,8 @@ scale_slices:
     default: false
     description: >-
       Restore the previous instance count or blueprint if an instance fails to start, or if the
-      playbook times out.
+      playbook times out. If Aether has removed the new blueprint, the previous one is restored even
+      without this option.
   aether_scale_timeout:
     type: float
     default: 60

@@ -11,7 +11,9 @@ import pytest
 from inventories import as_ini
 from lab import Lab
 
-THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
+FIVE = ["n1", "n2", "n3", "n4", "n5"]
+WITH_NEW_HOST = [*FIVE, "n6"]
+RECOVERED = ["n1", "n2", "n6"]
 VARIABLES = {
     # A dead host has no facts.
     "aether_heap": "{{ (ansible_facts.memtotal_mb > 0) | ternary(128, 0) }}m",
@@ -29,7 +31,7 @@ def has_saved(lab, host):
 
 @pytest.fixture
 def lab(tmp_path):
-    with Lab("t-recover", FIVE, tmp_path, **blog.SWITCHES) as made:
+    with Lab("t-recover", WITH_NEW_HOST, tmp_path, **blog.SWITCHES) as made:
         made.variables, made.write_inventory = VARIABLES, as_ini
         made.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         made.form(FIVE)
@@ -41,11 +43,8 @@ def lab(tmp_path):
 
 @pytest.mark.slow
 def test_recover(lab, play):
-    for host in ("n4", "n5"):
+    for host in ("n3", "n4", "n5"):
         lab.pool.kill(host)
-    # With a majority of keepers, they would restart the nodes at some moment of --check.
-    stop = "systemctl kill --signal=KILL aether; systemctl stop aether aether-keeper"
-    lab.pool.exec("n3", "sh", "-c", stop)
-    play.works(FIVE)
-    assert lab.lists(THREE) == {host: THREE for host in THREE}
+    play.works(WITH_NEW_HOST)
+    assert lab.lists(RECOVERED) == {host: RECOVERED for host in RECOVERED}
     assert lab.active("n1") == 5 + blog.INSTANCES
