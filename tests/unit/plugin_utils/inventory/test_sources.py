@@ -32,6 +32,7 @@ VALUES = {
     "aether_api_key": "k" * 32,
     "aether_api_keys": [{"name": "ops", "key": "k" * 32, "role": "ADMIN"}],
     "aether_app_access": "public",
+    "aether_check_path": "/orders",
     "aether_cluster_port": 9000,
     "aether_config": {"shop": {"host": "{{ inventory_hostname }}"}},
     "aether_group": "shop",
