@@ -7,7 +7,6 @@
 import pytest
 from client import Requests
 from lab import Lab
-from simnode.switches import Switches
 from slice_jars import slice_jar
 
 THREE = ["n1", "n2", "n3"]
@@ -24,9 +23,7 @@ SLOW_HOOK = """
 
 @pytest.fixture
 def shop(tmp_path):
-    # A playbook does not run quicker on quick nodes, so it gets the time that real ones give it.
-    switches = {"formation": "ok", "gossip_gives_up": Switches.gossip_gives_up / FACTOR}
-    with Lab("t-moved", [*THREE, "n9"], tmp_path, time_factor=FACTOR, **switches) as lab:
+    with Lab("t-moved", [*THREE, "n9"], tmp_path, time_factor=FACTOR, formation="ok") as lab:
         lab.variables = dict(README)
         (tmp_path / "shop.toml").write_text(SHOP)
         slice_jar(tmp_path / "cart-1.0.0.jar", CART, routes=[("GET", "/cart", "public")])

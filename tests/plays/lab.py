@@ -32,6 +32,7 @@ import hosts as sandbox
 import yaml
 from inventories import as_json
 from sampler import RUNBOOK, V1, Sampler
+from simnode.switches import Switches
 from simnode.tls import Certificate
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -178,6 +179,9 @@ class Lab:
         self.pool.down()
         self.hosts, self.folder, self.time_factor = list(hosts), folder, time_factor
         self.switches, self.port = dict({"time_factor": time_factor}, **switches), 8080
+        # replace_node restarts a member before it cuts the new node off. A playbook does not run
+        # quicker on quick nodes, so it gets the time that real ones give it.
+        self.switches.setdefault("gossip_gives_up", Switches.gossip_gives_up / time_factor)
         if secret or own_ca:
             self.switches.setdefault("tls_forms", True)
         self.pool.up(self.hosts, online)

@@ -14,7 +14,6 @@ import hosts as sandbox
 import pytest
 from inventories import make_untidy
 from lab import Lab
-from simnode.switches import Switches
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 REPLACED, IDS = ["n1", "n2", "n6"], {"n6": "n3"}
@@ -116,11 +115,6 @@ def test_upgrade(lab, play):
 
 
 def test_replace_node(lab, play):
-    # The playbook restarts the others before they cut the new node off. It does not run quicker
-    # on quick nodes, so it gets the time that real ones give it.
-    seconds = Switches.gossip_gives_up / blog.SWITCHES["time_factor"]
-    for host in ("n1", "n2"):
-        lab.switch_now(host, gossip_gives_up=seconds)
     lab.pool.kill("n3")
     play.works(REPLACED, ids=IDS)
     whole(lab, REPLACED, IDS)
