@@ -147,7 +147,7 @@ def test_a_release_right_after_a_removal_waits_for_its_end(tmp_path, monkeypatch
     def end_it(self, look, timeout, *more, **named):
         def poll():
             met, sentence = look()
-            if not met and sentence.startswith("waiting for the removal"):
+            if not met and sentence.startswith("Waiting for the removal"):
                 switch(cluster, removal_lasts=0.0)
             return met, sentence
 

@@ -20,6 +20,7 @@ from .report import short, some
 FAILED, LOADED = "FAILED", "LOADED"
 LEAVING = {"DEACTIVATE", "DEACTIVATING", "UNLOAD", "UNLOADING"}
 GIVEN_UP_AFTER = 4.0  # seconds; a leader starts a missing instance within one
+SETTLING = "Waiting for each slice to reach its number of instances."
 # Seconds for which the next slice waits for the start of an instance. A first one may take 10.
 NEXT_SLICE_AFTER = 15.0
 Numbers = Mapping[str, Sequence[int]]  # see wanted_numbers

@@ -30,7 +30,7 @@ from ...cluster.extra_instances import wanted_counts
 from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
-from ...cluster.placement import NEXT_SLICE_AFTER, unsettled
+from ...cluster.placement import NEXT_SLICE_AFTER, SETTLING, unsettled
 from ...cluster.report import short
 from ...cluster.unasked import lacking_endpoints
 from ...operations.session import Session, common_result
@@ -255,7 +255,7 @@ class Drain:
             if self.look.layout.targets.get(artifact) != count:
                 self._scale(artifact, count)
         if not self.check_mode:
-            self.moves.until(lambda: unsettled(self.look, counts), PATIENCE)
+            self.moves.until(lambda: unsettled(self.look, counts), PATIENCE, SETTLING)
         return keeps_routes
 
     def _lower_safely(self, counts: Mapping[str, int]) -> bool:
@@ -396,7 +396,9 @@ class Drain:
             first.message = " ".join([*reasons, *achieved, NOT_RESTORED.format(missing)])
             raise first
         if restored and not self.check_mode and unsettled(self.look, restored):
-            self.moves.until(lambda: unsettled(self.look, restored), PATIENCE - NEXT_SLICE_AFTER)
+            self.moves.until(
+                lambda: unsettled(self.look, restored), PATIENCE - NEXT_SLICE_AFTER, SETTLING
+            )
 
     def _held_counts(self, artifact: str, without: str) -> list[Mapping[str, int]]:
         """List how other members, which stay drained on purpose, have lowered a slice."""
@@ -408,7 +410,7 @@ class Drain:
         seen = self.look.layout
         loading = [a for a in seen.on(node) if a in restore and seen.hosts[a][node].state in LOADS]
         if loading:
-            self.moves.until(lambda: unsettled(self.look, loading), PATIENCE)
+            self.moves.until(lambda: unsettled(self.look, loading), PATIENCE, SETTLING)
 
     def _put_on_duty(self, node: str) -> str:
         """Wait until every member in sync shows the node on duty, or that it has stopped."""

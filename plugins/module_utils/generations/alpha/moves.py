@@ -154,7 +154,9 @@ class Moves:
             raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
         return not progress.left
 
-    def until(self, lacks: Callable[[], Sequence[str]], timeout: float) -> Waited:
+    def until(
+        self, lacks: Callable[[], Sequence[str]], timeout: float, purpose: str = ""
+    ) -> Waited:
         """Wait until nothing is lacking. ``lacks`` says what the last look lacks, in words."""
 
         def poll() -> Polled:
@@ -162,7 +164,7 @@ class Moves:
             lacking = lacks()
             return not lacking, "; ".join(lacking)
 
-        waited = self.session.wait(poll, timeout, longest_pause=SOON)
+        waited = self.session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
         self.waited.seconds += waited.seconds
         self.waited.polls += waited.polls
         return waited

@@ -19,7 +19,7 @@ from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
 from ...cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ...cluster.model import DRAINING
-from ...cluster.placement import unsettled, wanted_numbers
+from ...cluster.placement import SETTLING, unsettled, wanted_numbers
 from ...cluster.report import short
 from ...cluster.routes import Routing
 from ...operations.applications.released import read_documents
@@ -418,7 +418,7 @@ class RouteGuard:
         else:
             self.session.say(f"Starting an extra instance to keep {short(move.subject)} reachable.")
             self._repair.add([move.subject])
-            waiting = [f"waiting for {short(move.subject)}"]
+            waiting = [f"Waiting for the extra instance of {short(move.subject)} to start."]
             self._moves.until(
                 lambda: waiting if self._repair.is_short(move.subject) else [], STARTS_WITHIN
             )
@@ -477,7 +477,7 @@ class RouteGuard:
         if not is_noted:
             self._intents.drop(member)
         if not is_empty:  # the leader now unloads what the drain has started too many
-            self._moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN)
+            self._moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
 
     def _wait_until_announced(self, before: Routing) -> None:
         """Wait until the tables have the instances that have started since ``before``."""
@@ -485,6 +485,6 @@ class RouteGuard:
         def lacks() -> list[str]:
             now = self._tables.routing
             late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
-            return [f"waiting for the routes of {names(late)}"] if late else []
+            return [f"Waiting for the routes of {names(late)}."] if late else []
 
         self._moves.until(lacks, KNOWN_WITHIN)

@@ -78,7 +78,7 @@ class RouteRepair:
             planner = self._tables.planner()
             lost = planner.damaged().difference(ignored)
             awaited = [a for a in lost if planner.can_repair(a) or self._is_starting(a)]
-            return [f"waiting for {_damage(planner.routing, awaited)}"] if awaited else []
+            return [f"Waiting for {_damage(planner.routing, awaited)}."] if awaited else []
 
         if not self._tables.routing.problems():
             return
@@ -119,7 +119,7 @@ class RouteRepair:
         def lacks() -> list[str]:
             targets = self._session.last.layout.targets
             late = [a for a, count in fewer.items() if targets.get(a, 0) > count]
-            return [f"waiting for the count of {names(late)}"] if late else []
+            return [f"Waiting for the count of {names(late)}."] if late else []
 
         if not fewer:
             return
@@ -171,7 +171,7 @@ class RouteRepair:
         def lacks() -> list[str]:
             now = self._tables.planner()
             full = [artifact for artifact in artifacts if not now.free_for(artifact)]
-            return [f"waiting for an instance of {names(full)} to unload"] if full else []
+            return [f"Waiting for an instance of {names(full)} to unload."] if full else []
 
         noted = self._tables.noted()
         self._note(fewer, minimums)

@@ -147,7 +147,7 @@ def wait_until_removed(session: Session, artifacts: Iterable[str]) -> None:
         removed = session.entries.unwanted = names.difference(look.layout.targets)
         present = {a for view in look.answering for a in (*view.placed, *(view.loaded or ()))}
         late = sorted(map(short, removed & present))
-        return not late, f"waiting for the removal of {some(late)}"
+        return not late, f"Waiting for the removal of {some(late)}."
 
     session.wait(poll, UNLOADED_WITHIN, longest_pause=SOON)
     session.entries.unwanted = unwanted

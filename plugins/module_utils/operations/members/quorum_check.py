@@ -13,7 +13,14 @@ from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options, with_code
 from ...basics.waiting import Lasting, Polled
 from ...cluster.look import Look, reasons_as_data
-from ...cluster.placement import GIVEN_UP_AFTER, given_up, not_activated, unsettled, unsettled_line
+from ...cluster.placement import (
+    GIVEN_UP_AFTER,
+    SETTLING,
+    given_up,
+    not_activated,
+    unsettled,
+    unsettled_line,
+)
 from ...cluster.report import status_table
 from ...cluster.stale_entries import long_blocking, members_to_restart
 from ...cluster.unasked import lacking_endpoints, unasked_nodes
@@ -119,7 +126,8 @@ def make_whole(session: Session, timeout: float) -> str:
         moving = unsettled_line(look)
         return not moving, moving or "All slices are active."
 
-    last = session.wait(poll, 0.0 if session.check_mode else timeout, stable_for=0.4).last
+    seconds = 0.0 if session.check_mode else timeout
+    last = session.wait(poll, seconds, stable_for=0.4, purpose=SETTLING).last
     return " ".join([*said, last])
 
 

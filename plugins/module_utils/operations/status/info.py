@@ -25,7 +25,7 @@ from ...cluster.failures import not_started, removed_by_product
 from ...cluster.host import Host, read_hosts
 from ...cluster.look import Look
 from ...cluster.migrations import holding
-from ...cluster.placement import not_activated, unsettled, unsettled_line
+from ...cluster.placement import SETTLING, not_activated, unsettled, unsettled_line
 from ...cluster.report import VERSION_LINE, certificate_line, node_id, slices_per_node, status_table
 from ...cluster.slice_plan import has_shown_minimum
 from ...cluster.slice_table import imbalance, slice_table
@@ -115,7 +115,7 @@ def run(params: Options, session: Session) -> Data:
         return not untrue, "; ".join(untrue)
 
     if params["settle_timeout"]:
-        session.wait(settled, params["settle_timeout"], stable_for=0.4)
+        session.wait(settled, params["settle_timeout"], stable_for=0.4, purpose=SETTLING)
     waited = session.wait(poll, params["timeout"] if conditions else 0.0)
     look, compared, document, troubles, untrue = looks[-1]
     application = check_application(session, params)
