@@ -124,6 +124,13 @@ def test_a_wait_names_several_slices_in_one_line():
     assert line("cart", "tax") == "Not as many instances are active as wanted: cart, tax."
 
 
+def test_a_short_wait_for_instances_does_not_read_like_an_error(shop):
+    give_up(shop, "n3")
+    lines = []
+    run(quorum_check, shop, progress=lines.append, settle_timeout=0.5)
+    assert lines == ["Waiting for each slice to reach its number of instances."]
+
+
 def test_a_blueprint_that_goes_while_instances_start_is_no_success():
     before = cluster_of(member("n1", ["n1"], blueprints=(SHOP["id"],)))
     quorum_check.fail_if_removed(before, before)
