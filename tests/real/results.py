@@ -21,6 +21,8 @@ page. A row is the latest series of a playbook under one condition, with its fai
 share two cores, so the seconds are an upper limit. Nodes are of the April candidate, unless a row
 names another version. **No playbook has run on a real node of 1.0.0-rc4.**
 
+Not every row is measured again for a release, so compare its date with that of your version.
+
 * *succeeded*: the playbook ended without an error, and met the limits above its table. Every member
   has the right peer list and the state from before, and runs the slices that it shows.
 * *seconds*: the median and the slowest run. Without a playbook, until the cluster is whole again.
