@@ -36,7 +36,6 @@ releases:
     changes:
       bugfixes:
       - A binary certificate file in a vault no longer causes a deprecation warning.
-      - A host that hangs no longer causes a deprecation warning in ``status`` and ``support_bundle``.
       - A canary that has run no slice says so in a warning.
       - A drop-in that has changed since the node started is drift, also if it sets
         no environment variable. Role ``aether_roll`` restarts that node once.
@@ -45,9 +44,12 @@ releases:
       - A graceful ``add_node`` restores lowered instance counts as soon as the next
         drain has room. From three to five members, only the leader's restart lacks
         an instance. A member stays in the load balancer while room is made for its
-        slices, except with ``aether_before_member``, ``aether_drain=always`` or a reboot.
+        slices, except with ``aether_before_member``, ``aether_drain=always`` or a
+        reboot.
       - A graceful step no longer gives up its drain while Aether moves a stale entry.
         The member then stopped with a running slice.
+      - A host that hangs no longer causes a deprecation warning in ``status`` and
+        ``support_bundle``.
       - A key or certificate whose lines YAML had folded passed the checks, and no
         node could read it. It is now written as plain PEM, or refused. The checks
         use the bytes that are written.
@@ -223,6 +225,174 @@ releases:
     - templates-and-settings.yml
     - true-load.yml
     release_date: '2027-01-01'
+  0.11.0:
+    changes:
+      bugfixes:
+      - A dry run that has steps ends with what it would do. That of a removal no
+        longer reports the members that are to leave as missing in the inventory.
+      - A serial play verifies the cluster and releases the lock also if a condition
+        with ``default()`` or ``is defined`` on facts skips its last host.
+      - A slice that does not reach its count no longer holds back the others, when
+        counts are raised or restored. The error says which slices were scaled, which
+        slice lacks instances, and what to run.
+      - Below a memory limit, all cached files count as available. ``switchover``
+        found too little memory in a container with a warm page cache.
+      - The documentation promised that a network failure during a resize can never
+        leave two sides that both commit. That is possible for 18 seconds or more.
+      - The plan refuses what a later step would have refused after other members
+        were changed. That is a drain of ``aether_drain=always`` that would find no
+        room or meet the only instance of a slice, the stop of the only member that
+        a load balancer checks, and a malformed ``aether_check_path`` or ``aether_check_headers``.
+      - The reference pages of the built manual no longer show a red error box above
+        their content.
+      - The role ``aether_install`` follows ``ignore_unreachable`` and ``ignore_errors``
+        again, except for a refused JAR or variable. ``aether_tls`` follows ``ignore_unreachable``.
+      - The role ``aether_preflight`` works with the strategies ``free`` and ``host_pinned``
+        again.
+      - 'With ``--check``, the roles only warn of ``--step``, ``order: shuffle``,
+        ``delegate_to`` and ``connection: local``, because a dry run stops no member.'
+      - With an inventory that lacks running members, ``status`` and the refusals
+        first say that it may be outdated. They no longer report a lost majority or
+        another cluster, and no longer advise ``recover``. A quorum check that lacks
+        the leader's answer has the code ``unconfirmed_majority``.
+      - '``adopt`` derives the heap of a node without ``-Xmx`` from the memory limit
+        of its process.'
+      - '``aether_drain`` works with ``poll: 0`` again. Where a play could start several
+        drains, the task returns only when its job has ended, so that no two overlap.'
+      - '``aether_slice_instances`` accepts ``3.0``, which Jinja''s ``round`` and
+        ``/`` give. For a name with capital letters, the refusal gives the right spelling.'
+      - '``status`` and ``monitoring`` no longer fail if ``aether_check_path`` or
+        ``aether_check_headers`` is malformed, or needs a vault that is not loaded.
+        They say that the application is not checked, and why. ``status`` treats ``aether_slice_instances``
+        in the same way.'
+      - '``status``, ``monitoring``, ``capacity`` and ``verify`` no longer fail over
+        an unreadable ``aether_report_dir`` or ``aether_artifacts_dir``, because they
+        write nothing there. ``capacity`` no longer reads the settings of the JAR.'
+      - add_node - a growth by way of a size in between no longer stops when a new
+        id sorts first, and its new members are drained before they restart.
+      - aether_monitoring - ``AetherLatencyRising`` now pauses from the beginning
+        of a playbook, and not only from the first stop of a member.
+      - aether_monitoring - ``add_node``, ``remove_node`` and ``replace_node`` no
+        longer raise critical alerts. The exporter takes the members from their peer
+        lists, and the addresses of new members from the keepers. Run ``keeper`` and
+        ``monitoring`` once after this upgrade.
+      - aether_monitoring - a member that misses polls now still raises its alerts
+        for CPU, heap, health, latency, certificate, routes and application. Each
+        missed poll reset their wait.
+      - aether_monitoring - the default waits grow with ``aether_monitoring_interval``.
+        At 60 s, one bad poll fired ``AetherQuorumLost``, and at 600 s most alerts
+        never fired.
+      - aether_monitoring - with keepers, ``aether_cpu_usage_ratio`` is the share
+        of a node's ``CPUQuota``, which was rounded up to whole cores.
+      - keeper - a keeper that does not know the leader no longer takes the majority
+        for lost and restarts its healthy node. The playbook refuses an inventory
+        that lacks members.
+      - preflight - where a firewall blocks the cluster port of a running node, the
+        message and its ``firewall-cmd`` line also name the gossip port, which cannot
+        be tested.
+      - recover - restores the keepers' saved state also if half of the hosts or more
+        are new. It reported success, and left the cluster empty.
+      - replace_node - a member of three is replaced under its old id at a new address
+        also with ``aether_graceful``, hooks, ``aether_drain`` or ``aether_pause``.
+        One other member restarts directly after the new node's start, without a drain,
+        and the plan says so. Its load balancer and before-hook come earlier, and
+        those of the new node come last, in steps with the new actions ``prepare``
+        and ``finish``.
+      - replace_node - raises the counts to ``aether_slice_instances`` at its end,
+        because the autoscaler can lower them while a member is away.
+      - replace_node - with drains, it refuses before the first step to combine a
+        new address with further new hosts. The members would cut the new node off.
+      - replace_node - with five or more members, the others learn the new address
+        before the new node starts, so that they no longer cut it off.
+      minor_changes:
+      - The documentation of the main modules begins with their common use, and links
+        to related modules.
+      - The findings of ``status`` and the most common refusals say "playbook", and
+        give their reasons. A misspelt variable is reported as unknown, with a question
+        about the likely name. Codes and results keep their names.
+      - The findings of ``status`` and the tables of members and slices fit a terminal
+        of 80 columns.
+      - The manual has a page of concepts, and its pages for tasks have numbered steps
+        and say what to do if a playbook fails. The page on the first cluster now
+        has every command.
+      - The manual's page of variables is grouped by topic, and begins with the twelve
+        variables that most people need.
+      - While all is well, a wait says what it waits for, such as ``Waiting for n1
+        to go on duty.`` After 30 seconds it also says what is missing. A step ends
+        with ``Step 1 of 5 done`` and its duration.
+      - '``deploy`` prints each warning once. The result ``remarks`` still has all
+        of them.'
+      - add_node - with ``aether_graceful``, a new node now starts before any member
+        stops if a slice runs on every member. No instance count is lowered any more.
+        That node restarts once more at the end, so its hooks run for a start and
+        for a restart. If it does not get in sync, the playbook continues in the previous
+        order.
+      - add_node and the roles - with ``aether_graceful``, the counts of ``aether_slice_instances``
+        rise as the new nodes join, as far as the remaining drains allow.
+      - aether_host_info - the new result ``crashes`` counts the node's recent crashes.
+      - aether_lock - the new option ``leaving`` names the members that a run removes
+        or replaces, so that their stop raises no alert.
+      - aether_monitoring - the new critical alert ``AetherMemberRestarting`` fires
+        for a member that has restarted three times in 15 minutes without a playbook.
+        The new metrics are ``aether_member_restarts_total`` and ``aether_cluster_locked``.
+      - aether_monitoring - the new metric ``aether_member_unasked`` is 1 for a member
+        that counts as up only because the others are connected to it.
+      - aether_plan_info - the option ``new_node_first`` asks for that order.
+      - remove_node - the last lines name the hosts to take out of the inventory.
+      - remove_node, full_restart, recover - with ``aether_remove_dead``, an id from
+        the members' peer lists is enough. The inventory need not list the dead host.
+      - status - advises ``replace_node`` when a member is gone and the inventory
+        has a new host, and says when that host needs ``aether_node_id``. The advised
+        ``remove_node`` has ``aether_remove_dead``, and is advised only for members
+        that do not run.
+      - status - names a member that systemd has restarted twice or more in the last
+        30 minutes, with the command that shows its log.
+      release_summary: 'With ``aether_graceful``, ``add_node`` starts a new node first
+        where it can, so that a busy cluster
+
+        keeps its capacity while it grows. Add the new hosts to your load balancer
+        before the run. The
+
+        playbooks and the alerts follow inventories whose hosts come and go. The manual
+        and the messages
+
+        are rewritten, and all codes, variables and results keep their names.
+
+
+        **Keepers of earlier versions could restart healthy nodes** if they did not
+        know the leader. Run
+
+        ``site`` and ``monitoring`` once after the upgrade. No node restarts for that.
+
+
+        **Do not run recover of earlier versions with new hosts.** It could leave the
+        cluster empty.
+
+
+        ``docs/site/upgrade-the-collection.md`` has the steps. Support of Aether 1.0.0-rc4
+        is a preview that
+
+        has run only on simulated nodes.
+
+        '
+    fragments:
+    - alerts-describe-periods.yml
+    - changing-inventories.yml
+    - clearer-refusals.yml
+    - exporter-follows-members.yml
+    - firewall-gossip.yml
+    - harmless-keywords.yml
+    - manual.yml
+    - narrow-terminals.yml
+    - new-node-first.yml
+    - progress-lines.yml
+    - reference.yml
+    - refusals-before-step-1.yml
+    - replace-at-new-address.yml
+    - status-names-crashes.yml
+    - summary.yml
+    - unreadable-settings.yml
+    release_date: '2027-01-02'
   0.2.0:
     changes:
       breaking_changes:

@@ -248,7 +248,7 @@ metric:  # with its labels
    aether_certificate_renewal: [node, file, state], aether_cluster_can_lose_members: [],
    aether_cluster_complete: [], aether_cluster_finding: [code, node], aether_cluster_halted: [],
    aether_cluster_healthy_members: [], aether_cluster_leaderless_since_timestamp_seconds: [],
-   aether_cluster_members: [], aether_cluster_needed_members: [],
+   aether_cluster_locked: [], aether_cluster_members: [], aether_cluster_needed_members: [],
    aether_cluster_on_duty_members: [], aether_cluster_quorum: [], aether_cluster_sound_members: [],
    aether_cluster_stopped: [], aether_cluster_voters: [], aether_cpu_cores: [node],
    aether_cpu_seconds_total: [node], aether_cpu_usage_ratio: [node],
@@ -259,10 +259,11 @@ metric:  # with its labels
    aether_member_ended: [node], aether_member_has_quorum: [node], aether_member_has_state: [node],
    aether_member_healthy: [node], aether_member_leads: [node], aether_member_led: [node],
    aether_member_lifecycle: [node, state], aether_member_lifecycle_since_timestamp_seconds: [node],
-   aether_member_ready: [node], aether_member_sound: [node], aether_member_trouble: [node, kind],
-   aether_member_up: [node], aether_request_latency_seconds: [node],
-   aether_side_has_traffic: [side], aether_side_healthy_members: [side],
-   aether_side_unwatched: [side], aether_slice_active_instances: [artifact],
+   aether_member_ready: [node], aether_member_restarts_total: [node], aether_member_sound: [node],
+   aether_member_trouble: [node, kind], aether_member_unasked: [node], aether_member_up: [node],
+   aether_request_latency_seconds: [node], aether_side_has_traffic: [side],
+   aether_side_healthy_members: [side], aether_side_unwatched: [side],
+   aether_slice_active_instances: [artifact],
    aether_slice_call_seconds_total: [node, artifact, slice],
    aether_slice_calls_total: [node, artifact, slice], aether_slice_loses_messages: [artifact],
    aether_slice_lost_routes: [artifact, node], aether_slice_routes_at_risk: [artifact],
@@ -274,11 +275,11 @@ alert:  # with its severity
    AetherClusterHalted: critical, AetherCpuCritical: critical, AetherCpuHigh: warning,
    AetherDrainStuck: warning, AetherExporterDown: critical, AetherHeapHigh: warning,
    AetherLatencyRising: warning, AetherMemberDown: critical, AetherMemberEnded: critical,
-   AetherMemberUnsound: warning, AetherMembersDisagree: critical, AetherMessagesLost: critical,
-   AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical, AetherNoMargin: warning,
-   AetherNobodyAnswers: critical, AetherQuorumLost: critical, AetherRoutesLost: critical,
-   AetherScaleIn: info, AetherScaleOut: warning, AetherSlicesMissing: warning,
-   AetherStateNotSaved: warning, AetherTrafficNotWatched: warning}
+   AetherMemberRestarting: critical, AetherMemberUnsound: warning, AetherMembersDisagree: critical,
+   AetherMessagesLost: critical, AetherMoreSlicesThanNodes: warning, AetherNoLeader: critical,
+   AetherNoMargin: warning, AetherNobodyAnswers: critical, AetherQuorumLost: critical,
+   AetherRoutesLost: critical, AetherScaleIn: info, AetherScaleOut: warning,
+   AetherSlicesMissing: warning, AetherStateNotSaved: warning, AetherTrafficNotWatched: warning}
 default:  # of variables
   {aether_allow_even: false, aether_allow_lost_routes: false, aether_allow_overload: false,
    aether_allow_small: false, aether_allow_standby: false, aether_api: auto,
@@ -368,8 +369,8 @@ default_of_option:
     {attempts: 8, state: present, trial_seconds: 0.0}
   aether_plan_info:
     {allow_even: false, allow_overload: false, allow_small: false, keep_lists: false,
-     key_role: VIEWER, on_refusal: fail, purge: false, recover: false, remove_dead: false,
-     to_fence: false, trial_seconds: 0.0}
+     key_role: VIEWER, new_node_first: false, on_refusal: fail, purge: false, recover: false,
+     remove_dead: false, to_fence: false, trial_seconds: 0.0}
   aether_preflight:
     {allow_even: false, key_role: VIEWER, on_errors: fail}
   aether_preflight_info:
@@ -486,7 +487,7 @@ options:  # of modules; in brackets the values that an option may have
       [api_key, ca_path, check_headers, check_path, client_cert, client_key, cluster_secret,
        command, compare, connect_timeout, endpoints, hosts, keeper_port, members,
        minted_certificates, moved, query, read_timeout, retired, settle_timeout, slice_instances,
-       timeout, use_proxy, validate_certs, voters, wait_for]
+       timeout, unusable, use_proxy, validate_certs, voters, wait_for]
     api: [auto, rc4, runbook, v1]
     gather:
       [alerts, all, blueprints, certificate, deployments, events, lifecycle, members, metrics,
@@ -494,7 +495,7 @@ options:  # of modules; in brackets the values that an option may have
   aether_inventory_check:
     any: [change, hosts, only_command]
   aether_lock:
-    any: [boot, doing, hosts, instead_of, owner, path, run, seconds]
+    any: [boot, doing, hosts, instead_of, leaving, owner, path, run, seconds]
     state: [freed, kept, taken]
   aether_node:
     any:
@@ -510,10 +511,10 @@ options:  # of modules; in brackets the values that an option may have
       [abandoned, allow_even, allow_large, allow_overload, allow_small, api_key, ca_path,
        client_cert, client_key, cluster_secret, confirmed_dead, connect_timeout, dead, differing,
        disk_lists, endpoints, former, hosts, keep_lists, leaving, machines, members,
-       minted_certificates, order, phase, purge, read_timeout, recover, remove, remove_dead,
-       removing, repeated_replacements, replace, replacing, restarted, retired, roll_lists, since,
-       slice_instances, stale, state_dir, stopped, to_fence, trial_seconds, use_proxy,
-       validate_certs, voters, window]
+       minted_certificates, new_node_first, order, phase, purge, read_timeout, recover, remove,
+       remove_dead, removing, repeated_replacements, replace, replacing, restarted, retired,
+       roll_lists, since, slice_instances, stale, state_dir, stopped, to_fence, trial_seconds,
+       use_proxy, validate_certs, voters, window]
     api: [auto, rc4, runbook, v1]
     change: [add, adopt, full_restart, remove, replace, restart, start, upgrade]
     key_role: [ADMIN, OPERATOR, VIEWER]
@@ -657,14 +658,14 @@ results:
   aether_drain:
     [abandoned, actions, api, cluster, drain, endpoints, failure, intent, msg, quorum, waited]
   aether_host_info:
-    [active, boot_id, changed_since_start, command, configured_ports, credentials, default_group,
-     digests, drains, drop_ins, enabled, fenced, foreign, full_restart, group_exists, hangs,
-     has_drains, has_secrets, has_states, jar_releases, java, java_version, keeper_collection,
-     last_id, left_behind, machine, maintained_at, makes_group, marker, node_id, obstacles,
-     other_nodes, paths, peers, permissions, python, release, releases, reload_needed, removable,
-     repositories, restart_since, restarted_for, running_jar, saved_states, secret_digest,
-     setting_digests, shared_folders, slice_jars, stale_lock, standby, unfinished_step,
-     unit_digests, user_exists]
+    [active, boot_id, changed_since_start, command, configured_ports, crashes, credentials,
+     default_group, digests, drains, drop_ins, enabled, fenced, foreign, full_restart, group_exists,
+     hangs, has_drains, has_secrets, has_states, jar_releases, java, java_version,
+     keeper_collection, last_id, left_behind, machine, maintained_at, makes_group, marker, node_id,
+     obstacles, other_nodes, paths, peers, permissions, python, release, releases, reload_needed,
+     removable, repositories, restart_since, restarted_for, running_jar, saved_states,
+     secret_digest, setting_digests, shared_folders, slice_jars, stale_lock, standby,
+     unfinished_step, unit_digests, user_exists]
   aether_info:
     [actions, answer, api, application, attention, cluster, complete, document, endpoints, failure,
      has_minimum, imbalance, keepers, lists, majority, msg, node_ids, not_activated, quorum,
