@@ -12,6 +12,7 @@ import runpy
 import shutil
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -176,3 +177,11 @@ def test_one_in_virtual_time_has_none(request):
 @pytest.mark.processes
 def test_a_pure_test_in_the_same_file_has_none(request):
     assert request.node.get_closest_marker("retry") is None
+
+
+def test_no_part_has_two_test_files_of_the_same_name():
+    """pytest cannot import both, and a part that CI does not run would stay broken unnoticed."""
+    for part in runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]:
+        folders = [ROOT / word for word in part.arguments if word.startswith("tests/")]
+        names = Counter(file.name for folder in folders for file in folder.rglob("test_*.py"))
+        assert [name for name, count in names.items() if count > 1] == [], part.name
