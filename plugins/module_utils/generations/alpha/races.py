@@ -128,7 +128,8 @@ class RaceWatch(follow.Watch):
         lost = self._races.lost(events)
         may_try_again = self._may_try_again(look, plan)
         if lost and may_try_again:
-            raise TryAgain(f"{names([e.artifact for e in lost])} lost a race in the cluster")
+            slices = names([event.artifact for event in lost])
+            raise TryAgain(f"{slices} failed to start because of a timing problem in Aether")
         stays_removed = follow.is_removed(look, plan) and (faults or not may_try_again)
         has_lasted = self._failing.has_lasted(faults, follow.REMOVED_WITHIN)
         return bool(has_lasted or lost or stays_removed)

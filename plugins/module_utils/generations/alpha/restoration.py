@@ -50,7 +50,9 @@ class Restoration:
                 break
             due = [step for step in blueprints if self._round.lost & step.value.artifacts]
             losers = ", ".join(step.name for step in due)
-            self._session.say(f"Applying the blueprint again: {losers} lost a race in the cluster.")
+            self._session.say(
+                f"Applying the blueprint again: Aether did not start all of {losers}."
+            )
             wait_until_removed(self._session, {a for step in due for a in step.value.artifacts})
         self._round = None
         if counts := [step for step in steps if step.kind == "count"]:

@@ -119,7 +119,9 @@ class RouteRepair:
         def lacks() -> list[str]:
             targets = self._session.last.layout.targets
             late = [a for a, count in fewer.items() if targets.get(a, 0) > count]
-            return [f"Waiting for the count of {names(late)}."] if late else []
+            if not late:
+                return []
+            return [f"Waiting for Aether to lower the number of instances of {names(late)}."]
 
         if not fewer:
             return

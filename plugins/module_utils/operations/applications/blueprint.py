@@ -199,7 +199,8 @@ def verdict(params: Options, session: Session, plan: SlicePlan) -> str:
         return summary(name, f"{verb} {DONE[plan.step]}", plan)
     if plan.artifact and session.actions and not session.check_mode:  # extra instances have gone
         return f"{plan.artifact} is scaled to {params['instances']}."
-    return f"Nothing differs: {progress(session.last, plan) or f'{plan.id} is not there.'}"
+    current = progress(session.last, plan) or f"{plan.id} is not there."
+    return f"Nothing differs: {current}"
 
 
 def read_options(params: Options, session: Session) -> tuple[Blueprint | None, list[str]]:

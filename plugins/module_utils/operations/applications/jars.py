@@ -203,7 +203,8 @@ class Jars:
     def _fetch_from(self, node: str, files: Mapping[str, Path]) -> dict[str, str]:
         """Artifact -> SHA-1 of what came. Each file is checked while the next one is on its way."""
         sizes = {name: self.on_disk(name)[1] for name in files}
-        total, doing = sum(sizes.values()), "Fetching JARs from " + node
+        total = sum(sizes.values())
+        doing = f"Fetching JARs from {node}"
         if shutil.disk_usage(files[min(files)].parent).free < total:  # no fault of the host
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
         checks: dict[str, Future[str]] = {}
