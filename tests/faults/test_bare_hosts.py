@@ -75,17 +75,13 @@ def test_keepers_save_and_restore_with_tls_and_a_key(bare):
         with urlopen(request, timeout=5, context=bare.context) as response:
             return json.load(response)
 
-    def has_saved(host):
-        states = "cat /var/lib/aether-state/*/state.json"
-        return "DEBUG" in bare.pool.exec(host, "sh", "-c", states, check=False).stdout
-
     bare.pool.fault("cut1", ["n1"], ["n2"], tcp=9186)
     site = bare.play("site", THREE)
     assert "WARNING n1: The keeper port 9186/tcp of n2" in site.text, site.tail()
     assert "is not saved" not in site.text, site.tail()
     bare.pool.heal()
     ask("POST", "/api/logging/levels", b'{"logger": "org.example", "level": "DEBUG"}')
-    bare.wait(lambda: all(map(has_saved, THREE)), "every host to save the state")
+    bare.wait(lambda: bare.has_saved("DEBUG", *THREE), "every host to save the state")
     preflight = bare.play("preflight", THREE)
     assert "9186" not in preflight.text, preflight.tail()
 

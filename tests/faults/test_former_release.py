@@ -20,7 +20,7 @@ from lab_rc4 import Rc4Lab
 RELEASE = "d242e35"
 THREE = ["n1", "n2", "n3"]
 OPTION = "-XX:OnOutOfMemoryError=curl -X POST http://alerts.example/oom"
-SAVED = "cat /var/lib/aether-state/*/state.json | grep -q org.example:shop"
+SAVED = "org.example:shop"
 FORMER_UNIT = "n1, n2, n3: the node hangs when it is out of heap"  # until its next restart
 
 
@@ -63,14 +63,10 @@ def findings(shown):
     return re.findall(r'"- ([^."]+)', shown.partition("Needs attention")[2])
 
 
-def saves(lab, host):
-    return lab.pool.exec(host, "sh", "-c", SAVED, check=False).returncode == 0
-
-
 def test_one_keeper_of_the_former_release_holds_up_no_restore(lab):
     lab.play("keeper", THREE, "--limit", "n2,n3")
     for host in THREE:
-        lab.wait(partial(saves, lab, host), "the keeper of %s to save the state" % host)
+        lab.wait(partial(lab.has_saved, SAVED, host), "the keeper of %s to save the state" % host)
     for host in THREE:
         lab.pool.kill(host)
     for host in THREE:
@@ -104,7 +100,7 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
         lab.more = former_release(tmp_path / "collections", "f20a7b23")
         lab.play("site", THREE)
         lab.release_shop(THREE)
-        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+        lab.wait(lambda: lab.has_saved(SAVED, *THREE), "the keepers to save the state")
 
         lab.more, before = {}, [lab.started(host) for host in THREE]
         shown = lab.play("status", THREE).text
@@ -115,7 +111,7 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
             lab.play("add_node", four, aether_allow_even=True)
         lab.judge(witness)
         assert lab.lists() == dict.fromkeys(four, four) and lab.serves(four)
-        lab.wait(partial(saves, lab, "n4"), "the new keeper to save the state")
+        lab.wait(partial(lab.has_saved, SAVED, "n4"), "the new keeper to save the state")
 
 
 def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
@@ -128,7 +124,7 @@ def test_a_cluster_of_0_6_0_is_operated_without_a_restart(tmp_path):
         lab.play("site", THREE)
         lab.release_shop(THREE)
         lab.play("save_state", THREE, given=state)
-        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+        lab.wait(lambda: lab.has_saved(SAVED, *THREE), "the keepers to save the state")
         before = [lab.started(host) for host in THREE]
 
         lab.more = {}
@@ -163,7 +159,7 @@ def test_a_recent_cluster_shows_no_drift_and_its_state_is_restored(tmp_path, com
         lab.play("site", THREE)
         lab.release_shop(THREE)
         lab.play("save_state", THREE, given=state)
-        lab.wait(lambda: all(saves(lab, host) for host in THREE), "the keepers to save the state")
+        lab.wait(lambda: lab.has_saved(SAVED, *THREE), "the keepers to save the state")
         before = [lab.started(host) for host in THREE]
 
         lab.more = {}

@@ -406,6 +406,11 @@ class Lab:
             return len({i["artifact"] for i in self.get(host, "/slices")}) == len(SLICES)
         return bool(self.get(host, "/api/blueprints").get("blueprints"))
 
+    def has_saved(self, text: str, *hosts: str) -> bool:
+        """Whether the keeper of each host has saved a state that contains the text."""
+        search = ("sh", "-c", 'grep -qsF "$0" /var/lib/aether-state/*/state.json', text)
+        return all(self.pool.exec(host, *search, check=False).returncode == 0 for host in hosts)
+
     def wipe(self, host: str) -> None:
         if not self.pool.powered(host):
             self.boot(host)

@@ -24,11 +24,6 @@ VARIABLES = {
 }
 
 
-def has_saved(lab, host):
-    words = ("grep", "-rqs", "--include=state.json", "org.example:blog", "/var/lib/aether-state")
-    return lab.pool.exec(host, *words, check=False).returncode == 0
-
-
 @pytest.fixture
 def lab(tmp_path):
     with Lab("t-recover", WITH_NEW_HOST, tmp_path, **blog.SWITCHES) as made:
@@ -36,7 +31,7 @@ def lab(tmp_path):
         made.more["ANSIBLE_TIMEOUT"] = "5"  # seconds for each try to reach a dead host
         made.form(FIVE)
         blog.start(made, FIVE, "/cart", "/checkout")
-        made.wait(lambda: all(has_saved(made, host) for host in FIVE), "the keepers to save")
+        made.wait(lambda: made.has_saved("org.example:blog", *FIVE), "the keepers to save")
         made.members = FIVE  # while some are down, the keepers change the others
         yield made
 
@@ -45,6 +40,7 @@ def lab(tmp_path):
 def test_recover(lab, play):
     for host in ("n3", "n4", "n5"):
         lab.pool.kill(host)
+    lab.pool.exec("n2", "systemctl", "stop", "aether-keeper", "aether")
     play.works(WITH_NEW_HOST)
     assert lab.lists(RECOVERED) == {host: RECOVERED for host in RECOVERED}
     assert lab.active("n1") == 5 + blog.INSTANCES

@@ -180,11 +180,7 @@ def small_heap(cluster: Cluster) -> Iterator[None]:
 
 
 def all_have_saved_mark(cluster: Cluster) -> bool:
-    search = f"grep -q {MARK['logger']} /var/lib/aether-state/*/state.json"
-    hosts = cluster.members.values()
-    return not any(
-        cluster.lab.pool.exec(h, "sh", "-c", search, check=False).returncode for h in hosts
-    )
+    return cluster.lab.has_saved(MARK["logger"], *cluster.members.values())
 
 
 def fill_heaps(cluster: Cluster) -> None:
