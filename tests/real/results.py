@@ -116,6 +116,7 @@ QUESTIONS = (
         "after SIGSTOP, and 4 minutes after a playbook is killed in a drain. An upload fills the\n"
         "small heaps. For erased routes, the keepers are held back until `status` has named them.",
     ),
+    Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
     Question(
         "Does every message arrive?",
         WITH_TOPICS,
@@ -141,7 +142,6 @@ QUESTIONS = (
         "With `aether_graceful: true`. At most 2 requests may fail for each member that stops.",
     ),
     Question("Do large clusters and large JARs work?", r"(: |-> )(9|1\d)\b| MB"),
-    Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
     Question("Are bad versions rolled back?", "never|cannot start|undone|a release that"),
     Question(
         "Do the playbooks work through a bastion, on hardened hosts, and on 1.0.0-alpha?",

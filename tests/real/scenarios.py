@@ -22,6 +22,7 @@ import judge
 import large
 import orders
 import own_roles
+import recovery
 import replacement
 import restart_handler
 import self_healing
@@ -359,6 +360,7 @@ SCENARIOS = {
         *own_roles.SCENARIOS,
         *restart_handler.SCENARIOS,
         *self_healing.SCENARIOS,
+        *recovery.SCENARIOS,
         random_plays,
         *replacement.SCENARIOS,
         *switchover.SCENARIOS,

@@ -79,6 +79,9 @@ class Members(Protocol[Session_contra]):
     def staying_down(self, ended: Iterable[str]) -> set[str]:
         """Keep those of these nodes that nothing starts again by itself."""
 
+    def probe_connections(self, session: Session_contra, look: Look) -> None:
+        """Make the members notice soon which nodes are gone. They may then hide the state."""
+
     def may_still_form(self, look: Look) -> bool:
         """Whether nodes without a cluster are worth waiting for, before a plan restarts them."""
 

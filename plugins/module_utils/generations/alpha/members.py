@@ -21,6 +21,7 @@ from ...operations.best_effort import best_effort
 from ...operations.members.quorum_check import restarts_for_slices
 from ...operations.session import Session
 from . import drain, missing_instances
+from .api import v1
 from .changes import plan_changes
 from .leaving import once_drained
 from .lost_majority import oldest_without_leader
@@ -73,6 +74,12 @@ class Members:
 
     def staying_down(self, ended: Iterable[str]) -> set[str]:
         return set()
+
+    def probe_connections(self, session: Session, look: Look) -> None:
+        if session.dialect is not v1:
+            return
+        for view in look.answering:
+            session.ask(view.id, v1.make_it_send)
 
     def may_still_form(self, look: Look) -> bool:
         return False

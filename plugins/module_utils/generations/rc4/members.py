@@ -75,6 +75,9 @@ class Members:
     def staying_down(self, ended: Iterable[str]) -> set[str]:
         return set(ended)
 
+    def probe_connections(self, session: Session, look: Look) -> None:
+        """Its members notice a silent node by themselves."""
+
     def may_still_form(self, look: Look) -> bool:
         return all(view.answers and not view.core_nodes for view in look.views)
 

@@ -223,6 +223,8 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))
+        if _waits_for_survivors(want, look, refusals):
+            session.generation.members.probe_connections(session, look)
         passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
         if generation.members.may_still_form(look) and order.steps and not order.restore:
             passing.append("All nodes run, and may still form their cluster.")
@@ -234,6 +236,12 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.hung:
             session.wait(poll, PATIENCE)
     return polls[-1]
+
+
+def _waits_for_survivors(want: Want, look: Look, refusals: Sequence[Finding]) -> bool:
+    """Whether the state is saved, and the members have yet to notice their lost majority."""
+    is_connected = any(refusal.code == "still_alive" for refusal in refusals)
+    return want.phase == "saved" and is_connected and not look.holds("majority")
 
 
 def _to_start(

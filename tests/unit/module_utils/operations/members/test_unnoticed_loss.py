@@ -1,0 +1,49 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A recovery does not wait for minutes until a survivor that does not lead notices the loss."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from fakes import host, run
+from simnode.testing import SimCluster
+
+THREE = ["n1", "n2", "n3"]
+LOST = ["n1", "n2"]
+
+
+@pytest.fixture
+def three():
+    with SimCluster(3, time_factor=1) as cluster:
+        cluster.start_all()
+        yield cluster
+
+
+def plan_without_the_lost(cluster, **options):
+    return run(
+        plan_info,
+        cluster,
+        ids=["n3"],
+        hosts=[host(cluster, "n3", THREE)],
+        change="full_restart",
+        confirmed_dead=LOST,
+        allow_small=True,
+        **options,
+    )
+
+
+def test_the_survivor_notices_the_loss_only_after_the_state_is_saved(three):
+    for node in LOST:
+        three.kill(node)
+    assert plan_without_the_lost(three)["plan"]["save"]
+    assert three.connected("n3") > 0
+    assert plan_without_the_lost(three, phase="saved")["plan"]["steps"]
+    assert three.connected("n3") == 0
+
+
+def test_members_that_still_run_are_not_taken_for_lost(three):
+    with pytest.raises(AetherError, match="still connected"):
+        plan_without_the_lost(three, phase="saved")
+    assert three.connected("n3") == 2
