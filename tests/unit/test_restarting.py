@@ -55,7 +55,8 @@ def test_a_cluster_with_its_majority_needs_no_recovery():
     assert codes(plan_restart(healthy(FIVE), recover=True, phase="stopping")) == []
     left = cluster(member("n1", FIVE, peers=frozenset(["n1"])), *[gone(i) for i in FIVE[1:]])
     plan = plan_restart(left, ["n4", "n5"], gone=["n4", "n5"], recover=True)
-    assert codes(plan) == [] and "run site instead" in plan.notes[-1]
+    assert codes(plan) == [] and "run site instead" in plan.story[-1]
+    assert not plan.notes  # they are repeated after the recovery, when that advice comes too late
 
 
 def test_no_node_runs_on_beside_the_new_cluster():

@@ -20,6 +20,9 @@ from .situation import Situation
 # Phases of an interrupted full restart in which the saved state may be the only one.
 # ``stopped`` was noted by the first release, after ``stopping``.
 UNFINISHED = ("stopping", "stopped", "formed")
+AVOID_RECOVERY = (
+    "If the hosts of the other members can come back, run site instead: then nothing is lost."
+)
 AVOID_DOWNTIME = (
     "To avoid the downtime, use the playbook switchover, which moves to a second cluster."
 )
@@ -56,11 +59,6 @@ def plan_full_restart(cluster: Situation) -> Plan:
         no_cluster=save and not cluster.lists,
         has_majority=save and want.recover and has_majority,
     )
-    if save and want.recover:
-        notes.append(
-            "If the hosts of the other members can come back, run site instead: then nothing is"
-            " lost."
-        )
     saved = "The state is saved and read back first."
     if unfinished:
         saved = "The saved state of the interrupted restart (%s) is used." % want.phase
@@ -73,6 +71,8 @@ def plan_full_restart(cluster: Situation) -> Plan:
     )
     if save and has_majority:
         story += (AVOID_DOWNTIME,)
+    if save and want.recover:
+        story += (AVOID_RECOVERY,)
     if not steps:
         story = ("The nodes have restarted, and none stops again.",) if unfinished else ()
     return Plan(
@@ -89,8 +89,8 @@ def plan_full_restart(cluster: Situation) -> Plan:
 def _still_connected(cluster: Situation) -> frozenset[str]:
     """Nodes declared dead that answer, or to which the members are connected.
 
-    Without a majority, some members never notice which nodes are gone (docs/product.md 2), but one
-    does within 20 s.
+    Without a majority, some members never notice which nodes are gone (docs/product.md 2). So it
+    is enough that one of them has noticed.
     """
     connected = [view.peers for view in cluster.look.answering]
     if connected and not cluster.look.holds("majority"):

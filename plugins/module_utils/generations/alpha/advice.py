@@ -38,7 +38,10 @@ ABSENT = (
     " into aether_nodes and run site: then nothing is lost."
 )
 RECOVER = "If the majority is lost for good, recover what is left."
-NEW_HOSTS = "First put new hosts for %s into the inventory: the others are no cluster alone."
+NEW_HOSTS = (
+    "The remaining hosts are too few or an even number, so first replace those of %s in the"
+    " inventory with new ones, under %s."
+)
 WORKER = (
     "%s is a worker and no member, so it runs nothing: the cluster had as many members as core_max"
     " says. Take core_max out of aether_config, and CORE_MAX out of aether_extra_env."
@@ -151,7 +154,8 @@ def _recovery(look: Look, unreachable: Sequence[str]) -> ToFix:
     sentence = f"{ABSENT % ', '.join(look.absent)} {RECOVER}" if look.absent else RECOVER
     if left >= SMALLEST and left % 2:
         return ToFix("lost_hosts", sentence, {"nodes": ",".join(gone)})
-    sentence = f"{sentence} {NEW_HOSTS % ', '.join(gone)}"
+    ids = "new node ids" if look.absent else "the same node ids"
+    sentence += " " + NEW_HOSTS % (", ".join(gone), ids)
     if look.absent:
         return ToFix("lost_members", sentence, {"nodes": ",".join(gone)})
     return ToFix("lost_for_good", sentence)

@@ -356,7 +356,7 @@ def losses(
     if is_hidden:
         text = (
             "No member that answers is ready or shows any state, so the state of the cluster is"
-            " unknown. Start the members with the playbook site."
+            " unknown. If the other members can come back, start them with the playbook site."
         )
         yield Finding("nothing", text)
     for key, value in state.overrides.items():

@@ -233,7 +233,9 @@ class Restore:
 
     def _left_over(self, left: Difference) -> Iterator[str]:
         """Says what is not as it was at the save."""
-        if left.newer:
+        # A recovery has restored the keepers' state just before, so it has added that itself.
+        is_recovery = self.params["keep_newer"] and self.params["since"]
+        if left.newer and not is_recovery:
             yield "The cluster also has newer state:"
             yield from (f"- {step.why}" for step in left.newer)
         # The first release also named notes of the product, which it writes again by itself.

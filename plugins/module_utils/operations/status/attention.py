@@ -34,7 +34,10 @@ NOT_SAVED = (
     "The keeper on the host of %s cannot save the state. Its journal (aether-keeper) says why. The"
     " playbook keeper renews its configuration. Correct any other cause first."
 )
-NOT_RESTORED = "The cluster lost its state. The keepers of %s restore it when all are healthy."
+NOT_RESTORED = (
+    "The cluster lost its state. The keepers of %s restore it when all members are healthy,"
+    " provided that most hosts have a copy."
+)
 SHORT_INTERVAL = (
     "The short sync interval of an urgent start is still set on %s. With it, a lost majority may"
     " cost the state, which most hosts have not saved."
