@@ -34,6 +34,7 @@ RETURN:
       - C(brings_state), whether the run saves and restores the state; C(is_in_window), whether C(aether_window) is open.
       - C(restart_since), when the restart began that resumes with this host. Empty without one.
       - C(has_states), whether a host of the plan may have a saved state from before this run.
+      - C(without_states), the hosts of the plan that had none.
       - C(closing_table) and C(closing_notes), the lines with which the run ends.
       - C(unsettled), why slices are not active at that end, each cause once.
       - C(may_have_keeper), false if the plan has seen that the host has no keeper.

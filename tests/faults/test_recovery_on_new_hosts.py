@@ -4,16 +4,14 @@
 
 """Two of three hosts are lost, and only the disk of the third still has the state."""
 
+import re
+
 import pytest
 from lab_rc4 import Rc4Lab
 
 THREE = ["n1", "n2", "n3"]
 RECOVERED = ["n3", "n4", "n5"]
-
-
-def has_saved(lab, host):
-    words = ("grep", "-rqs", "--include=state.json", "org.example:shop", "/var/lib/aether-state")
-    return lab.pool.exec(host, *words, check=False).returncode == 0
+LOST_IDS = {"n4": "n1", "n5": "n2"}
 
 
 @pytest.fixture(params=["april", "rc4"])
@@ -24,7 +22,7 @@ def lab(request, tmp_path):
             made.variables["aether_cluster_secret"] = ""
         made.play("site", THREE)
         made.release_shop(THREE)
-        made.wait(lambda: has_saved(made, "n3"), "the keeper to save the state")
+        made.wait(lambda: made.has_saved("org.example:shop", "n3"), "the keeper to save the state")
         made.pool.kill("n1")
         made.pool.kill("n2")
         # The survivor of a lost majority forgets the state. On rc4 it also halts.
@@ -34,6 +32,27 @@ def lab(request, tmp_path):
 
 
 def test_the_application_returns_although_most_hosts_are_new(lab):
-    lab.play("recover", RECOVERED, given={"aether_confirm_dead": "n1,n2", "aether_yes": True})
+    given = {"aether_confirm_dead": "n1,n2", "aether_yes": True}
+    recovered = lab.play("recover", RECOVERED, given=given)
+    assert "access issue" not in recovered.text
+    assert "has newer state" not in recovered.text
     assert lab.serves(RECOVERED)
     assert "Needs attention" not in lab.play("status", RECOVERED).text
+
+
+@pytest.mark.parametrize("lab", ["april"], indirect=True)
+def test_new_hosts_may_take_the_lost_ids_as_status_advises(lab):
+    assert "under the same node ids" in lab.play("status", THREE, ok=None).text
+    lab.play("recover", RECOVERED, ids=LOST_IDS, given={"aether_yes": True})
+    assert lab.serves(RECOVERED)
+
+
+@pytest.mark.parametrize("lab", ["april"], indirect=True)
+def test_site_says_how_to_restore_a_state_that_only_one_host_has(lab):
+    lab.pool.exec("n3", "systemctl", "stop", "aether-keeper", "aether")
+    formed = lab.play("site", RECOVERED, ids=LOST_IDS)
+    advice = re.search(r"run restore_state with (-e \S+ -e [\w=/-]+)", formed.text)
+    assert advice, formed.tail()
+    assert not lab.has_state("n3")
+    lab.play("restore_state", RECOVERED, *advice[1].split(), ids=LOST_IDS)
+    assert lab.serves(RECOVERED)

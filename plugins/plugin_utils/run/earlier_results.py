@@ -46,6 +46,7 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
         "is_in_window": is_open(variables),
         "restart_since": run.own.state.restart_since,
         "has_states": any(run.of(step.host).state.has_states for step in plan.steps),
+        "without_states": [s.host for s in plan.steps if not run.of(s.host).state.has_states],
         "may_have_keeper": may_have_keeper(run),
         "inspected": needs_of_keeper(run),
     }

@@ -11,7 +11,7 @@
 
 # The keepers would do this, too, when the play has returned the lock. Here the user sees the result.
 - name: Restore the state of a cluster that has formed anew
-  ansible.builtin.include_tasks: restore.yml
+  ansible.builtin.include_tasks: after_forming.yml
   when:
     - aether__forms and aether__earlier.has_states and not aether__earlier.brings_state
     - aether_keeper | bool and aether_restore == 'auto'

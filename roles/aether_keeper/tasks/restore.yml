@@ -2,18 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-# Restores the newest saved state from the host that has it. Newer changes in the cluster are kept.
-
-# Most hosts must have a state, so that one stray copy does not fill a new cluster. A recovery keeps
-# the state that its plan has shown, because most of its hosts may be new.
-- name: Look for saved states on the hosts
-  ansible.builtin.import_tasks: find.yml
-  vars:
-    aether__most: true
-  when: not (aether_recover | default(false) | bool and aether__on_hosts | default({}) is truthy)
-
+# Restores the state that find.yml has chosen, from the host that has it. Newer changes in the
+# cluster are kept.
 - name: Restore the newest saved state
-  when: aether__on_hosts | length > 0
   run_once: true
   block:
     - name: Restore the state and wait until every slice is active

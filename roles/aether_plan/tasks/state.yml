@@ -13,6 +13,12 @@
     - aether__plan.plan.save | default(false) and not ansible_check_mode
     - not (hostvars | pragmatica.aether.results_of(inventory_hostname)).is_in_window
 
+# Only a recovery may rely on the keepers' copy instead of saving the whole state.
+- name: Forget the saved state that an earlier play has found
+  ansible.builtin.set_fact:
+    aether__on_hosts: {}
+  when: aether__on_hosts is truthy
+
 - name: Look for saved states on the hosts
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_keeper
