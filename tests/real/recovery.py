@@ -32,6 +32,7 @@ def recover_on_new_hosts(cluster: Cluster) -> None:
             run.linger = AFTERWARDS
             cluster.lose_power(*LOST)
             run.change("recover", recovered, *options)
+            run.took = cluster.lab.results[-1].seconds
             if missing := slices - set(counts(cluster)):
                 run.faults.append(f"not restored: {', '.join(sorted(missing))}")
         for node in LOST:
