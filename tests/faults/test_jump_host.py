@@ -165,16 +165,17 @@ class TestOneCluster:
 
 
 def test_recover(tmp_path):
-    with with_files(lab_of("t-gate-recover", FIVE, tmp_path)) as lab:
+    with_new_host = [*FIVE, "n6"]
+    recovered = ["n1", "n2", "n6"]
+    with with_files(lab_of("t-gate-recover", with_new_host, tmp_path)) as lab:
         lab.form(FIVE)
         lab.wait(lambda: all(keeps(lab, host) for host in FIVE), "the keepers to save the state")
         with behind_a_gate(lab):
-            for host in ("n4", "n5"):
+            for host in ("n3", "n4", "n5"):
                 lab.pool.kill(host)
-            stop = "systemctl kill --signal=KILL aether; systemctl stop aether aether-keeper"
-            lab.pool.exec("n3", "sh", "-c", stop)
-            play(lab, "recover", FIVE)
-        assert lab.lists(THREE) == dict.fromkeys(THREE, THREE) and lab.active("n1") == 5
+            play(lab, "recover", with_new_host)
+        assert lab.lists(recovered) == dict.fromkeys(recovered, recovered)
+        assert lab.active("n1") == 5
 
 
 def test_adopt(tmp_path):
