@@ -10,8 +10,10 @@ from __future__ import annotations
 
 import re
 import subprocess
+import sys
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import permutations
 
 import pytest
 from ansible.playbook.block import Block
@@ -185,7 +187,6 @@ ROLE_CASES = {
     ],
     "--check": [
         Case("dry run", roll(), ["--check"], started=()),
-        Case("dry shuffle", roll(order="shuffle"), ["--check"], started=()),
     ],
     "--forks": [PLANNED],
     "--limit": [Case("one", roll(), ["--limit", "n2"], started=("n2",))],
@@ -288,3 +289,26 @@ def test_a_play_works_or_is_refused_before_the_lock(hosts, case):
         assert len({failure.host for failure in run.failures}) == len(run.failures)
         assert not run.of_task("Take the lock on the first host")
         assert not run.of_task("Return the cluster's lock")
+
+
+FIXED_SHUFFLE = """#!{python}
+from ansible.cli.playbook import main
+from ansible.inventory import manager
+
+manager.shuffle = lambda hosts: hosts.sort(key=lambda host: {order}.index(host.name))
+main()
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("order", list(permutations(["n1", "n2", "n3"])), ids="-".join)
+def test_a_dry_run_only_warns_however_the_hosts_are_shuffled(hosts, order):
+    hosts.variables["aether_heap"] = "300m"
+    program = hosts.folder / "playbook"
+    program.write_text(FIXED_SHUFFLE.format(python=sys.executable, order=order))
+    program.chmod(0o755)
+    run = hosts.run(roll(order="shuffle"), "--check", program=program)
+    assert run.code == 0
+    assert "Without --check, this run is refused" in run.output
+    assert not run.started
+    assert not run.locked

@@ -14,7 +14,7 @@ from ansible import context
 from ..ansible_compat.connections import LOCAL
 from ..ansible_compat.keywords import play_keywords
 from ..inventory.cluster import LOOPBACK, Inventory, members_of
-from .play_hosts import batches_of
+from .play_hosts import batches_of, is_order_unknown
 
 ROLLING_ROLES = ("aether_roll", "aether_step")
 CHANGING_ROLES = ("aether_plan", *ROLLING_ROLES)
@@ -80,5 +80,5 @@ def _wrong_course(role: str, inventory: Inventory) -> Iterator[str]:
             "With --step, an answer can leave out the cluster's lock or a quorum check. To confirm"
             " each member, use -e aether_pause=key."
         )
-    if play_keywords().order == "shuffle" and len(list(batches_of(inventory))) > 1:
+    if is_order_unknown(inventory):
         yield f"{role} must know the order of the hosts in advance. Remove order: shuffle."

@@ -33,6 +33,11 @@ def batches_of(inventory: Inventory) -> Iterator[list[str]]:
         left = left[size:]
 
 
+def is_order_unknown(inventory: Inventory) -> bool:
+    """Tell whether Ansible takes the batches in a random order, which it shows to no plugin."""
+    return play_keywords().order == "shuffle" and len(list(batches_of(inventory))) > 1
+
+
 def _batch_size(entry: str, total: int) -> int:
     if entry.endswith("%"):
         return max(1, int(int(entry[:-1]) / 100 * total))

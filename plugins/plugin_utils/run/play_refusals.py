@@ -13,7 +13,7 @@ from ...module_utils.cluster.unfinished_step import AFTER_HOOK, UnfinishedStep
 from ..inventory.cluster import Inventory
 from ..run_state import RunState
 from .batch import APPLY, Batch
-from .play_hosts import batches_of
+from .play_hosts import batches_of, is_order_unknown
 from .steps_left import starts_together
 
 PLAYBOOKS = {
@@ -142,6 +142,8 @@ def _has_late_hook(hosts: Sequence[str], run: RunState) -> bool:
 
 
 def _wrong_order(batch: Batch, run: RunState, inventory: Inventory) -> str:
+    if inventory.variable("ansible_check_mode") and is_order_unknown(inventory):
+        return ""  # the role has warned that a real run is refused
     is_new = run.own.due is None
     planned = [step.host for step in run.plan.steps if is_new or run.of(step.host).due]
     if planned == [host for host in batch.hosts_left if host in planned]:
