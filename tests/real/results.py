@@ -116,7 +116,12 @@ QUESTIONS = (
         "after SIGSTOP, and 4 minutes after a playbook is killed in a drain. An upload fills the\n"
         "small heaps. For erased routes, the keepers are held back until `status` has named them.",
     ),
-    Question("Does a cluster survive power cuts and lost hosts?", "power|`recover`"),
+    Question(
+        "Does a cluster survive power cuts and lost hosts?",
+        "power|`recover`",
+        "Requests fail from the loss of the majority until the state is restored, so failed\n"
+        "requests and lost messages have no limit there. The client continues for a few seconds.",
+    ),
     Question(
         "Does every message arrive?",
         WITH_TOPICS,
