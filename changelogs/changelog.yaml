@@ -290,6 +290,8 @@ releases:
       - preflight - where a firewall blocks the cluster port of a running node, the
         message and its ``firewall-cmd`` line also name the gossip port, which cannot
         be tested.
+      - recover - no longer refuses with ``still_alive`` for minutes if the leader
+        is among the lost members. It makes the remaining members notice the loss.
       - recover - restores the keepers' saved state also if half of the hosts or more
         are new. It reported success, and left the cluster empty.
       - replace_node - a member of three is replaced under its old id at a new address
@@ -304,6 +306,8 @@ releases:
         new address with further new hosts. The members would cut the new node off.
       - replace_node - with five or more members, the others learn the new address
         before the new node starts, so that they no longer cut it off.
+      - site - warns if the cluster starts empty because too few hosts have a saved
+        state, and prints the options for ``restore_state``.
       minor_changes:
       - The documentation of the main modules begins with their common use, and links
         to related modules.
