@@ -38,3 +38,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: add
+    aether__playbook: add_node

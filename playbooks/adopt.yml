@@ -8,3 +8,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: adopt
+    aether__playbook: adopt

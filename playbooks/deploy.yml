@@ -30,6 +30,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: deploy
         aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
         aether__healthy:
           - "{{ aether_healthy_deadline | default(60) }}"

@@ -48,3 +48,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: full_restart
+    aether__playbook: full_restart

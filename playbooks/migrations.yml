@@ -25,6 +25,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: migrations
         aether_lock_planning_seconds: "{{ 60 + aether_migration_timeout | default(600) | float }}"
       when: aether__repairs
 

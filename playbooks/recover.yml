@@ -32,3 +32,4 @@
   ansible.builtin.import_playbook: full_restart.yml
   vars:
     aether_recover: true
+    aether__playbook: recover

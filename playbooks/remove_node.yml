@@ -33,3 +33,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: remove
+    aether__playbook: remove_node

@@ -35,3 +35,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: replace
+    aether__playbook: replace_node

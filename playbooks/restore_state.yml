@@ -39,6 +39,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: restore_state
         aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
     - name: Restore the state and wait until every slice is active

@@ -31,3 +31,4 @@
   vars:
     aether_change: restart
     aether__reboots: true
+    aether__playbook: rolling_reboot

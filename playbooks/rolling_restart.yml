@@ -27,3 +27,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: restart
+    aether__playbook: rolling_restart

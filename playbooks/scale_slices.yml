@@ -55,6 +55,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: scale_slices
         aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
     - name: Finish or undo an interrupted drain

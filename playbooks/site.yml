@@ -31,3 +31,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: start
+    aether__playbook: site

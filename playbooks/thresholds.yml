@@ -30,6 +30,8 @@
     - name: Take the cluster's lock
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
+      vars:
+        aether__playbook: thresholds
 
     - name: Set, change or remove the thresholds
       pragmatica.aether.aether_threshold: *threshold

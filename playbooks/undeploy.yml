@@ -28,6 +28,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: undeploy
         aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
     - name: Remove the application

@@ -20,6 +20,7 @@
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_lock
       vars:
+        aether__playbook: uninstall
         aether_remove: "{{ aether_confirm_dead | default('') }}"
         aether_remove_dead: true
 

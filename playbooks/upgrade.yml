@@ -31,3 +31,4 @@
   ansible.builtin.import_playbook: change_members.yml
   vars:
     aether_change: upgrade
+    aether__playbook: upgrade

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 # Described in meta/argument_specs.yml.
-aether_doing: "{{ ansible_play_name }}"
+aether_doing: "{{ aether__playbook | default(ansible_play_name) }}"
 
 # Made by bin/docs --update from the declarations in roles/*/meta. Do not edit.
 aether_lock: true

@@ -20,7 +20,7 @@ argument_specs:
         type: str
         description: >-
           A description of this run. Another run shows it when it finds the cluster locked. The
-          default is the name of the play.
+          default is the name of the collection's playbook, or else the name of your play.
       aether_break_lock:
         type: str
         default: ""
