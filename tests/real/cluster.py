@@ -116,10 +116,10 @@ class Cluster:
             self.play_first(BLUEPRINT_PLAY, self.members, *self.blueprint_options())
             self.has_state = True
 
-    def form(self, size: int) -> None:
-        """A new cluster of n1 to n``size``, without a blueprint."""
+    def form(self, size: int, node_ids: Sequence[str] = ()) -> None:
+        """Form a new cluster without a blueprint, by default of n1 to n``size``."""
         self.wipe()
-        members = self.with_new(*ids(size))
+        members = self.with_new(*(node_ids or ids(size)))
         self.play_first("site", members)
         self.members = members
 
@@ -317,14 +317,14 @@ class Cluster:
         return folder
 
     def keep(self, what: str, output: str, *seen: object) -> None:
-        """Write files to find a cause in; they replace those of the same name."""
+        """Keep the logs of nodes and keepers, and what was seen. They replace those of the same name."""
         folder = self.folder_for(what)
         (folder / "play.txt").write_text(output, encoding="utf-8")
         text = "".join("%s\n" % (s if isinstance(s, str) else json.dumps(s)) for s in seen)
         (folder / "seen.txt").write_text(text, encoding="utf-8")
         for host in filter(self.lab.pool.powered, self.lab.hosts):
             journal = self.lab.pool.exec(
-                host, "journalctl", "--unit=aether*", "--output=short", check=False
+                host, "journalctl", "--unit=aether*", "--output=short-precise", check=False
             )
             (folder / ("journal-%s.txt" % host)).write_text(journal.stdout, encoding="utf-8")
 

@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import random
 import re
 import signal
 import subprocess
@@ -21,7 +22,7 @@ from datetime import datetime
 from pathlib import Path
 
 from cluster import SMALL, Cluster, ScenarioFailed, ids
-from serving import MOST_FAILED, Run, measured, serving, usual_counts
+from serving import MOST_FAILED, Run, form_with_keepers, measured, serving, usual_counts
 from subscriptions import require_topics
 from under_load import BUSY, require_shares
 
@@ -53,6 +54,15 @@ def busy_grow_first_ids(cluster: Cluster) -> None:
 def busy_grow_middle_ids(cluster: Cluster) -> None:
     """as busy-grow, with new ids that sort between the others"""
     grow(cluster, ids(3), ("n1b", "n2b"), ", new ids sort between")
+
+
+def busy_grow_random_ids(cluster: Cluster) -> None:
+    """as busy-grow, in a new cluster whose ids are random, as a cloud's are (see --seed)"""
+    numbers = random.Random(cluster.settings.seed).sample(range(16**6), 5)
+    node_ids = [f"i-{number:06x}" for number in numbers]
+    print(f"    ids: {', '.join(node_ids)}", flush=True)
+    form_with_keepers(cluster, node_ids[:3])
+    grow(cluster, node_ids[:3], node_ids[3:], ", random ids")
 
 
 def busy_grow_killed(cluster: Cluster) -> None:
@@ -101,7 +111,7 @@ def growing(
     """Yield the measurement, and the members that it must end with."""
     require_topics(cluster)
     what = f"busy: `add_node` {len(members)} -> {len(members) + len(new)}{remark}, {rate} a second"
-    with serving(cluster, len(members)):
+    with serving(cluster, len(members), any_ids=set(members) == set(cluster.members)):
         grown = cluster.with_new(*new)
         for node in new:
             cluster.lab.wipe(grown[node])  # so each run includes the installation
@@ -152,6 +162,7 @@ SCENARIOS = (
     busy_grow_to_7,
     busy_grow_first_ids,
     busy_grow_middle_ids,
+    busy_grow_random_ids,
     busy_grow_killed,
     overloaded_grow,
 )

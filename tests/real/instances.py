@@ -29,11 +29,15 @@ class Move:
 
 
 class Instances(Repeated):
-    """``fewest``: the lowest number of instances that each slice has had."""
+    """``fewest``: the lowest number of instances that each slice has had.
+
+    ``undrained``: the hosts whose node has stopped with instances.
+    """
 
     def __init__(self, cluster: Cluster):
         super().__init__(list(filter(cluster.lab.pool.powered, cluster.lab.hosts)), EVERY)
         self._lab = cluster.lab
+        self.undrained: set[str] = set()
         self._loaded = {host: self._read(host) for host in self.members}
         self.moves: list[Move] = []
         self.fewest = self._count()
@@ -59,4 +63,6 @@ class Instances(Repeated):
             return frozenset(self._lab.get(host, "/api/node/slices").get("slices", []))
         except (OSError, ValueError) as error:
             has_stopped = isinstance(getattr(error, "reason", None), ConnectionRefusedError)
+            if has_stopped and before:
+                self.undrained.add(host)
             return frozenset() if has_stopped else before

@@ -79,6 +79,16 @@ QUESTIONS = (
         "100 s, but only for 20 s with other ids, seven members or 1.0.0-alpha.",
     ),
     Question(
+        "Does the application stay whole when a calm cluster changes?",
+        "^calm: ",
+        "With README's settings, and the same slices. `work` gets 12 requests a second, and `shop`\n"
+        "5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the messages may\n"
+        "be lost. Every member must be drained before it stops, and each slice must end with 3\n"
+        "instances. The client continues for three minutes after a removal. In the quiet minutes,\n"
+        "no message may be lost. The autoscaler must lower a control slice then, whose\n"
+        "`minAvailable` allows that, and no other.",
+    ),
+    Question(
         "Do other changes keep the capacity?",
         "under load: ",
         "With `aether_graceful`. An instance of `work` serves 10 requests a second, and rejects\n"

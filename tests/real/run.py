@@ -126,14 +126,15 @@ def parse(arguments: List[str]) -> argparse.Namespace:
     add(
         "--processors",
         type=int,
+        default=8,
         metavar="N",
         help="each node counts so many processors. It takes the load of this whole machine for its"
-        " own, so on two cores the autoscaler adds instances unless this is about 5",
+        " own, so with few the autoscaler never scales down; default %(default)s, 0 for the real number",
     )
     add("--api-keys", action="store_true", help="the nodes require an API key")
     add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
     add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
-    add("--seed", type=int, default=Settings.seed, help="of random-plays; default %(default)s")
+    add("--seed", type=int, default=Settings.seed, help="of random-plays and of random ids; default %(default)s")
     add("--config", type=Path, metavar="PATH", help="TOML with sections that it needs, such as topics")
     add("--runs", type=int, default=1, help="how many times to run the scenarios")
     add(

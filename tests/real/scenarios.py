@@ -16,6 +16,7 @@ import time
 from typing import List
 
 import applications
+import calm
 import graceful
 import growing
 import judge
@@ -356,6 +357,7 @@ SCENARIOS = {
         *orders.SCENARIOS,
         *under_load.SCENARIOS,
         *growing.SCENARIOS,
+        *calm.SCENARIOS,
         *signals.SCENARIOS,
         *own_roles.SCENARIOS,
         *restart_handler.SCENARIOS,

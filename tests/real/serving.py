@@ -19,31 +19,34 @@ import judge
 from autoscaler import Autoscaler
 from balancer import has_keeper
 from built import Application
+from bursts import Event, describe_bursts, steps_in
 from client import REQUESTS_PER_SECOND, Requests
 from cluster import APPLICATION_PORT, MEASURED, Cluster, ScenarioFailed, TargetMissed, ids
 from instances import Instances
 from reachable import loaded_routes, lost_routes
 from several_slices import chosen
-from topics import Lost, Messages, Period, announces_loss, clock, outside
+from topics import Lost, Messages, Period, announces_loss, outside
 from topics import count as count_messages
 
 VARIABLES = {"aether_graceful": True, "aether_keeper": True, "aether_yes": True}
 MOST_FAILED = 2  # requests for each member that stops
-PRINTED = 12  # failed requests, and lost messages; the file seen.txt has all
+AFTER_REMOVAL = 180  # seconds for which the client goes on: the autoscaler acts on calm hosts
 ARRIVES_WITHIN = 3  # seconds from a request until the subscribers have its message
 STARTS_WITHIN = 90  # seconds, for instances
 
 
 @contextlib.contextmanager
-def serving(cluster: Cluster, size: int) -> Iterator[None]:
+def serving(cluster: Cluster, size: int, any_ids: bool = False) -> Iterator[None]:
     """Provide so many members with keepers, which run the application as its blueprint says.
 
     Forming takes minutes, so a cluster that works again after a failure is kept.
+    ``any_ids``: also keep one whose members are not n1, n2 and so on.
     """
     previous = cluster.lab.variables
     cluster.lab.variables = VARIABLES
     try:
-        cluster.prepare(size, with_state=False)
+        if not any_ids or len(cluster.members) != size or cluster.has_state:
+            cluster.prepare(size, with_state=False)
         if not all(map(has_keeper, cluster.addresses(cluster.members, APPLICATION_PORT))):
             cluster.play_first("keeper", cluster.members)
         cluster.deployed = cluster.deployed or chosen(cluster)
@@ -55,6 +58,15 @@ def serving(cluster: Cluster, size: int) -> Iterator[None]:
         if cluster.deployed and works_again(cluster):
             raise TargetMissed(str(failure)) from failure
         raise ScenarioFailed(str(failure)) from failure
+    finally:
+        cluster.lab.variables = previous
+
+
+def form_with_keepers(cluster: Cluster, node_ids: Sequence[str]) -> None:
+    previous = cluster.lab.variables
+    cluster.lab.variables = VARIABLES
+    try:
+        cluster.form(len(node_ids), node_ids)
     finally:
         cluster.lab.variables = previous
 
@@ -139,7 +151,8 @@ def deploy_afresh(cluster: Cluster, application: Application) -> None:
 
     Stale entries of the removed version would disturb its own deployment, so another one follows.
     """
-    if counts(cluster):
+    blueprints = cluster.lab.request("GET", first_host(cluster), "/api/blueprints")
+    if f":{application.name}:" in blueprints:
         blueprint = extra_vars(aether_blueprint=application.blueprint["id"])
         cluster.play_first("undeploy", cluster.members, *blueprint)
         application = another_version(cluster)
@@ -263,7 +276,7 @@ class Run:
     gap_after_autoscaler: float = 0  # seconds from each of its unloads
     recovers_from: float | None = None  # a moment; the seconds then last until the last loss
     took: float | None = None  # the seconds, where they are not those of the disturbances
-    plays: list[str] = field(default_factory=list)  # when each began and ended
+    plays: list[Event] = field(default_factory=list)  # when each began and ended
 
     @contextlib.contextmanager
     def disturbed(self) -> Iterator[None]:
@@ -285,7 +298,9 @@ class Run:
         with self.disturbed():
             inventory = {**self.cluster.members, **after}
             result = self.cluster.play(name, inventory, *words, others=others)
-        self.plays += [f"{clock(began)} {name} begins", f"{clock(time.time())} {name} ends"]
+        self.plays += [Event(began, f"{name} begins"), Event(time.time(), f"{name} ends")]
+        if name == "remove_node":
+            self.linger = max(self.linger, AFTER_REMOVAL)
         if name == "deploy" and announces_loss(result.output):
             self.gaps.append(Period(began, time.time()))
         if result.code:
@@ -371,16 +386,18 @@ def measured(
                 run.faults.append(f"no messages flow through {', '.join(silent)}")
         except (AssertionError, OSError) as failure:
             run.faults.append(str(failure))
-    del lab.more["ANSIBLE_LOG_PATH"]
+    log = Path(lab.more.pop("ANSIBLE_LOG_PATH"))
+    steps = [*run.plays, *steps_in(log.read_text(encoding="utf-8") if log.exists() else "")]
     lost_messages = settled_losses(messages)
     record = _record(run, what, lost_messages)
     failures = _with_hosts(cluster, [why for _sent, why in sorted(requests.failures)])
     losses = _with_hosts(cluster, map(str, lost_messages))
-    events = [*run.plays, *map(str, autoscaler.scalings)]
+    events = [*map(str, steps), *map(str, autoscaler.scalings)]
+    events += _with_hosts(cluster, map(str, _bursts(run, steps, lost_messages)))
     output = "".join(result.output for result in lab.results[earlier_plays:])
     moves = map(str, instances.moves)
     cluster.keep(name, output, record, *sorted([*events, *moves, *failures, *losses]))
-    for line in sorted([*events, *_sample(failures), *_sample(losses)]):
+    for line in sorted(events):
         print(f"      {line}", flush=True)
     cluster.settings.report(record)
     if record["ended"] != "well":
@@ -412,6 +429,10 @@ def _with_hosts(cluster: Cluster, lines: Iterable[str]) -> list[str]:
     return [" ".join(hosts.get(word, word) for word in line.split()) for line in lines]
 
 
-def _sample(lines: Sequence[str]) -> set[str]:
-    """Return a few of the lines, with the first and the last."""
-    return {*lines[:: len(lines) // PRINTED + 1], *lines[-1:]}
+def _bursts(run: Run, steps: Sequence[Event], lost: Sequence[Lost]) -> Iterator[Event]:
+    client_began = time.time() - run.requests.elapsed
+    failures = [Event(client_began + sent, why) for sent, why in run.requests.failures]
+    losses = [Event(each.request.began, str(each), len(each.subscribers)) for each in lost]
+    decisions = [Event(scaling.moment, str(scaling)) for scaling in run.autoscaler.scalings]
+    yield from describe_bursts("failed requests", failures, steps, decisions)
+    yield from describe_bursts("lost messages", losses, steps, decisions)

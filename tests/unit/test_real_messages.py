@@ -132,3 +132,17 @@ def test_rows_with_topics_replace_no_others(tmp_path, variable):
     assert "| 2 of 40 | 3 of 20 | - |" in page.read_text()
     rows = results.rows_of(page).values()
     assert [row for row in older if row not in rows] == []
+
+
+def test_a_burst_is_told_with_its_step_and_the_decisions_just_before_it():
+    bursts = load("bursts")
+    log = "2026-05-01 10:00:00,250 p=7 u=me n=ansible INFO| Starting step 2 of 5: restart n3.\n"
+    (step,) = bursts.steps_in(log)
+    losses = [bursts.Event(step.moment + after, "mail", 2) for after in (-20, 10, 13, 90)]
+    decision = bursts.Event(step.moment + 9, "mail down")
+    early, caused, late = bursts.describe_bursts("lost", losses, [step], [decision])
+    assert "the client's start. Autoscaler: no decision" in early.text
+    assert str(caused).startswith(
+        "10:00:10 lost: 4 in 3 s. Last event: step 2 of 5: restart n3. Autoscaler: mail down."
+    )
+    assert "no decision" in late.text

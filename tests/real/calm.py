@@ -1,0 +1,173 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A calm cluster shrinks, restarts and rests. Run it with the options of growing.py.
+
+These scenarios take the members that the one before has left, whatever their ids.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import json
+import subprocess
+import time
+from collections.abc import Iterator
+
+from cluster import Cluster, ids
+from growing import MESSAGES, MOST_LOST
+from orders import remove
+from serving import (
+    Run,
+    counts,
+    extra_vars,
+    first_host,
+    form_with_keepers,
+    measured,
+    serving,
+    usual_counts,
+)
+from subscriptions import require_topics
+from under_load import CALM
+from upgrade import build, state_of
+
+MOST_FAILED = 5  # requests in a whole playbook
+NOT_DRAINED = "without a complete drain"
+# At DEBUG, these show the autoscaler's score, and each subscription that comes or goes.
+LOGGERS = ("org.pragmatica.aether.controller.ControlLoop", "org.pragmatica.aether.endpoint")
+CONTROL = "org.example:control:1.0.0"
+QUIET_FOR = 600  # seconds
+WAVES = 4  # of load on the machine in that time, at most
+WAVE_LASTS = 15  # seconds
+BUSY_PROCESSES = 12
+
+
+def calm_shrink(cluster: Cluster) -> None:
+    """remove the two newest members of five that do not lead, and watch for three minutes"""
+    with serving(cluster, 5, any_ids=True):
+        remark = "" if sorted(cluster.members) == ids(5) else ", after `add_node` with other ids"
+        with within_limits(cluster, f"`remove_node` 5 -> 3{remark}") as run:
+            remove(run, *followers(cluster)[:2])
+
+
+def calm_leader_leaves(cluster: Cluster) -> None:
+    """as calm-shrink, but one of the two is the leader"""
+    what = "`remove_node` 5 -> 3, with the leader"
+    with serving(cluster, 5, any_ids=True), within_limits(cluster, what) as run:
+        remove(run, followers(cluster)[0], leader(cluster))
+
+
+def calm_restart(cluster: Cluster) -> None:
+    """restart three members that each run every slice"""
+    with serving(cluster, 3, any_ids=True), within_limits(cluster, "`rolling_restart` of 3") as run:
+        run.play("rolling_restart")
+
+
+def calm_upgrade(cluster: Cluster) -> None:
+    """upgrade three members to another build, and roll that back"""
+    lab = cluster.lab
+    previous = lab.jar
+    what = "`upgrade` of 3 to another build, and its rollback"
+    check = extra_vars(aether_check_path=cluster.settings.application.route)
+    with serving(cluster, 3, any_ids=True):
+        newer = build(previous, lab.folder / time.strftime("build-%H%M%S.jar"))
+        with within_limits(cluster, what) as run:
+            run.most_failed = 2 * MOST_FAILED
+            lab.jar = newer
+            try:
+                run.play("upgrade", *check)
+                require_release(run, release_of(newer.read_bytes()))
+                release = release_of(previous.read_bytes())
+                run.play("upgrade", *check, *extra_vars(aether_release=release))
+                require_release(run, release)
+            finally:
+                lab.jar = previous
+
+
+def calm_rest(cluster: Cluster) -> None:
+    """deploy, then ten quiet minutes: the autoscaler must lower --slice, which allows it, and no other"""
+    form_with_keepers(cluster, ids(3))
+    deploy_control(cluster)
+    control = cluster.slice.artifact
+    with serving(cluster, 3):
+        try:
+            with within_limits(cluster, "`deploy`, then ten quiet minutes, with a control") as run:
+                run.most_lost = 0
+                run.linger = 0
+                run.took = QUIET_FOR
+                rest(cluster)
+                unloaded = {move.artifact for move in run.instances.moves if move.verb == "unloads"}
+                run.faults += [f"{artifact} was unloaded" for artifact in unloaded - {control}]
+                if counts(cluster)[control] != 2:
+                    run.faults.append("the autoscaler has not lowered the control")
+        finally:
+            cluster.play_first("undeploy", cluster.members, *extra_vars(aether_blueprint=CONTROL))
+
+
+def deploy_control(cluster: Cluster) -> None:
+    blueprint = cluster.lab.folder / "control.toml"
+    blueprint.write_text(
+        f'id = "{CONTROL}"\n[[slices]]\nartifact = "{cluster.slice.artifact}"\n'
+        "instances = 3\nminAvailable = 2\n",
+        encoding="utf-8",
+    )
+    folder = cluster.slice.jar.resolve().parent
+    options = extra_vars(aether_blueprint=blueprint, aether_jars=[folder], aether_yes=True)
+    cluster.play_first("deploy", cluster.members, *options)
+
+
+def rest(cluster: Cluster) -> None:
+    """Wait, and let the machine's load rise and fall until the autoscaler has acted."""
+    for wave in range(WAVES):
+        with contextlib.ExitStack() as stack:
+            if wave and counts(cluster)[cluster.slice.artifact] == 3:
+                for _process in range(BUSY_PROCESSES):
+                    command = ["nice", "-n", "19", "sha256sum", "/dev/zero"]
+                    stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
+            time.sleep(WAVE_LASTS)
+        time.sleep(QUIET_FOR / WAVES - WAVE_LASTS)
+
+
+@contextlib.contextmanager
+def within_limits(cluster: Cluster, what: str) -> Iterator[Run]:
+    """Measure a block that must drain each member that it stops, and keep the inventory's counts."""
+    require_topics(cluster)
+    for logger in LOGGERS:
+        level = json.dumps({"logger": logger, "level": "DEBUG"})
+        cluster.lab.request("POST", first_host(cluster), "/api/logging/levels", level)
+    earlier_plays = len(cluster.lab.results)
+    with measured(cluster, f"calm: {what}", CALM, publishing=MESSAGES) as run:
+        run.most_failed = MOST_FAILED
+        run.may_fail_afterwards = True
+        run.most_lost = MOST_LOST
+        yield run
+        run.must_run = usual_counts(cluster, len(cluster.members))
+        run.faults += [f"{host} stopped with instances" for host in sorted(run.instances.undrained)]
+        if any(NOT_DRAINED in play.text for play in cluster.lab.results[earlier_plays:]):
+            run.faults.append("the playbook reports an incomplete drain")
+
+
+def leader(cluster: Cluster) -> str:
+    return cluster.lab.get(first_host(cluster), "/api/status")["leader"]
+
+
+def followers(cluster: Cluster) -> list[str]:
+    """List the members that do not lead, the newest first."""
+    leading = leader(cluster)
+    return [node for node in reversed(cluster.members) if node != leading]
+
+
+def release_of(jar: bytes) -> str:
+    return hashlib.sha256(jar).hexdigest()[:12]
+
+
+def require_release(run: Run, release: str) -> None:
+    for host in run.cluster.members.values():
+        installed, _process = state_of(run.cluster, host)
+        if release not in installed:
+            run.faults.append(f"{host} has {installed}, not {release}")
+
+
+SCENARIOS = (calm_shrink, calm_restart, calm_upgrade, calm_leader_leaves, calm_rest)
