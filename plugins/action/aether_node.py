@@ -37,11 +37,12 @@ class ActionModule(OperationAction):
     def run(self, tmp: Any = None, task_vars: Any = None) -> Data:
         """Renew the maintenance mark that this task will set, until _aether_balancer removes it."""
         given = self._task.args.get("step")
-        if isinstance(given, dict) and not self._task.check_mode:
-            step = MemberStep.from_data(plain(given))
-            if step.graceful and step.leaves_during_drain:
-                Heartbeat(RemoteHost(self, task_vars), step.graceful.mark).start()
-        return super().run(tmp, task_vars)
+        step = MemberStep.from_data(plain(given) if isinstance(given, dict) else {})
+        if step.graceful and step.leaves_during_drain and not self._task.check_mode:
+            Heartbeat(RemoteHost(self, task_vars), step.graceful.mark).start()
+        result = super().run(tmp, task_vars)
+        # The role reads this key without a default, so that a misspelling is an error.
+        return {"falls_back": False, **result} if step.has_short_list else result
 
     def as_shown(self, line: str) -> str:
         """The steps of a switchover have numbers of their own."""

@@ -347,6 +347,11 @@ class HostResults:
         return self._result("aether__health")
 
     @property
+    def is_last_restart(self) -> bool:
+        """Whether role aether_verify is in its last round. Only a task's variables show that."""
+        return self._variables.get("aether__restarts_left") == 0
+
+    @property
     def status(self) -> Result:
         return self._result("aether__status")
 

@@ -114,7 +114,7 @@ PARTS = (
     Part(
         "gates",
         "each gate of the roles fails once, on hosts that need no root",
-        ("tests/gates", "-m", "not slow", "-n", "2"),
+        ("tests/gates", "-m", "not slow and not processes", "-n", "2"),
     ),
     Part(
         "runbook",
@@ -124,8 +124,8 @@ PARTS = (
     ),
     Part(
         "processes",
-        "unit tests that wait for ansible-playbook or other programs, by the real clock",
-        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and processes"),
+        "further gates, and unit tests that wait for programs such as ansible-playbook",
+        (*UNIT, "tests/gates", "--ignore=" + LARGE, "-m", QUICK + " and processes"),
         always=False,
         settings=(RETRY_MARKED,),
     ),

@@ -159,3 +159,40 @@ def test_a_replacement_restores_no_count_before_the_new_host_has_joined():
     restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
     run = run_with(restart, planned("n4", "join"), change="replace")
     assert build_step(run, restart, GRACEFUL).restores_counts_among == ()
+
+
+@pytest.mark.parametrize(
+    ("condition", "fields", "exceptions"),
+    [
+        ("is_plain_change", {}, {"action": "", "waits": True}),
+        ("has_hooks", {"before_hook": "hook.yml"}, {"before_hook": ""}),
+        ("has_hooks", {"after_hook": "hook.yml"}, {"after_hook": ""}),
+        (
+            "notes_start",
+            {"unfinished_at_start": "restart"},
+            {"unfinished_at_start": "", "leaves_balancer": True, "is_urgent": True},
+        ),
+        (
+            "waits_after_hook",
+            {"leaves_balancer": True, "before_hook": "hook.yml"},
+            {"leaves_balancer": False, "before_hook": ""},
+        ),
+        ("changes_without_reboot", {"state": "stopped"}, {"state": "", "reboot": True}),
+        (
+            "returns_after_restart",
+            {"returns_to_balancer": True},
+            {"returns_to_balancer": False, "action": "join"},
+        ),
+    ],
+)
+def test_a_condition_of_the_tasks_needs_each_of_its_parts(condition, fields, exceptions):
+    step = {"node": "n2", "action": "restart", **fields}
+    assert MemberStep(**step).as_data()[condition] is True
+    for name, value in exceptions.items():
+        assert MemberStep(**{**step, name: value}).as_data()[condition] is False, name
+
+
+@pytest.mark.parametrize(("drain", "is_required"), [("always", True), ("when_possible", False)])
+def test_only_a_required_drain_fails_the_step(drain, is_required):
+    step = built({"aether_drain": drain})
+    assert (step.drains_first, step.requires_drain) == (True, is_required)

@@ -14,6 +14,17 @@ from ..basics.errors import Data
 from .balancers import CHECKS_TO_RISE
 from .plan import Step
 
+# The properties of a MemberStep that tasks read.
+CONDITIONS = (
+    "is_plain",
+    "is_plain_change",
+    "has_hooks",
+    "notes_start",
+    "waits_after_hook",
+    "changes_without_reboot",
+    "returns_after_restart",
+)
+
 
 @dataclass(frozen=True)
 class Graceful:
@@ -67,6 +78,7 @@ class MemberStep(Step):
     leaves_during_drain: bool = False  # instead of that, aether_node takes it out
     before_hook: str = ""
     drains_first: bool = False  # in a task of its own; aether_node drains in a graceful step
+    requires_drain: bool = False  # if that task fails, the member does not stop
     state: str = ""  # the option of aether_node
     reboot: bool = False  # one task stops the node, and another starts it after the maintenance
     counts_probes: bool = False
@@ -89,15 +101,44 @@ class MemberStep(Step):
         """Whether aether_node alone does the step. Skipped tasks cost time, too."""
         prepares = self.waits or self.renews_lock or self.tries_scratch_node
         leaves_service = self.graceful or self.drains_first or self.reboot
-        has_hooks = self.before_hook or self.after_hook
         postpones_hook = self.precedes_urgent and self.unfinished_at_start
         keeps_records = self.counts_probes or self.ends_paused_restart or postpones_hook
         adds_capacity = self.starts_keeper or self.has_short_list or self.raised_counts
-        return not (prepares or leaves_service or has_hooks or keeps_records or adds_capacity)
+        return not (prepares or leaves_service or self.has_hooks or keeps_records or adds_capacity)
+
+    @property
+    def is_plain_change(self) -> bool:
+        return self.is_plain and bool(self.action)
+
+    @property
+    def has_hooks(self) -> bool:
+        return bool(self.before_hook or self.after_hook)
+
+    @property
+    def notes_start(self) -> bool:
+        """Whether a task of its own notes on the host that the step is unfinished.
+
+        Leaving the load balancer writes that note, too, and so does the step before an urgent one.
+        """
+        return bool(self.unfinished_at_start) and not (self.leaves_balancer or self.is_urgent)
+
+    @property
+    def waits_after_hook(self) -> bool:
+        """Whether the before-hook may have told a load balancer, which needs time to follow."""
+        return self.leaves_balancer and bool(self.before_hook)
+
+    @property
+    def changes_without_reboot(self) -> bool:
+        return bool(self.state) and not self.reboot
+
+    @property
+    def returns_after_restart(self) -> bool:
+        return self.action == "restart" and self.returns_to_balancer
 
     def as_data(self) -> Data:
         graceful = asdict(self.graceful) if self.graceful else {}
-        return {**super().as_data(), "graceful": graceful, "is_plain": self.is_plain}
+        conditions = {name: getattr(self, name) for name in CONDITIONS}
+        return {**super().as_data(), "graceful": graceful, **conditions}
 
     @classmethod
     def from_data(cls, data: Mapping[str, Any]) -> MemberStep:

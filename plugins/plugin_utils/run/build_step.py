@@ -77,6 +77,7 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
         leaves_during_drain=leaves_during_drain,
         before_hook=before_hook,
         drains_first=drains_first,
+        requires_drain=value_of("aether_drain", variables) == "always",
         state=STATES.get(planned.action, "restarted"),
         reboot=reboot,
         counts_probes=bool(variables.get("aether_check_path")),

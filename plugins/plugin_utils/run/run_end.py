@@ -19,7 +19,7 @@ from ...module_utils.cluster.report import short
 from ...module_utils.operations.repair_log import RepairLog
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
-from ..run_state import RunState
+from ..run_state import HostResults, RunState
 
 SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
 WATCH = (
@@ -41,12 +41,16 @@ class RunEnd:
     require: str
     settle_timeout: int
     ends_drains: bool
+    restores_counts_first: bool  # before the cluster is complete
+    may_restart: bool  # else a member that only a restart helps fails the run
     slice_instances: object  # the counts to set; None if the run sets none
     keeper_port: int  # 0: no keeper is asked
 
     # Once the quorum is checked
     stuck: Sequence[str]  # members that only a restart helps
-    restarts_gracefully: bool
+    graceful_restarts: Sequence[str]  # those of them that restart next, outside the load balancer
+    plain_restarts: Sequence[str]
+    restart_rounds: Sequence[int]  # how many follow each; Ansible is slow to skip an empty loop
     status_timeout: int
 
     # Once the status is read
@@ -63,8 +67,11 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
     health = run.own.health
     status = run.own.status
     restart = (health.get("failure") or health).get("restart") or []
+    stuck = restart if run.is_planned else []
+    ends_drains = bool(run.plan.steps) and not is_dry_run
+    is_graceful = bool(value_of("aether_graceful", variables))
     # In a cluster that is not complete, no other member may be ready to take the traffic.
-    is_complete = "failure" not in health
+    restarts_gracefully = is_graceful and "failure" not in health
     routes = status.get("routes") or {}
     problems = routes.get("problems") or []
     is_settled = is_dry_run or bool(status.get("settled"))
@@ -83,11 +90,15 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         moved=run.plan.moved,
         require=requirement(run),
         settle_timeout=patience if run.is_planned else 0,
-        ends_drains=bool(run.plan.steps) and not is_dry_run,
+        ends_drains=ends_drains,
+        restores_counts_first=ends_drains and is_graceful,
+        may_restart=run.is_planned and not HostResults(variables).is_last_restart,
         slice_instances=counts_to_set(run, is_dry_run),
         keeper_port=value_of("aether_keeper_port", variables) if asks_keepers else 0,
-        stuck=restart if run.is_planned else [],
-        restarts_gracefully=is_complete and value_of("aether_graceful", variables),
+        stuck=stuck,
+        graceful_restarts=stuck[:1] if restarts_gracefully else [],
+        plain_restarts=[] if restarts_gracefully else stuck,
+        restart_rounds=[4, 3, 2, 1, 0] if stuck else [0],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
         lost_routes=[] if is_dry_run and run.is_planned else problems,

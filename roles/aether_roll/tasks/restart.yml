@@ -14,7 +14,7 @@
     tasks_from: check_hook_files.yml
   vars:
     aether__hook_files: "{{ [aether__member_step.before_hook, aether__member_step.after_hook] | select }}"
-  when: aether__member_step.before_hook is truthy or aether__member_step.after_hook is truthy
+  when: aether__member_step.has_hooks
 
 - name: Restart the member
   ansible.builtin.include_tasks: sequence.yml

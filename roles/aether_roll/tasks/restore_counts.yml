@@ -9,7 +9,7 @@
     state: in
     graceful: "{{ aether__member_step.graceful }}"
     wait: false
-  when: aether__member_step.action == 'restart' and aether__member_step.returns_to_balancer
+  when: aether__member_step.returns_after_restart
 
 - name: Restore the instance counts that a drain has lowered
   pragmatica.aether.aether_drain:

@@ -30,9 +30,8 @@
   pragmatica.aether._aether_notes:
     notes: "{{ aether__first_notes }}"
   when:
-    - aether__first_notes is truthy and not ansible_check_mode
-    - not aether__member_step.leaves_balancer  # else that visit writes it
-    - not aether__member_step.is_urgent  # the step that has prepared it wrote it
+    - aether__member_step.notes_start
+    - not ansible_check_mode
 
 - name: Change the member while out of service
   block:
@@ -57,7 +56,7 @@
     - name: Wait for a load balancer that the hook has told
       ansible.builtin.wait_for:
         timeout: "{{ aether__member_step.graceful.delay }}"
-      when: aether__member_step.leaves_balancer and aether__member_step.before_hook is truthy
+      when: aether__member_step.waits_after_hook
 
     # If the drain is refused, the member restarts without one: that does less harm than a drain that never ends.
     - name: Drain the member
@@ -69,17 +68,19 @@
         allow: "{{ lookup('pragmatica.aether._variable', 'aether_drain_allow') }}"
         timeout: "{{ lookup('pragmatica.aether._variable', 'aether_drain_timeout') }}"
       register: aether__drained
-      failed_when: aether__drained is failed and aether_drain == 'always'
+      failed_when:
+        - aether__member_step.requires_drain
+        - aether__drained is failed
       when: aether__member_step.drains_first
 
     - name: Show why the drain was refused
       ansible.builtin.debug:
         msg: "{{ aether__drained.msg }} The member restarts without a drain."
-      when: aether__member_step.drains_first and aether__drained.failure is defined
+      when: aether__drained.failure is defined
 
     - name: Change the member
       ansible.builtin.import_tasks: change.yml
-      when: aether__member_step.state is truthy and not aether__member_step.reboot
+      when: aether__member_step.changes_without_reboot
 
     - name: Stop the member for patches and a reboot
       ansible.builtin.include_tasks: reboot.yml
@@ -87,7 +88,9 @@
 
     - name: Continue in the other order if the new node cannot join first
       ansible.builtin.include_tasks: fall_back.yml
-      when: aether__member_step.has_short_list and aether__changed.falls_back is defined
+      when:
+        - aether__member_step.has_short_list
+        - aether__changed.falls_back
 
     - name: Start the keeper of a new member
       ansible.builtin.include_role:

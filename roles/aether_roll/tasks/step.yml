@@ -16,7 +16,7 @@
 
 - name: Change a member that needs none of that
   ansible.builtin.import_tasks: node.yml
-  when: aether__member_step.is_plain and aether__member_step.action is truthy
+  when: aether__member_step.is_plain_change
 
 - name: Check the quorum after the change
   pragmatica.aether.aether_quorum_check:

@@ -12,8 +12,6 @@
   run_once: true
   when: not ansible_check_mode
   register: aether__health
-  vars:
-    aether__may_restart: "{{ aether__run_end.is_planned and aether__restarts_left | default(1) > 0 }}"
   failed_when:
-    - aether__health.failure is defined
-    - not (aether__may_restart and aether__health.failure.restart | default([]) is truthy)
+    - aether__health is failed
+    - not (aether__run_end.may_restart and aether__health.failure.restart | default([]) is truthy)

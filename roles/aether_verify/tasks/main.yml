@@ -13,7 +13,7 @@
     retired: "{{ aether__run_end.retired or omit }}"
   run_once: true
   failed_when: false  # it is tried again in a complete cluster
-  when: aether__run_end.ends_drains and aether_graceful | default(false) | bool
+  when: aether__run_end.restores_counts_first
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
@@ -24,7 +24,7 @@
 # A new cluster without a leader may need the restart of several members, one after the other.
 - name: Restart members that only a restart helps
   ansible.builtin.include_tasks: restart_stuck.yml
-  loop: "{{ [4, 3, 2, 1, 0] if aether__run_end.stuck else [0] }}"  # Ansible is slow to skip an empty loop
+  loop: "{{ aether__run_end.restart_rounds }}"
   loop_control: {loop_var: aether__restarts_left}
   when: aether__run_end.stuck is truthy
 

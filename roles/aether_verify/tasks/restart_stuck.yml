@@ -13,9 +13,7 @@
     name: pragmatica.aether.aether_roll
     tasks_from: restart.yml
     apply: {become: true}
-  when:
-    - aether__run_end.restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in aether__run_end.stuck[:1]
+  when: aether_node_id | default(inventory_hostname) in aether__run_end.graceful_restarts
 
 - name: Restart the member
   pragmatica.aether.aether_node:
@@ -23,9 +21,7 @@
     state: restarted
   become: true
   throttle: 1
-  when:
-    - not aether__run_end.restarts_gracefully
-    - aether_node_id | default(inventory_hostname) in aether__run_end.stuck
+  when: aether_node_id | default(inventory_hostname) in aether__run_end.plain_restarts
 
 # Hooks need the member's own batch. So a graceful run leaves these to the advice at its end.
 - name: Restart members of the other batches
@@ -38,9 +34,11 @@
   loop_control: {loop_var: aether__item, label: "{{ aether__item.id }}"}
   vars: {aether__stands_in: true}
   when:
-    - not aether__run_end.restarts_gracefully
-    - aether__item.id in aether__run_end.stuck
+    - aether__item.id in aether__run_end.plain_restarts
     - aether__item.host in aether__other_batches | default([])
+
+- name: Find out whether another restart may follow
+  ansible.builtin.import_tasks: run_end.yml
 
 - name: Wait until the cluster is complete
   ansible.builtin.import_tasks: complete.yml
