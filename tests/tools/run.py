@@ -113,7 +113,7 @@ PARTS = (
     ),
     Part(
         "gates",
-        "each gate of the roles fails once, on hosts that need no root",
+        "each safety condition is true and false, and gates fail on hosts that need no root",
         ("tests/gates", "-m", "not slow and not processes", "-n", "2"),
     ),
     Part(
@@ -173,6 +173,12 @@ PARTS = (
         "large",
         "simulated nodes grow from 3 to 15 members, and shrink again",
         (LARGE,),
+        always=False,
+    ),
+    Part(
+        "mutants",
+        "the unit tests notice small faults in the decisions about safety",
+        ("tests/mutants",),
         always=False,
     ),
     Part(

@@ -36,3 +36,9 @@ def test_a_node_is_dead_when_its_heap_stands_still_and_that_of_others_does_not(m
     assert peers("n1") == FIVE, "the leader hears nobody now"
     assert peers("n1", "n2") == FIVE[:3]
     assert peers("n1", "n2", "n4") == FIVE[:4], "n4 runs"
+
+
+def test_nobody_is_asked_without_a_leader_or_without_a_connection_to_the_dead():
+    for differs in ({"leader": "n5"}, {"peers": frozenset(FIVE[:2])}):
+        look = cluster(*[member(i, FIVE, **differs) for i in FIVE[:2]], *map(gone, FIVE[2:]))
+        assert dead_nodes.without_dead(None, look, FIVE[3:]) is look

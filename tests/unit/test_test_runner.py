@@ -137,7 +137,9 @@ def test_every_part_runs_for_each_change_or_weekly():
     weekly = jobs["long-parts"]["strategy"]["matrix"]["part"]
     parts = runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]
     (in_ci,) = re.findall(r"^run (.+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
-    assert in_ci.split() + weekly == [part.name for part in parts if not part.always]
+    longer = [part.name for part in parts if not part.always]
+    longer.remove("mutants")  # a person has to judge its survivors
+    assert in_ci.split() + weekly == longer
 
 
 @pytest.mark.parametrize(
