@@ -22,6 +22,7 @@ def hosts_of(run, task):
     return [result.host for result in run.of_task(task)]
 
 
+@pytest.mark.processes
 def test_a_play_that_changes_nothing_does_each_thing_once(hosts):
     hosts.variables.update(OF_README)
     run = hosts.run([play(*ROLES)])

@@ -15,6 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     Graceful,
     MemberStep,
 )
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import Batch
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RegisteredPlan
@@ -72,14 +73,21 @@ def test_tasks_read_only_fields_that_a_step_has():
     ("name", "known"),
     [
         ("aether__host_plan", {field.name for field in fields(HostPlan)}),
+        ("aether__batch", {field.name for field in fields(Batch)}),
         ("aether__run_end", {field.name for field in fields(RunEnd)}),
         ("aether__plan.plan", {"steps", *(field.name for field in fields(RegisteredPlan))}),
     ],
-    ids=["host_plan", "run_end", "plan"],
+    ids=["host_plan", "batch", "run_end", "plan"],
 )
 def test_tasks_read_only_fields_that_a_plan_has(name, known):
     read = {field for _file, field in matches(rf"(?<![/\w.]){name}\.(?!yml)(\w+)", YAML)}
     assert read and read - known == set()
+
+
+def test_tasks_read_each_decision_about_the_end_of_a_run():
+    """A constant in place of one, such as ``require: majority``, would weaken the last checks."""
+    read = {field for _file, field in matches(r"aether__run_end\.(\w+)", YAML)}
+    assert {field.name for field in fields(RunEnd)} - read <= {"status_timeout"}  # read by its key
 
 
 def test_a_misspelled_field_fails_mypy():

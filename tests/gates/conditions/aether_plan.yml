@@ -1,0 +1,276 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+roles/aether_plan/tasks/ask.yml:
+  Let the user confirm the plan:
+    runs: {aether_yes: false}
+    skips:
+      - aether_yes: true
+      - ansible_check_mode: true
+  Ask for a confirmation:
+    runs:
+      - aether__inventory.job.can_ask: true
+      - aether__inventory.job.can_ask: null
+    skips: {aether__inventory.job.can_ask: false}
+  Refuse without a confirmation:
+    accepts: {aether__answer: shop, aether__typed.user_input: shop}
+    refuses: {aether__typed.user_input: 'yes'}
+
+roles/aether_plan/tasks/batch.yml:
+  Check a host for which an earlier batch has planned:
+    runs: {aether__batch.needs_plan: false}
+    skips: {aether__batch.needs_plan: true}
+  Plan for all hosts of the play:
+    runs: {aether__batch.needs_plan: true}
+    skips: {aether__batch.needs_plan: false}
+  Prepare the host:
+    runs: {aether__host_plan.prepares_host: true}
+    skips: {aether__host_plan.prepares_host: false}
+
+roles/aether_plan/tasks/before_steps.yml:
+  Update the keepers before the first member stops:
+    runs: {aether__host_plan.updates_keeper: true}
+    skips: {aether__host_plan.updates_keeper: false}
+  Finish the step that an earlier run began:
+    runs: {aether__host_plan.finishes_step: true}
+    skips: {aether__host_plan.finishes_step: false}
+  Take the members that leave out of the load balancer:
+    runs: {aether__host_plan.leaves_balancer: {delay: 5}}
+    skips: {aether__host_plan.leaves_balancer: {}}
+
+roles/aether_plan/tasks/compare.yml:
+  Look at the hosts of the other batches:
+    runs: {aether__batch.others: [n2]}
+    skips: {aether__batch.others: []}
+
+roles/aether_plan/tasks/confirm.yml:
+  Prepare the downtime:
+    runs: {aether_change: add, aether__plan.plan.anew: true}
+    skips:
+      - aether_change: full_restart
+      - aether__plan.plan.anew: false
+  Confirm the change:
+    runs: {aether__host_plan.confirmation: shop}
+    skips: {aether__host_plan.confirmation: ''}
+  Scale the slices down for the members that stay:
+    runs: {aether__host_plan.lowers_counts: true}
+    skips: {aether__host_plan.lowers_counts: false}
+  Save the state on the controller and the hosts:
+    runs: {aether__plan.plan.save: true}
+    skips: {aether__plan.plan.save: false}
+  Copy the saved state to the hosts:
+    runs: {aether__host.unreachable: null}
+    skips:
+      - ansible_check_mode: true
+      - aether__host.unreachable: true
+
+roles/aether_plan/tasks/databases.yml:
+  Sign in to the databases of the nodes:
+    runs: {aether__host_plan.starts_node: true, aether__host_plan.checks_new_hosts: false}
+    skips:
+      - aether__host_plan.starts_node: false
+      - aether__host_plan.checks_new_hosts: true
+
+roles/aether_plan/tasks/for_play.yml:
+  Verify the JAR, unless aether_install has just done that:
+    runs: {aether__checked.is_inspected: null}
+    skips: {aether__checked.is_inspected: true}
+  Prepare the cluster:
+    runs: {aether__host_plan.prepares_cluster: true}
+    skips: {aether__host_plan.prepares_cluster: false}
+  Keep the lock for your tasks, although nothing changes:
+    runs: {aether__host_plan.prepares_cluster: false}
+    skips: {aether__host_plan.prepares_cluster: true}
+  Publish the order of the plan as a group:
+    runs: {aether__batch.is_serial: false}
+    skips: {aether__batch.is_serial: true}
+
+roles/aether_plan/tasks/further_checks.yml:
+  Read the nodes that were installed by hand:
+    runs: {aether_change: adopt}
+    skips: {aether_change: add}
+  Check the hooks and the maintenance tasks:
+    runs: {aether__host_plan.hook_files: [hook.yml], aether__host.active: true}
+    skips:
+      - aether__host_plan.hook_files: []
+      - aether__host.active: null
+  Find out what the maintenance needs:
+    runs: {aether__reboots: true, aether__host.active: true}
+    skips:
+      - aether__reboots: null
+      - aether__host.active: null
+  Read the API keys of the exporters:
+    runs: {aether__item: m1, aether__host_plan.exporters: [m1]}
+    skips: {aether__item: n1}
+    succeeds: always
+    ignores_errors: always
+
+roles/aether_plan/tasks/further_preparation.yml:
+  Prepare a node that was installed by hand:
+    runs: {aether__host_plan.takes_over: true}
+    skips: {aether__host_plan.takes_over: false}
+  Prepare the certificates where a node starts:
+    runs: {aether__host_plan.needs_certificates: true}
+    skips: {aether__host_plan.needs_certificates: false}
+  Copy the release that the members run:
+    runs: {aether__host_plan.release_from: n2}
+    skips:
+      - aether__host_plan.release_from: ''
+      - ansible_check_mode: true
+  Keep needrestart from restarting the nodes:
+    runs: {aether__host_plan.has_node: true}
+    skips: {aether__host_plan.has_node: false}
+  Prepare the step of the old host:
+    runs: {aether__host_plan.hands_over: true}
+    skips: {aether__host_plan.hands_over: false}
+
+roles/aether_plan/tasks/hand_over.yml:
+  Start a scratch node on the new host while the old member still serves:
+    runs: {aether__first_step.node_id: n1-2}
+    skips:
+      - aether__first_step.node_id: null
+      - aether_scratch_node: false
+
+roles/aether_plan/tasks/later_host.yml:
+  Do the host's part of the planning:
+    runs: {aether__batch.needs_plan: false}
+    skips: {aether__batch.needs_plan: true}
+  Check the hooks:
+    runs: {aether__host_plan.hook_files: [hook.yml]}
+    skips: {aether__host_plan.hook_files: []}
+  Finish the step that an earlier run began:
+    runs: {aether__host_plan.finishes_step: true}
+    skips: {aether__host_plan.finishes_step: false}
+
+roles/aether_plan/tasks/main.yml:
+  Check the hosts of the play:
+    heeds_errors: always
+  Plan the change, and prepare the hosts:
+    heeds_errors: always
+  Release the cluster's lock after a failure:
+    runs: {aether__due.is_prepared: null}
+    skips: {aether__due.is_prepared: true}
+
+roles/aether_plan/tasks/plan.yml:
+  Check adopted nodes, hooks and exporters:
+    runs: {aether__host_plan.has_further_checks: true}
+    skips: {aether__host_plan.has_further_checks: false}
+  Finish or undo an interrupted drain:
+    runs: {aether_change: add}
+    skips: {aether_change: full_restart}
+  Prepare a full restart or a replacement:
+    runs:
+      - aether__host_plan.fences: true
+        aether_change: add
+      - aether__host_plan.fences: false
+        aether_change: full_restart
+    skips: {aether__host_plan.fences: false}
+  Check that roles can carry out the plan:
+    runs: {aether__own_play: {hosts: [n1]}}
+    skips: {aether__own_play: {}}
+  Check the new hosts:
+    runs: {aether__host_plan.checks_new_hosts: true}
+    skips: {aether__host_plan.checks_new_hosts: false}
+  Show or refuse the plan:
+    accepts:
+      - aether__plan.plan.refusals: []
+        aether__ready.ready: true
+      - aether__ready.ready: null
+    refuses:
+      - aether__plan.plan.refusals: [no_majority]
+      - aether__ready.ready: false
+
+roles/aether_plan/tasks/prepare_cluster.yml:
+  Prepare the downtime, or confirm the change:
+    runs:
+      - aether__host_plan.saves_or_asks: true
+        aether__host_plan.lowers_counts: false
+      - aether__host_plan.saves_or_asks: false
+        aether__host_plan.lowers_counts: true
+    skips: {aether__host_plan.saves_or_asks: false}
+  Renew the cluster's lock:
+    runs:
+      - aether__own_play: {hosts: [n1]}
+        aether__plan.plan.done: true
+        aether__plan.plan.counts_last: {}
+      - aether__own_play: {}
+        aether__plan.plan.done: false
+      - aether__own_play: {}
+        aether__plan.plan.counts_last: {cart: 5}
+    skips: {aether__own_play: {}}
+  Bring keepers and the load balancer up to date before the first step:
+    runs: {aether__host_plan.acts_before_steps: true}
+    skips: {aether__host_plan.acts_before_steps: false}
+  Copy missing JARs of slices:
+    runs: {aether__plan.plan.copies_jars: true, aether__changes_tls: false}
+    skips:
+      - aether__plan.plan.copies_jars: false
+      - aether__changes_tls: true
+
+roles/aether_plan/tasks/prepare_host.yml:
+  Install Aether where a node starts:
+    runs: {aether__host_plan.installs: true}
+    skips: {aether__host_plan.installs: false}
+  Prepare certificates, an adoption or a replacement:
+    runs: {aether__host_plan.has_further_preparation: true}
+    skips: {aether__host_plan.has_further_preparation: false}
+
+roles/aether_plan/tasks/replace.yml:
+  Refuse an unknown old host:
+    accepts: {aether_old_host: old, groups: {all: [n1, old], aether_nodes: [n1]}}
+    refuses: {aether_old_host: n1}
+  Refuse a new id in a cluster of three:
+    runs: {aether__old.last_id: null}
+    skips: {aether__old.last_id: n3-1}
+    accepts:
+      - aether_replace: n3
+        aether__members: [{id: n1}, {id: n2}, {id: n3}]
+      - aether__members: [{id: n1}, {id: n2}, {id: n4}, {id: n5}]
+    refuses: {aether_replace: n0}
+  Refuse to stop a node that is not the member to replace:
+    accepts: {aether__problem: ''}
+    refuses: {aether__problem: It runs n2.}
+  Check that the cluster can take a successor:
+    runs: {aether__old.last_id: n3-1, aether__host_plan.hands_over: false}
+    skips:
+      - aether__old.last_id: null
+      - aether__host_plan.hands_over: true
+  Refuse a successor with another cluster secret:
+    runs: {aether__old.last_id: n3-1}
+    skips: {aether__old.last_id: null}
+    accepts:
+      - aether_cluster_secret: abc
+        aether__old.secret_digest: ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad
+      - aether__old.secret_digest: ''
+    refuses: {aether_cluster_secret: other}
+  Stop an old node that gets no step:
+    runs: {aether__host_plan.hands_over: false}
+    skips: {aether__host_plan.hands_over: true}
+
+roles/aether_plan/tasks/stop_old_member.yml:
+  Gather facts for the hooks:
+    runs:
+      - aether_before_member: hook.yml
+      - aether_before_member: null
+        aether_after_member: hook.yml
+    skips: {aether_before_member: null}
+    succeeds: always
+  Lock the old host, so that its keeper does not undo the drain:
+    runs: {aether_lock: null, ansible_check_mode: false}
+    skips:
+      - aether_lock: false
+      - ansible_check_mode: true
+  Release the lock of the old host:
+    runs: {aether_lock: null, ansible_check_mode: false}
+    skips:
+      - aether_lock: false
+      - ansible_check_mode: true
+  Wait until no member is connected to the old node:
+    runs: {ansible_check_mode: false}
+    skips: {ansible_check_mode: true}
+
+roles/aether_plan/tasks/verify_jar.yml:
+  Verify the JAR before a host is touched:
+    runs: {aether__brings_jar: true}
+    skips: {aether__brings_jar: false}

@@ -1,0 +1,223 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+roles/aether_roll/tasks/change.yml:
+  Count the probes:
+    runs: {aether__changed.probes: {sent: 9}}
+    skips: {aether__changed.probes: null}
+
+roles/aether_roll/tasks/finish.yml:
+  Return the member to service:
+    runs: {aether__member_step: {node: n1}}
+    skips: {aether__member_step: {}}
+
+roles/aether_roll/tasks/healthy.yml:
+  Wait for the members that were healthy in the plan:
+    fails: {aether__between.failed: true, aether__between.failure.kind: null}
+    succeeds:
+      - aether__between.failed: false
+      - aether__between.failure.kind: not_met
+  Stop after a member that has not come back:
+    runs: {aether__between.failure: {kind: timeout}}
+    skips: {aether__between.failure: null}
+
+roles/aether_roll/tasks/last_host.yml:
+  Keep the cluster's state on the hosts:
+    runs:
+      aether__plan.plan.stays_stopped: false
+      hostvars.n1.aether__plan.plan: {at: 1, everyone: [n1], steps: [{host: n1}]}
+      hostvars.n1.groups: {aether_nodes: [n1]}
+      hostvars.n1.group_names: [aether_nodes]
+    skips:
+      - aether__plan.plan.stays_stopped: true
+      - hostvars.n1.aether__left: {members: [n1]}
+  Verify the cluster, and release its lock:
+    runs: {aether__plan.plan.stays_stopped: false}
+    skips: {aether__plan.plan.stays_stopped: true}
+  Release the lock of a cluster that a switchover has stopped:
+    runs: {aether__plan.plan.stays_stopped: true}
+    skips: {aether__plan.plan.stays_stopped: false}
+
+roles/aether_roll/tasks/main.yml:
+  Roll the member:
+    heeds_errors: always
+  Plan, and change the member:
+    runs: {aether__batch.needs_nothing: false}
+    skips: {aether__batch.needs_nothing: true}
+  Check the members before your next tasks:
+    runs: {aether__batch.checks_members: true}
+    skips:
+      - aether__batch.checks_members: false
+      - ansible_check_mode: true
+  End the run on the last host:
+    runs: {aether__batch.is_last: true}
+    skips: {aether__batch.is_last: false}
+  Release the cluster's lock after a failure:
+    runs: {aether__is_rolling: true}
+    skips: {aether__is_rolling: null}
+
+roles/aether_roll/tasks/plan_and_change.yml:
+  Check the members after your tasks on the previous host:
+    runs: {aether__batch.before.healthy: [n2]}
+    skips:
+      - aether__batch.before.healthy: []
+      - ansible_check_mode: true
+  Plan on the first host, and prepare each:
+    runs: {aether__batch.needs_preparation: true}
+    skips: {aether__batch.needs_preparation: false}
+  Carry out the host's step:
+    runs: {aether__batch.has_step: true}
+    skips: {aether__batch.has_step: false}
+
+roles/aether_roll/tasks/raise_counts.yml:
+  Raise the instance counts, as far as the remaining drains allow:
+    succeeds: always
+  Show which slices have not reached their count:
+    runs: {aether__counts_raised.failure: {kind: timeout}}
+    skips: {aether__counts_raised.failure: null}
+
+roles/aether_roll/tasks/reboot.yml:
+  Note that the maintenance has succeeded:
+    runs: {ansible_check_mode: false}
+    skips: {ansible_check_mode: true}
+  Gather the facts of the patched host for aether_after_member:
+    runs: {aether__member_step.after_hook: hook.yml}
+    skips: {aether__member_step.after_hook: ''}
+    succeeds: always
+
+roles/aether_roll/tasks/restart.yml:
+  Check the hooks:
+    runs: {aether__member_step.has_hooks: true}
+    skips: {aether__member_step.has_hooks: false}
+
+roles/aether_roll/tasks/restore_counts.yml:
+  Let the member's health check succeed:
+    runs: {aether__member_step.returns_after_restart: true}
+    skips: {aether__member_step.returns_after_restart: false}
+  Restore the instance counts that a drain has lowered:
+    succeeds: always
+  Show why the instance counts stay lowered:
+    runs: {aether__counts_restored.failure: {kind: timeout}}
+    skips: {aether__counts_restored.failure: null}
+
+roles/aether_roll/tasks/return.yml:
+  Run the tasks of aether_after_member:
+    runs: {aether__member_step.after_hook: hook.yml}
+    skips: {aether__member_step.after_hook: ''}
+  Restore the instance counts, as the next drain has room:
+    runs: {aether__member_step.restores_counts_among: [n1, n2]}
+    skips: {aether__member_step.restores_counts_among: []}
+  Let the new member add capacity:
+    runs: {aether__member_step.raised_counts: {cart: 4}}
+    skips:
+      - aether__member_step.raised_counts: {}
+      - ansible_check_mode: true
+  Put the member back into the load balancer:
+    runs: {aether__member_step.returns_to_balancer: true}
+    skips: {aether__member_step.returns_to_balancer: false}
+  Remove the note of the unfinished step, except what this run cannot finish:
+    runs:
+      aether__member_step.unfinished_at_start: restart
+      aether__member_step.unfinished_at_end: ''
+    skips: {aether__member_step.unfinished_at_end: restart}
+
+roles/aether_roll/tasks/sequence.yml:
+  Check the quorum before the change:
+    runs: {aether__member_step.quorum_before: [n1, n2, n3]}
+    skips: {aether__member_step.quorum_before: []}
+  Renew the cluster's lock:
+    runs: {aether__member_step.renews_lock: true}
+    skips: {aether__member_step.renews_lock: false}
+  Start a scratch node with the new configuration:
+    runs: {aether__member_step.tries_scratch_node: true}
+    skips: {aether__member_step.tries_scratch_node: false}
+  Prepare the patches while the member still serves:
+    runs: {aether__member_step.reboot: true}
+    skips: {aether__member_step.reboot: false}
+  Note that the step is unfinished:
+    runs: {aether__member_step.notes_start: true}
+    skips:
+      - aether__member_step.notes_start: false
+      - ansible_check_mode: true
+  Take the member out of the load balancer:
+    runs: {aether__member_step.leaves_balancer: true}
+    skips: {aether__member_step.leaves_balancer: false}
+  Run the tasks of aether_before_member:
+    runs: {aether__member_step.before_hook: hook.yml}
+    skips: {aether__member_step.before_hook: ''}
+  Wait for a load balancer that the hook has told:
+    runs: {aether__member_step.waits_after_hook: true}
+    skips: {aether__member_step.waits_after_hook: false}
+  Drain the member:
+    runs: {aether__member_step.drains_first: true}
+    skips: {aether__member_step.drains_first: false}
+    fails: {aether__member_step.requires_drain: true, aether__drained.failed: true}
+    succeeds:
+      - aether__member_step.requires_drain: false
+      - aether__drained.failed: false
+  Show why the drain was refused:
+    runs: {aether__drained.failure: {kind: timeout}}
+    skips: {aether__drained.failure: null}
+  Change the member:
+    runs: {aether__member_step.changes_without_reboot: true}
+    skips: {aether__member_step.changes_without_reboot: false}
+  Stop the member for patches and a reboot:
+    runs: {aether__member_step.reboot: true}
+    skips: {aether__member_step.reboot: false}
+  Continue in the other order if the new node cannot join first:
+    runs: {aether__member_step.has_short_list: true, aether__changed.falls_back: true}
+    skips:
+      - aether__member_step.has_short_list: false
+      - aether__changed.falls_back: false
+  Start the keeper of a new member:
+    runs: {aether__member_step.starts_keeper: true}
+    skips: {aether__member_step.starts_keeper: false}
+  Undo the drains of a change that has failed:
+    runs: {aether__member_step.graceful: {delay: 5}, aether__member_step.built_at: now}
+    skips:
+      - aether__member_step.graceful: {}
+      - aether__finished: now
+    succeeds: always
+  End the maintenance of a member whose change has failed:
+    runs: {aether__member_step.graceful: {delay: 5}, aether__member_step.built_at: now}
+    skips:
+      - aether__member_step.graceful: {}
+      - aether__finished: now
+  Remove the note that a restart goes on with this member:
+    runs: {aether__member_step.ends_paused_restart: true}
+    skips: {aether__member_step.ends_paused_restart: false}
+
+roles/aether_roll/tasks/step.yml:
+  Wait for aether_pause and aether_window:
+    runs: {aether__member_step.waits: true}
+    skips: {aether__member_step.waits: false}
+  Drain and change the member, with its hooks and the load balancer:
+    runs: {aether__member_step.is_plain: false}
+    skips: {aether__member_step.is_plain: true}
+  Change a member that needs none of that:
+    runs: {aether__member_step.is_plain_change: true}
+    skips: {aether__member_step.is_plain_change: false}
+  Check the quorum after the change:
+    runs: {aether__member_step.quorum_after: [n1, n2, n3]}
+    skips: {aether__member_step.quorum_after: []}
+
+roles/aether_roll/tasks/wait.yml:
+  Wait for aether_pause:
+    runs:
+      aether__member_step.play: 1
+      hostvars.n1.aether_pause: '5'
+      hostvars.n1.aether__plan.plan.change: restart
+      hostvars.n1.aether__plan.plan.steps: [{host: n2, number: 1, action: restart, drain: true}, {host: n1, number: 2, action: restart, drain: true}]
+    skips: {hostvars.n1.aether_pause: null}
+  Note when the restart began:
+    runs: {aether__left.since: yesterday}
+    skips: {aether__left.since: null}
+  End the changes outside of aether_window:
+    runs: {aether__left: {members: [n1]}, aether__only_step: true}
+    skips:
+      - aether__left: {}
+      - aether__only_step: null
+  Drop the step outside of aether_window:
+    runs: {aether__left: {members: [n1]}}
+    skips: {aether__left: {}}

@@ -1,0 +1,68 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+---
+roles/aether_verify/tasks/complete.yml:
+  Wait until the cluster is complete:
+    runs: {ansible_check_mode: false}
+    skips: {ansible_check_mode: true}
+    fails:
+      - aether__health.failed: true
+        aether__health.failure.restart: []
+        aether__run_end.may_restart: true
+      - aether__health.failure.restart: null
+      - aether__health.failure.restart: [n2]
+        aether__run_end.may_restart: false
+    succeeds:
+      - aether__health.failed: false
+      - aether__health.failure.restart: [n2]
+
+roles/aether_verify/tasks/main.yml:
+  Restore the counts that graceful steps have lowered:
+    runs: {aether__run_end.restores_counts_first: true}
+    skips: {aether__run_end.restores_counts_first: false}
+    succeeds: always
+  Restart members that only a restart helps:
+    runs: {aether__run_end.stuck: [n2]}
+    skips: {aether__run_end.stuck: []}
+  End the drains of this change:
+    runs: {aether__run_end.ends_drains: true}
+    skips: {aether__run_end.ends_drains: false}
+  Raise the instance counts to aether_slice_instances:
+    runs: {aether__run_end.slice_instances: 3}
+    skips: {aether__run_end.slice_instances: '{{ none }}'}
+  Repair the routes after a change:
+    runs: {aether__run_end.repairs_routes: true}
+    skips: {aether__run_end.repairs_routes: false}
+  Check that requests and messages reach every slice:
+    runs: {aether__run_end.lost_routes: [GET /cart]}
+    skips: {aether__run_end.lost_routes: []}
+  Check that every slice is active:
+    accepts: {aether__run_end.has_enough_instances: true}
+    refuses: {aether__run_end.has_enough_instances: false}
+  Note that later playbooks may remove what ran before this change:
+    runs: {aether__run_end.is_planned: true}
+    skips: {aether__run_end.is_planned: false}
+
+roles/aether_verify/tasks/restart_stuck.yml:
+  Announce the restart:
+    runs: {aether__run_end.stuck: [n2]}
+    skips: {aether__run_end.stuck: []}
+  Restart the first stuck member outside the load balancer:
+    runs: {aether__run_end.graceful_restarts: [n1]}
+    skips: {aether__run_end.graceful_restarts: [n2]}
+  Restart the member:
+    runs: {aether__run_end.plain_restarts: [n1]}
+    skips: {aether__run_end.plain_restarts: [n2]}
+  Restart members of the other batches:
+    runs:
+      aether__item.id: n2
+      aether__run_end.plain_restarts: [n2]
+      aether__item.host: h2
+      aether__other_batches: [h2]
+    skips:
+      - aether__item.id: n3
+      - aether__other_batches: null
+  Wait until the cluster is complete:
+    runs: {aether__run_end.stuck: [n2]}
+    skips: {aether__run_end.stuck: []}
