@@ -87,7 +87,7 @@ def calm_upgrade(cluster: Cluster) -> None:
 
 
 def calm_rest(cluster: Cluster) -> None:
-    """deploy, then ten quiet minutes: the autoscaler must lower --slice, which allows it, and no other"""
+    """deploy, then ten quiet minutes: the autoscaler must lower --slice, and no other"""
     form_with_keepers(cluster, ids(3))
     deploy_control(cluster)
     control = cluster.slice.artifact
@@ -132,7 +132,7 @@ def rest(cluster: Cluster) -> None:
 
 @contextlib.contextmanager
 def within_limits(cluster: Cluster, what: str) -> Iterator[Run]:
-    """Measure a block that must drain each member that it stops, and keep the inventory's counts."""
+    """Measure a block that must drain each member that it stops, and keep the counts."""
     require_topics(cluster)
     for logger in LOGGERS:
         level = json.dumps({"logger": logger, "level": "DEBUG"})

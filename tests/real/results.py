@@ -81,12 +81,12 @@ QUESTIONS = (
     Question(
         "Does the application stay whole when a calm cluster changes?",
         "^calm: ",
-        "With README's settings, and the same slices. `work` gets 12 requests a second, and `shop`\n"
-        "5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the messages may\n"
-        "be lost. Every member must be drained before it stops, and each slice must end with 3\n"
-        "instances. The client continues for three minutes after a removal. In the quiet minutes,\n"
-        "no message may be lost. The autoscaler must lower a control slice then, whose\n"
-        "`minAvailable` allows that, and no other.",
+        "With README's settings, and the same slices. `work` gets 12 requests a second, and\n"
+        "`shop` 5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the\n"
+        "messages may be lost. Every member must be drained before it stops, and each slice must\n"
+        "end with 3 instances. The client continues for three minutes after a removal. In the\n"
+        "quiet minutes, no message may be lost. The autoscaler must then lower a control slice,\n"
+        "whose `minAvailable` allows that, and no other.",
     ),
     Question(
         "Do other changes keep the capacity?",

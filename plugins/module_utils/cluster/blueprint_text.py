@@ -10,7 +10,7 @@ Python can read TOML, but not write it. So patterns find the places, and tomllib
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 
 from ..basics.errors import Data
@@ -19,6 +19,13 @@ from ..basics.text_files import toml
 
 COORDINATES = re.compile(r"""(\b(?:id|artifact)\s*=\s*["'])([^"'\s]+)""")
 BEFORE_HEADER = re.compile(r"(?m)^(?=[ \t]*\[)")
+# Tells a minAvailable of the collection from the user's. As a comment, it goes wherever the file
+# goes: into the cluster's note, a rollback and a saved state.
+DEFAULT_NOTE = "# pragmatica.aether has set minAvailable. Its default was "
+NOTED_DEFAULT = re.compile(rf"(?m)^{re.escape(DEFAULT_NOTE)}([1-9]\d{{0,5}})\n")
+# Versions up to 0.11 wrote these lines with a new count, whoever had chosen the minimum.
+UNNOTED = re.compile(r"[^\n]*\nminAvailable = (\d{1,6})\ninstances = (\d{1,6})\n")
+MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
 
 
 def normalized(text: str) -> str:
@@ -35,8 +42,7 @@ def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) 
     """Set ``key`` in each ``[[slices]]`` table for whose values ``number_for`` gives a number."""
     changed = []
     for table, values in _tables(text):
-        is_slice = table.lstrip().startswith("[[") and isinstance(values.get("slices"), list)
-        number = number_for(values["slices"][0]) if is_slice else None
+        number = number_for(values["slices"][0]) if _is_slice(table, values) else None
         if number is None:
             changed.append(table)
         else:
@@ -44,6 +50,39 @@ def with_numbers(text: str, key: str, number_for: Callable[[Data], int | None]) 
             body = re.sub(r"""(?m)^[ \t]*(["']?)%s\1[ \t]*=.*\n?""" % key, "", body)
             changed.append("%s\n%s = %d\n%s" % (header, key, number, body))
     return "".join(changed)
+
+
+def with_noted_defaults(text: str, defaults: Mapping[str, int]) -> str:
+    """Note for these slices that the user has written no minAvailable, and what its default was."""
+    changed = []
+    for table, values in _tables(text):
+        artifact = values["slices"][0]["artifact"] if _is_slice(table, values) else ""
+        if artifact in defaults:
+            header, _newline, body = NOTED_DEFAULT.sub("", table).partition("\n")
+            changed.append(f"{header}\n{DEFAULT_NOTE}{defaults[artifact]}\n{body}")
+        else:
+            changed.append(table)
+    return "".join(changed)
+
+
+def noted_defaults(text: str) -> dict[str, int]:
+    """Read the default minimums of the slices whose minAvailable the collection has written."""
+    defaults = {}
+    for table, values in _tables(text):
+        if not _is_slice(table, values):
+            continue
+        artifact = str(values["slices"][0].get("artifact"))
+        if noted := NOTED_DEFAULT.search(table):
+            defaults[artifact] = int(noted[1])
+        elif unnoted := UNNOTED.match(table):
+            minimum, count = map(int, unnoted.groups())
+            if minimum in (MAVENS_MINIMUM, (count + 1) // 2):
+                defaults[artifact] = minimum
+    return defaults
+
+
+def _is_slice(table: str, values: Data) -> bool:
+    return table.lstrip().startswith("[[") and isinstance(values.get("slices"), list)
 
 
 def _tables(text: str) -> Iterator[tuple[str, Data]]:

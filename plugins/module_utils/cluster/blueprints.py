@@ -12,7 +12,13 @@ from typing import Any, Callable, cast
 
 from ..basics.names import as_node_writes, base, is_artifact
 from ..basics.text_files import plain, toml
-from .blueprint_text import normalized, with_numbers
+from .blueprint_text import (
+    DEFAULT_NOTE,
+    normalized,
+    noted_defaults,
+    with_noted_defaults,
+    with_numbers,
+)
 
 BLUEPRINT_KEYS = ("id", "version", "slices", "security", "resources", "config", "deployment")
 OVERRIDES = (
@@ -25,12 +31,29 @@ SCALING_KEYS = ("maxInstances", "scaleUpThreshold", "scaleDownThreshold")  # of 
 
 @dataclass(frozen=True)
 class Slice:
-    """``minimum``: the smallest number of instances that it can be scaled to."""
+    """One entry of a blueprint. Aether does not scale it below its ``minimum``."""
 
     artifact: str
     instances: int
     minimum: int
     maximum: int = field(default=0, compare=False)  # 0 for none; only its file shows it
+    default_minimum: int = field(default=0, compare=False)  # 0 if the user has written one
+
+    @property
+    def own_minimum(self) -> int:
+        """The minimum without what aether_slice_instances has added. Only this one refuses."""
+        return min(self.minimum, self.default_minimum or self.minimum)
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the collection has raised the minimum, to keep the autoscaler from the slice."""
+        return self.minimum > self.own_minimum
+
+    def with_count(self, count: int, minimum: int = 0) -> Slice:
+        """Return it with other numbers. A minimum that the user has written stays."""
+        if not self.default_minimum:
+            return replace(self, instances=count)
+        return replace(self, instances=count, minimum=min(count, minimum or self.minimum))
 
 
 @dataclass(frozen=True)
@@ -44,6 +67,10 @@ class Blueprint:
     slices: tuple[Slice, ...]
     text: str = ""
     more: bool = False
+
+    @property
+    def counts(self) -> dict[str, int]:
+        return {entry.artifact: entry.instances for entry in self.slices}
 
 
 @dataclass(frozen=True)
@@ -69,6 +96,7 @@ class Floor:
 
     instances: int = 1
     minimum: int = 1
+    holds_counts: bool = True  # whether a count of the inventory is also the minimum
 
     def findings(self, artifact: str, instances: int, minimum: int | None = None) -> list[str]:
         if instances < self.instances:
@@ -120,7 +148,7 @@ def from_toml(text: str, instances: int = 1) -> tuple[Blueprint | None, list[str
     remarks = ["The blueprint has the unknown key %s. It is sent unchanged." % k for k in unknown]
     if isinstance(security, dict) and security.get("overrides"):
         remarks.append(OVERRIDES)
-    slices, findings = _read(document.get("id"), entries)
+    slices, findings = _read(document.get("id"), entries, noted_defaults(text))
     scales = any(key in entry for entry in entries for key in SCALING_KEYS)
     more = bool(unknown or scales or set(document) - {"id", "version", "slices"})
     blueprint = None if findings else Blueprint(document["id"], slices, text, more)
@@ -135,12 +163,12 @@ def from_data(
     identity: Any, entries: Sequence[Mapping[str, Any]]
 ) -> tuple[Blueprint | None, list[str]]:
     """(blueprint, findings). ``entries``: with the keys in SLICE_KEYS."""
-    slices, findings = _read(identity, entries)
+    slices, findings = _read(identity, entries, {})
     return None if findings else made_of(as_node_writes(identity), slices), findings
 
 
 def _read(
-    identity: Any, entries: Sequence[Mapping[str, Any]]
+    identity: Any, entries: Sequence[Mapping[str, Any]], defaults: Mapping[str, int]
 ) -> tuple[tuple[Slice, ...], list[str]]:
     """(slices, findings). The slices are complete without findings."""
     found, slices = coordinate_findings(identity, "id"), list[Slice]()
@@ -160,7 +188,10 @@ def _read(
         found += wrong
         most = entry.get("maxInstances")
         maximum = most if isinstance(most, int) else 0
-        slices += [] if found else [Slice(as_node_writes(str(artifact)), count, least, maximum)]
+        if not found:
+            name = as_node_writes(str(artifact))
+            default = least if entry.get("minAvailable") is None else defaults.get(name, 0)
+            slices.append(Slice(name, count, least, maximum, default))
     return tuple(slices), found
 
 
@@ -179,20 +210,34 @@ def made_of(identity: str, slices: Sequence[Slice]) -> Blueprint:
     return replace(blueprint, text=to_toml(blueprint))
 
 
-def with_counts(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
-    """Give some slices other instance counts. Their minimums and the rest of the file stay."""
-    minimums = {s.artifact: s.minimum for s in blueprint.slices if s.artifact in counts}
-    if not minimums:
+def with_counts(
+    blueprint: Blueprint, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None
+) -> Blueprint:
+    """Give some slices other numbers, as ``Slice.with_count``. The rest of the file stays.
+
+    A file whose slices do not begin with ``[[slices]]`` is returned as it is.
+    """
+    changed = [
+        entry.with_count(counts[entry.artifact], (minimums or {}).get(entry.artifact, 0))
+        for entry in blueprint.slices
+        if entry.artifact in counts
+    ]
+    if not changed:
         return blueprint
-    text = with_numbers(blueprint.text, "instances", lambda s: counts.get(s["artifact"]))
-    text = with_numbers(text, "minAvailable", lambda s: minimums.get(s["artifact"]))
-    return from_toml(text)[0] or blueprint
+    least = {entry.artifact: entry.minimum for entry in changed}
+    defaults = {entry.artifact: entry.default_minimum for entry in changed if entry.default_minimum}
+    text = with_numbers(blueprint.text, "minAvailable", lambda s: least.get(s["artifact"]))
+    text = with_numbers(text, "instances", lambda s: counts.get(s["artifact"]))
+    return from_toml(with_noted_defaults(text, defaults))[0] or blueprint
 
 
 def to_toml(blueprint: Blueprint) -> str:
     lines = ['id = "%s"' % blueprint.id]
     for entry in blueprint.slices:
-        lines += ["", "[[slices]]", 'artifact = "%s"' % entry.artifact]
+        lines += ["", "[[slices]]"]
+        if entry.default_minimum:
+            lines.append(f"{DEFAULT_NOTE}{entry.default_minimum}")
+        lines.append(f'artifact = "{entry.artifact}"')
         lines += ["instances = %d" % entry.instances, "minAvailable = %d" % entry.minimum]
     return "\n".join(lines) + "\n"
 

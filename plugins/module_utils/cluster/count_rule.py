@@ -142,8 +142,8 @@ def _nearest_possible(entry: Slice, requested: int, members: int, floor: Floor) 
     if entry.maximum and count > entry.maximum:
         count = entry.maximum
         limit = f"maxInstances of its blueprint is {count}"
-    if count < entry.minimum:
-        count = entry.minimum
+    if count < entry.own_minimum:
+        count = entry.own_minimum
         limit = f"the minimum of its blueprint is {count}"
     if count < floor.instances:
         count = floor.instances
@@ -167,6 +167,25 @@ def describe_changes(before: Mapping[str, int], after: Mapping[str, int]) -> str
     for artifact, count in sorted(after.items()):
         names_by_change.setdefault(f"{before[artifact]} -> {count}", []).append(short(artifact))
     return "; ".join(f"{some(names)} {change}" for change, names in names_by_change.items())
+
+
+def unheld_subscribers(
+    rule: CountRule, slices: Sequence[Slice], subscribers: Collection[str]
+) -> list[str]:
+    """Warn where the user's minAvailable lets the autoscaler undo the count of a subscriber."""
+    names = [
+        short(entry.artifact)
+        for entry in slices
+        if entry.artifact in subscribers and rule.amount_for(entry.artifact)
+        if entry.minimum < entry.instances and not entry.default_minimum
+    ]
+    if not names:
+        return []
+    return [
+        f"Warning: minAvailable lets Aether's autoscaler unload an instance of {some(names)} when"
+        " the load falls. All messages to that slice are then lost, until a keeper or the playbook"
+        " site repairs it. To prevent that, remove minAvailable from the blueprint."
+    ]
 
 
 def lowering_warnings(

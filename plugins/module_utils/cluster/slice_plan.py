@@ -59,7 +59,7 @@ class SlicePlan:
     step: Literal["none", "scale", "apply", "replace", "delete"] = "none"
     policy: Policy = Policy()
     artifact: str = ""  # the slice to scale
-    new_minimum: int = 0  # for that slice, if the autoscaler has raised it above the count
+    new_minimum: int = 0  # for that slice, if it was raised above the count
     id: str = ""  # the blueprint to apply or delete
     blueprint: Blueprint | None = None
     documents: Sequence[Document] = ()  # the blueprints in the cluster
@@ -142,7 +142,7 @@ def as_shown(seen: Layout, artifact: str) -> Slice:
 def plan_scale(
     seen: Layout, artifact: str, instances: int, allowed: Collection[str] = (), own_minimum: int = 0
 ) -> SlicePlan:
-    """Plan to scale one slice. ``own_minimum``: its blueprint's, if the cluster shows more."""
+    """Plan to scale one slice. ``own_minimum``: replaces a minimum that was raised."""
     versions = sorted(a for a in {*seen.targets, *seen.hosts} if base(a) == base(artifact))
     if artifact not in versions and seen.states:
         others = ", ".join(versions) or "nor is another version"
@@ -366,7 +366,7 @@ def running_on(look: Look, artifact: str) -> list[str]:
 def minimums(plan: SlicePlan) -> dict[str, int]:
     """Artifact -> the instances that a slice needs at least, for those that stay."""
     stay = {artifact: count for artifact, count in plan.wanted.items() if count}
-    return {a: min(count, plan.slices[a].minimum or count) for a, count in stay.items()}
+    return {a: min(count, plan.slices[a].own_minimum or count) for a, count in stay.items()}
 
 
 def has_minimum(look: Look, plan: SlicePlan) -> bool:
@@ -378,9 +378,10 @@ def has_minimum(look: Look, plan: SlicePlan) -> bool:
     )
 
 
-def has_shown_minimum(look: Look, artifacts: Iterable[str]) -> bool:
-    """The same without a change: by the numbers that the cluster has for these slices."""
-    plan = _placed(look.layout, [as_shown(look.layout, artifact) for artifact in artifacts])
+def has_shown_minimum(look: Look, artifacts: Iterable[str], held: Mapping[str, int]) -> bool:
+    """The same without a change, by the cluster's numbers. ``held``: see ``held_slices``."""
+    slices = [replace(as_shown(look.layout, a), default_minimum=held.get(a, 0)) for a in artifacts]
+    plan = _placed(look.layout, slices)
     return not plan.gone and has_minimum(look, plan)
 
 

@@ -22,10 +22,10 @@ def harmful(stale: Collection[Place], layout: Layout) -> list[Place]:
     return _below(layout.targets, stale, layout)
 
 
-def below_minimum(stale: Collection[Place], layout: Layout) -> list[Place]:
-    """Find the stale entries of slices that run less often than their minimum."""
+def below_minimum(stale: Collection[Place], layout: Layout, held: Mapping[str, int]) -> list[Place]:
+    """Find the stale entries of slices that run less often than their blueprint's minimum."""
     minimums = {artifact: layout.minimums.get(artifact) or 1 for artifact in layout.targets}
-    return _below(minimums, stale, layout)
+    return _below({**minimums, **held}, stale, layout)
 
 
 def _below(counts: Mapping[str, int], stale: Collection[Place], layout: Layout) -> list[Place]:

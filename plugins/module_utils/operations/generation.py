@@ -126,6 +126,9 @@ class Slices(Protocol):
     def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
         """Lower counts as far as no instance has to move. No member in ``leaving`` is drained."""
 
+    def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
+        """Keep the autoscaler from going below these counts. Returns remarks, and warnings."""
+
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         """Return a running blueprint so that sending it again keeps these scaled counts."""
 
@@ -203,7 +206,7 @@ class SliceRules(Protocol):
         """List other versions that must be deleted before this one gets its slices."""
 
     def own_minimum(self, artifact: str) -> int | None:
-        """Find a slice's minimum before the autoscaler raised it. None if that is forgotten."""
+        """Find a slice's minimum before the autoscaler or a count raised it. None if forgotten."""
 
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         """Keep those of the cluster's objections that no copied JAR can end."""

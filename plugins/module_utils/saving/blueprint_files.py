@@ -11,8 +11,10 @@ import json
 import math
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from dataclasses import replace
 
 from ..basics.names import base
+from ..basics.text_files import toml
 from ..cluster.blueprint_text import renamed_in, with_numbers
 from ..cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of, with_counts
 from ..cluster.succession import with_id
@@ -54,6 +56,44 @@ def as_written(overrides: Mapping[str, str | None], identity: str) -> dict[str, 
     """Return a blueprint's slices as its kept file has them. Repairs change what the API shows."""
     file = from_note(overrides.get(note_of(identity)))
     return {entry.artifact: entry for entry in file.slices} if file else {}
+
+
+def held_slices(overrides: Mapping[str, str | None]) -> dict[str, int]:
+    """Find the slices whose minimum the collection has raised, each with its blueprint's own."""
+    return {
+        artifact: entry.own_minimum
+        for identity in noted_ids(overrides)
+        for artifact, entry in as_written(overrides, identity).items()
+        if entry.is_held
+    }
+
+
+def with_held_up_to(state: State, most: int, holds_counts: bool = True) -> State:
+    """Fit the held slices of a state to another cluster.
+
+    ``most``: its members, or 0 for any. Without ``holds_counts``, they get their own minimums.
+    """
+    held = held_slices(state.overrides)
+
+    def fitted(part: Part) -> Part:
+        if part.artifact not in held:
+            return part
+        own = held[part.artifact]
+        count = min(part.instances, max(most, own)) if most else part.instances
+        minimum = part.minimum if holds_counts else own
+        return Part(part.artifact, count, minimum and min(count, minimum))
+
+    blueprints = []
+    overrides = dict(state.overrides)
+    for kept in state.blueprints:
+        parts = tuple(map(fitted, kept.slices))
+        blueprints.append(replace(kept, slices=parts))
+        changed = set(parts).difference(kept.slices)
+        if changed and (file := from_note(overrides.get(note_of(kept.id)))):
+            counts = {part.artifact: part.instances for part in changed}
+            minimums = {part.artifact: part.minimum or 0 for part in changed}
+            overrides[note_of(kept.id)] = as_note(with_counts(file, counts, minimums).text)
+    return replace(state, blueprints=tuple(blueprints), overrides=overrides)
 
 
 def after_rollbacks(
@@ -120,10 +160,11 @@ def _as_kept(file: Blueprint, state: State) -> Blueprint:
     return from_toml(whole_file(state, kept))[0] or file
 
 
-def _without_counts(file: Blueprint) -> str:
+def _without_counts(file: Blueprint) -> object:
     """Make files comparable: a deployment may have taken the counts from the inventory."""
     plain = file if file.more else made_of(file.id, file.slices)
-    return with_counts(plain, {entry.artifact: entry.minimum for entry in file.slices}).text
+    lowest = {entry.artifact: entry.own_minimum for entry in file.slices}
+    return toml.loads(with_counts(plain, lowest).text)
 
 
 def text_of(blueprint: Kept) -> str:

@@ -31,8 +31,9 @@ from typing import Any
 from ..basics.checksums import checksum_of
 from ..basics.errors import AetherError, Data
 from ..basics.files import sync
+from ..cluster.blueprints import from_toml
 from . import restart_journal, stored
-from .blueprint_files import text_of, whole_file
+from .blueprint_files import fits, text_of, whole_file
 from .state import State, as_data, dormant, from_data
 from .versions import Version
 
@@ -96,6 +97,9 @@ class Saved:
         raised = [part.minimum for part in kept.slices if part.minimum != part.own_minimum]
         if any("minAvailable = %s\n" % minimum in text for minimum in raised):
             return whole_file(self.state, kept) or text_of(kept)
+        file = from_toml(text)[0]
+        if file and not fits(file, kept):  # the state was fitted to another cluster
+            return whole_file(self.state, kept) or text
         return text
 
 

@@ -28,7 +28,7 @@ from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
 from ...module_utils.host.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.build import Build, read_build
-from ...module_utils.saving.blueprint_files import as_written
+from ...module_utils.saving.blueprint_files import as_written, with_held_up_to
 from ...module_utils.saving.saved import Saved
 from ...module_utils.saving.state import with_counts_up_to
 
@@ -69,7 +69,7 @@ class Applications:
         running = self.saved.state.counts or {}
         before = {base(artifact): count for artifact, count in running.items()}
         set_anew = {*map(base, ruled.counts), *(base(entry.artifact) for entry in self._new_slices)}
-        copied = with_counts_up_to(self.saved.state, members).counts or {}
+        copied = with_counts_up_to(with_held_up_to(self.saved.state, members), members).counts or {}
         kept = {a: count for a, count in copied.items() if base(a) not in set_anew}
         for artifact, count in sorted({**kept, **ruled.counts}.items()):
             previous = before.get(base(artifact), count)

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 from ...cluster.failures import changed_by_autoscaler
 from ...cluster.placement import Numbers, autoscaled, wanted_numbers
-from ...operations.applications.released import read_documents
+from ...operations.applications.released import read_documents, read_held_slices
 from ...operations.best_effort import best_effort
 from ...operations.session import Session
 from ...operations.via_leader import ask
@@ -20,9 +20,9 @@ from .route_guard import RouteGuard
 
 
 def own_minimum(session: Session, artifact: str) -> int | None:
-    """Find the minimum that people gave a slice. The autoscaler overwrites it with each new count.
+    """Find the minimum that people gave a slice. The autoscaler and held_counts.py raise it.
 
-    None if it has done so, and the cluster does not keep the blueprint's file.
+    None if the autoscaler has done so, and the cluster does not keep the blueprint's file.
     """
     count, shown = wanted_numbers(session.last)[artifact]
     document = next((d for d in read_documents(session) if artifact in d.slices), None)
@@ -30,7 +30,7 @@ def own_minimum(session: Session, artifact: str) -> int | None:
         return shown
     in_file = as_written(ask(session, session.dialect.overrides), document.id)
     if artifact in in_file:
-        return min(in_file[artifact].minimum, shown)
+        return min(in_file[artifact].own_minimum, shown)
     if shown > document.slices[artifact]:
         return None
     is_overwritten = shown == count and artifact in changed_by_autoscaler(session.events())
@@ -38,12 +38,16 @@ def own_minimum(session: Session, artifact: str) -> int | None:
 
 
 def minimums_for(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
-    """Find what replaces each minimum that forbids one of these counts: its blueprint's own."""
+    """Find what replaces each minimum that forbids one of these counts.
+
+    A held slice stays held, at its new count. Any other gets its blueprint's own minimum back.
+    """
     shown = session.last.layout.minimums
+    forbidden = {a: count for a, count in counts.items() if shown.get(a, 0) > count}
+    held = read_held_slices(session) if forbidden else {}
     return {
-        artifact: min(count, own_minimum(session, artifact) or count)
-        for artifact, count in counts.items()
-        if shown.get(artifact, 0) > count
+        artifact: count if artifact in held else min(count, own_minimum(session, artifact) or count)
+        for artifact, count in forbidden.items()
     }
 
 

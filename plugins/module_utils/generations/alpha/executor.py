@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import itertools
 from collections.abc import Iterator
-from dataclasses import replace
 
 from ...cluster.blueprints import Blueprint, with_counts
 from ...cluster.look import Look
@@ -41,7 +40,8 @@ class Executor(executor.Executor):
         self._has_rollback = has_rollback and bool(plan.running)
 
     def expect_count(self, artifact: str, count: int) -> None:
-        self.expect(replace(self.expected.slices[artifact], instances=count))
+        minimum = self.plan.slices[artifact].minimum
+        self.expect(self.expected.slices[artifact].with_count(count, minimum))
 
     def hold_at(self, artifact: str, count: int) -> None:
         """Keep a slice at another count than requested, until the rest of the plan is done."""

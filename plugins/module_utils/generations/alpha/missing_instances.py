@@ -58,7 +58,9 @@ def align_blueprints(session: Session, minimums: Mapping[str, int]) -> None:
         listed = {a: [n, now[a][1]] for a, n in document.slices.items() if a in now}
         differing = [a for a in listed if listed[a] != numbers[a]]
         kept = kept_file(session, document) if differing else None
-        if not (kept and kept.more):  # such a file stays as people wrote it, if possible
+        raises_minimum = any(numbers[a][1] > now[a][1] for a in differing)
+        # A file with further sections stays as people wrote it, if possible.
+        if raises_minimum or not (kept and kept.more):
             reasons.update({a: "%s has %d instances." % (a, numbers[a][0]) for a in differing})
     apply_again(session, numbers, reasons)
 
@@ -105,7 +107,8 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
         if not why:
             continue
         try:
-            _apply(session, former_blueprint(session, document, numbers), why)
+            _apply(session, former_blueprint(session, document, numbers), numbers, why)
+            _scale_called_slices(session, document, numbers)
         except AetherError as error:  # it must not hold back the other blueprints
             session.say(error.message)
         else:
@@ -113,18 +116,34 @@ def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) 
     return done
 
 
-def _apply(session: Session, former: Former, why: str) -> None:
+def _apply(session: Session, former: Former, numbers: Numbers, why: str) -> None:
     """Apply a blueprint that runs, so that no instance starts or unloads on the way."""
     if former.blueprint is None:
         return
-    # Only a file with further sections has other counts than the wanted ones.
-    blueprint = with_counts(former.blueprint, former.scaled)
+    # Only a file with further sections has other numbers than the wanted ones.
+    minimums = {artifact: minimum for artifact, (_count, minimum) in numbers.items()}
+    counts = {}
+    for entry in former.blueprint.slices:
+        count = former.counts[entry.artifact]
+        if entry.with_count(count, minimums.get(entry.artifact, 0)) != entry:
+            counts[entry.artifact] = count
+    blueprint = with_counts(former.blueprint, counts, minimums)
     write_through(session, session.dialect.apply(blueprint.text), why, lambda: False)
     if blueprint != former.blueprint:
         keep_file(session, blueprint.id, blueprint.text)
     keep_from_removal(session, blueprint.text)
     for artifact, count in replace(former, blueprint=blueprint).scaled.items():
         write_through(session, session.dialect.scale(artifact, count), why, lambda: False)
+
+
+def _scale_called_slices(session: Session, document: Document, numbers: Numbers) -> None:
+    """Give their counts back to the called slices, which a blueprint resets to one instance."""
+    scaled = [a for a in sorted(document.dependencies) if a in numbers and numbers[a][0] > 1]
+    if scaled and not session.check_mode:
+        time.sleep(TAKEN_AFTER)
+    for artifact in scaled:
+        request = session.dialect.scale(artifact, numbers[artifact][0])
+        write_through(session, request, f"{artifact} keeps its count", lambda: False)
 
 
 def _may_start(session: Session, short: dict[str, int]) -> dict[str, int]:

@@ -21,6 +21,7 @@ from ...cluster.stale_entries import below_minimum, harmful, shown_by_all
 from ...host.booting import is_locked
 from ...host.liveness import hangs
 from ...host.notes import RESTART_NODE
+from ...operations.applications.released import read_held_slices
 from ...operations.session import Session
 from ...operations.state.upkeep import RENEWAL, KeeperHost, log
 from ...operations.via_leader import accepts_writes
@@ -157,7 +158,8 @@ class OwnNode:
             return
         lost = ", ".join(artifact for artifact, node in missing if node == me)
         why = "%s does not run %s." % (me, lost)
-        if not (below_minimum(missing, look.layout) or can_stop_unnoticed(session, me)):
+        held = read_held_slices(session)
+        if not (below_minimum(missing, look.layout, held) or can_stop_unnoticed(session, me)):
             self.host.say(
                 f"{why} Its restart would fail requests, and is left to the playbook site."
             )

@@ -113,7 +113,10 @@ class Rollout(PlainRollout):
         """Start new slices on all members but one: only drains remove extra instances."""
         room = len(self.session.last.layout.on_duty)
         for artifact, entry in self.plan.slices.items():
-            if entry.minimum < entry.instances == room and artifact not in self.executor.running:
+            if (
+                entry.own_minimum < entry.instances == room
+                and artifact not in self.executor.running
+            ):
                 self.session.say(f"{short(artifact)} gets its last instance at the end.")
                 self.executor.hold_at(artifact, room - 1)
 

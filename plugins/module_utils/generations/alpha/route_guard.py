@@ -28,7 +28,7 @@ from ...operations.routes import check_routes
 from ...operations.session import Session
 from ...operations.via_leader import WriteFailed, write_through
 from ...saving.blueprint_files import from_note as from_file_note
-from ...saving.blueprint_files import note_of
+from ...saving.blueprint_files import held_slices, note_of
 from .intents import Intents, intents_of
 from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
@@ -153,9 +153,9 @@ class RouteGuard:
         planner = self._planner(artifacts)
         if not (artifacts and planner.exposed_by_removal()):
             return
-        if for_good:
-            self._moves.allow(dict.fromkeys(artifacts, 1))
-            minimums = {**planner.layout.minimums, **dict.fromkeys(artifacts, 1)}
+        if lowest := self._lowest_counts(artifacts, for_good):
+            self._moves.allow(lowest)
+            minimums = {**planner.layout.minimums, **lowest}
             planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
         self._preview(planner.shrinking() or planner.before_removal())
 
@@ -232,14 +232,19 @@ class RouteGuard:
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         """Scale slices down until their removal costs no other one its routes.
 
-        They keep their minimums, unless they go ``for_good``, without a new version.
+        They keep their own minimums, unless they go ``for_good``, without a new version.
         """
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
         self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
-        if for_good:
-            self._moves.allow(dict.fromkeys(artifacts, 1))
+        self._moves.allow(self._lowest_counts(artifacts, for_good))
         self._follow(RoutePlanner.shrinking, artifacts)
+
+    def _lowest_counts(self, leaving: Collection[str], for_good: bool) -> dict[str, int]:
+        """Return how far leaving slices may go below the minimums that the cluster shows."""
+        if for_good:
+            return dict.fromkeys(leaving, 1)
+        return {a: own for a, own in held_slices(self._tables.overrides).items() if a in leaving}
 
     def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
         """Protect the other slices from the removal of these, or announce a gap and return True.

@@ -21,6 +21,7 @@ from ...operations.applications.slices import PlainSlices
 from ...saving.saved import Saved
 from .autoscaling import minimums_for
 from .executor import Executor
+from .held_counts import hold_counts
 from .moves import Moves
 from .restoration import Restoration
 from .rollout import Rollout
@@ -50,6 +51,9 @@ class Slices(PlainSlices):
         guard = RouteGuard(session, moves, spared=leaving)
         guard.lower_where_easy(counts)
         guard.align_blueprints()
+
+    def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
+        return hold_counts(self.session, counts)
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         if not counts:

@@ -28,7 +28,8 @@ LATEST = 2**33  # seconds since 1970 that a date can still show
 
 
 class Applications(Api):
-    FLOOR = Floor(instances=3, minimum=2)
+    # A minimum as high as the count would refuse every drain.
+    FLOOR = Floor(instances=3, minimum=2, holds_counts=False)
     HAS_NODE_OVERRIDES = False
     HAS_ONE_LOG = HOLDS_SLICES = True
 

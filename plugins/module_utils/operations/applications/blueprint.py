@@ -21,7 +21,7 @@ from ...cluster.blueprints import (
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan, progress
 from ..session import Session, common_result
 from ..via_leader import bad_input
-from .count_plan import rule_of, with_ruled_counts
+from .count_plan import count_members, plan_counts, rule_of, with_ruled_counts
 from .counts import apply_exactly
 from .jars import Jars, provide_jars, unlisted_members
 from .messages import refused, still_unloading, summary
@@ -129,6 +129,8 @@ def change_slices(
         rollout = session.slices.rollout(plan)
         with rollout.guarding_routes():
             carry_out_or_roll_back(session, rollout, plan, always=params["rollback_on_failure"])
+        if plan.artifact:
+            remarks = [*remarks, *hold_count(params, session)]
     except AetherError as error:
         rollout = rollout or session.slices.rollout(plan)
         remarks = [*remarks, *plan.remarks, *rollout.outcome.remarks]
@@ -139,6 +141,17 @@ def change_slices(
     lingering = still_unloading(session.entries.lingering)
     remarks = [*remarks, *plan.remarks, *outcome.remarks, *lingering]
     return blueprint_result(session, rollout, remarks, verdict(params, session, outcome.plan))
+
+
+def hold_count(params: Options, session: Session) -> list[str]:
+    """Let the minimum of a scaled slice rise to its count in the inventory. Returns remarks."""
+    artifact = params["artifact"]
+    counts = plan_counts(session, rule_of(params), count_members(session.last)).ruled.counts
+    if artifact not in counts:
+        return []
+    count = min(counts[artifact], params["instances"])
+    remarks, warnings = session.slices.hold_counts({artifact: count})
+    return [*remarks, *warnings]
 
 
 def policy_of(params: Options) -> Policy:

@@ -103,19 +103,28 @@ def with_ruled_counts(
         *(f"Warning: {sentence}" for sentence in ruled.warnings),
         *lowering_warnings(running, blueprint.slices, ruled.counts),
     ]
-    return _rewritten(blueprint, ruled.counts), policy, remarks
+    minimums = ruled.counts if session.dialect.FLOOR.holds_counts else {}
+    if minimums:  # only the file tells these from the user's
+        policy = replace(policy, keep_file=True)
+    return _rewritten(blueprint, ruled.counts, minimums), policy, remarks
 
 
-def _rewritten(blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
+def _rewritten(
+    blueprint: Blueprint, counts: Mapping[str, int], minimums: Mapping[str, int]
+) -> Blueprint:
     slices = tuple(
-        replace(entry, instances=counts.get(entry.artifact, entry.instances))
+        entry.with_count(
+            counts.get(entry.artifact, entry.instances), minimums.get(entry.artifact, 0)
+        )
         for entry in blueprint.slices
     )
     if slices == blueprint.slices:
         return blueprint
-    rewritten = with_counts(blueprint, counts)
+    rewritten = with_counts(blueprint, counts, minimums)
     if rewritten.slices == slices:
         return rewritten
+    if blueprint.more and minimums:  # a minimum alone is no reason to refuse
+        return _rewritten(blueprint, counts, {})
     if blueprint.more:
         raise bad_input([f"For {VARIABLE}, begin each slice of the blueprint with [[slices]]."])
     return made_of(blueprint.id, slices)
@@ -149,7 +158,7 @@ def _declared(session: Session) -> Iterator[Slice]:
 
 
 def _with_own_minimum(session: Session, entry: Slice, rule: CountRule, members: int) -> Slice:
-    """Look behind a minimum that is in the way: the autoscaler may have raised it."""
+    """Look behind a minimum that is in the way: it may have been raised."""
     amount = rule.amount_for(entry.artifact)
     if amount is None or entry.minimum <= min(amount.of(members), members):
         return entry

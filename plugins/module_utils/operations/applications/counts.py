@@ -54,11 +54,13 @@ def run(params: Options, session: Session) -> Data:
         if not leaving:
             scaling.lower_where_easy(plan.to_lower(above=members), [])
             scaling.raise_each(plan.to_raise(len(look.layout.on_duty)))
+            scaling.hold(plan.ruled.counts)
             scaling.require_all()
         elif not unsafe_to_write(look):  # else the end of the change lowers them
             scaling.lower_where_easy(plan.to_lower(), leaving)
     # The plan has refused these, unless the cluster was down then.
-    return {**scaling.result(), "warnings": [refusal.sentence for refusal in plan.ruled.refusals]}
+    impossible = [refusal.sentence for refusal in plan.ruled.refusals]
+    return {**scaling.result(), "warnings": [*impossible, *scaling.warnings]}
 
 
 def apply_exactly(
@@ -84,8 +86,9 @@ def apply_exactly(
         for artifact, count in lower_counts.items():
             scaling.lower(artifact, count)
         scaling.raise_each(higher_counts)
+        scaling.hold(plan.ruled.counts)
         scaling.require_all()
-    return {**scaling.result(), "warnings": list(plan.ruled.warnings)}
+    return {**scaling.result(), "warnings": [*plan.ruled.warnings, *scaling.warnings]}
 
 
 class _Scaling:
@@ -96,6 +99,7 @@ class _Scaling:
 
     def __init__(self, session: Session, plan: CountPlan, policy: Policy, rolls_back: bool = False):
         self.remarks: list[str] = []
+        self.warnings: list[str] = []
         self.advice = f"{WAIT} Then run the same command again."
         self._session = session
         self._policy = policy
@@ -142,6 +146,12 @@ class _Scaling:
                 self._carry_out(replace(plan, policy=policy), guards)
             for artifact in self._slow_slices(counts) if waits_later else ():
                 self._wait_for(artifact, max(deadline - time.monotonic(), NEXT_SLICE_AFTER))
+
+    def hold(self, counts: Mapping[str, int]) -> None:
+        """Make the counts the minimums. Not after a failure, which could cost a new blueprint."""
+        if counts and not self._failures:
+            remarks, self.warnings = self._session.slices.hold_counts(counts)
+            self.remarks += remarks
 
     def require_all(self) -> None:
         """Raise AetherError with what was achieved, if a slice has failed."""

@@ -17,6 +17,7 @@ from ...basics.errors import AetherError, Options
 from ...basics.findings import Finding
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document
+from ...cluster.count_rule import unheld_subscribers
 from ...cluster.migrations import Schema, pending, still_migrating
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
@@ -106,6 +107,9 @@ def _plan(params: Options, session: Session) -> Deployment:
     refusals, allowed = refusals_and_warnings(findings, _allowed_predictions(params))
     if refusals:
         raise refused(refusals)
+    if session.dialect.FLOOR.holds_counts:
+        subscribers = [artifact for artifact, one in manifests.items() if one.subscriptions]
+        of_counts += unheld_subscribers(rule, blueprint.slices, subscribers)
     warnings = (
         *build.remarks,
         *of_counts,

@@ -24,7 +24,7 @@ from ...cluster.succession import running_version, with_id
 from ..session import Session
 from ..via_leader import ask, key_refusals, nobody_answers
 from .messages import refused
-from .released import Record, kept_file, read_documents
+from .released import Record, noted_file, read_documents, read_held_slices
 
 
 def layout_of(session: Session) -> Layout:
@@ -39,6 +39,8 @@ def plan_scaling(session: Session, artifact: str, instances: int, policy: Policy
     own_minimum = 0
     if instances < seen.minimums.get(artifact, 0):
         own_minimum = session.slice_rules.own_minimum(artifact) or instances
+        if session.dialect.FLOOR.holds_counts and artifact in read_held_slices(session):
+            own_minimum = max(own_minimum, instances)
     plan = plan_scale(seen, artifact, instances, policy.allowed, own_minimum)
     # The cluster itself refuses to scale so far.
     too_few = session.dialect.FLOOR.findings(artifact, instances) if plan.changes else []
@@ -118,7 +120,11 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     """A blueprint whose slices stay the same may differ in the rest of its file."""
     if plan.current is None:
         return False
-    kept = kept_file(session, plan.current) or Blueprint("", ())
+    noted = noted_file(session, plan.current) or Blueprint("", ())
+    had_default = {entry.artifact for entry in noted.slices if entry.default_minimum}
+    if any(s.artifact in had_default and not s.default_minimum for s in blueprint.slices):
+        return True  # the same minimum is the user's from now on
+    kept = noted if noted.counts == plan.current.slices else Blueprint("", ())
     return kept.text != blueprint.text and (kept.more or blueprint.more)
 
 

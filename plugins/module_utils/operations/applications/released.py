@@ -21,7 +21,13 @@ from ...basics.errors import Data
 from ...basics.names import base
 from ...cluster.blueprints import Blueprint, Document, Slice, from_toml, made_of
 from ...cluster.placement import Numbers, wanted_numbers
-from ...saving.blueprint_files import after_rollbacks, as_note, from_note, note_of
+from ...saving.blueprint_files import (
+    after_rollbacks,
+    as_note,
+    from_note,
+    held_slices,
+    note_of,
+)
 from ..session import Session
 from ..via_leader import ask, write_through
 
@@ -76,23 +82,39 @@ def former_blueprint(
     """
     if document is None or not document.slices:
         return Former()
-    known, kept = numbers or wanted_numbers(session.last), kept_file(session, document)
+    known = numbers or wanted_numbers(session.last)
+    noted = noted_file(session, document)
+    kept = noted if noted and noted.counts == document.slices else None
     own = {a: known.get(a, [n, 0]) for a, n in sorted(document.slices.items())}
     if kept is None or not kept.more:
         lowest = session.dialect.FLOOR.minimum
         in_file = {s.artifact: s.minimum for s in kept.slices} if kept else {}
         minimums = {a: least or in_file.get(a, lowest) for a, (_n, least) in own.items()}
-        slices = [Slice(a, n, max(1, min(n, minimums[a]))) for a, (n, _least) in own.items()]
+        defaults = {s.artifact: s.default_minimum for s in noted.slices} if noted else {}
+        slices = [
+            Slice(a, n, max(1, min(n, minimums[a])), default_minimum=defaults.get(a, 0))
+            for a, (n, _least) in own.items()
+        ]
         kept = made_of(document.id, slices)
     return Former(kept, {a: n for a, (n, _least) in own.items()})
 
 
+def noted_file(session: Session, document: Document) -> Blueprint | None:
+    """Read the kept file of a blueprint with these slices. Its counts may be outdated."""
+    notes = after_rollbacks(ask(session, session.dialect.overrides), [document])
+    file = from_note(notes.get(note_of(document.id)))
+    return file if file and file.counts.keys() == document.slices.keys() else None
+
+
 def kept_file(session: Session, document: Document) -> Blueprint | None:
     """The whole file, if the cluster keeps the one of just this blueprint (docs/keeper.md)."""
-    notes = after_rollbacks(ask(session, session.dialect.overrides), [document])
-    found = from_note(notes.get(note_of(document.id)))
-    same = found and {s.artifact: s.instances for s in found.slices} == document.slices
-    return found if same else None
+    file = noted_file(session, document)
+    return file if file and file.counts == document.slices else None
+
+
+def read_held_slices(session: Session) -> dict[str, int]:
+    """Ask for ``held_slices``. Without an answer there are none, so the shown minimums count."""
+    return held_slices(session.ask_witness(session.dialect.overrides) or {})
 
 
 def keep_file(session: Session, identity: str, text: str) -> None:

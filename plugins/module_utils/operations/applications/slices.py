@@ -72,6 +72,9 @@ class PlainSlices:
         for artifact, count in counts.items():
             self.scale(artifact, count, Policy(accepts_minimum=True))
 
+    def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
+        return [], []
+
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         return blueprint
 

@@ -30,7 +30,7 @@ from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import SlicePlan, has_shown_minimum, lacking, progress
 from ...saving import restart_journal, saved
 from ...saving.agreement import node_of, of_silent
-from ...saving.blueprint_files import as_released, fits
+from ...saving.blueprint_files import as_released, fits, held_slices, with_held_up_to
 from ...saving.difference import Difference, Step, absent, counts_after, overview, slices_of
 from ...saving.state import summary, with_counts_up_to
 from ...saving.tasks import Task
@@ -173,8 +173,9 @@ class Restore:
 
     def __init__(self, found: saved.Saved, params: Options, session: Session):
         self.session, self.params = session, params
-        if params["max_instances"] > 0:
-            found = replace(found, state=with_counts_up_to(found.state, params["max_instances"]))
+        most = max(0, params["max_instances"])
+        fitted = with_held_up_to(found.state, most, session.dialect.FLOOR.holds_counts)
+        found = replace(found, state=with_counts_up_to(fitted, most) if most else fitted)
         # What the user gives is not lost.
         lost = tuple(name for name in found.left_out if name not in params["overrides"])
         self.of_nodes = sorted(lost_overrides(found.state, session.dialect))
@@ -424,7 +425,8 @@ class Restore:
         self.waited = self.session.wait(poll, timeout, stable_for, longest_pause=FIRST_PAUSE)
         plan = self.expected(self.session.last)
         self.lacking = [] if self.waited.met else lacking(self.session.last, plan)
-        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted)
+        held = held_slices(self.saved.state.overrides)
+        is_enough = self.lacking and has_shown_minimum(self.session.last, plan.wanted, held)
         if not (self.waited.met or is_enough):
             left = self.lacking
             text = (

@@ -34,6 +34,7 @@ from ...cluster.standby import prevailing, standby_of
 from ...saving.keepers import ask_keepers, sentence
 from ...saving.versions import Report
 from ..applications.count_plan import RULE_SPEC, count_members, plan_counts, rule_of
+from ..applications.released import read_held_slices
 from ..heap import estimate_heap
 from ..members.comparison import Comparison, compare
 from ..members.hung_nodes import with_causes
@@ -295,7 +296,8 @@ def _result(
         settled=document["settled"],
         unsettled=unsettled(look),
         routes={**routing.as_data(), "extra_instances": sorted(extras)},
-        has_minimum=document["settled"] or has_shown_minimum(look, look.layout.targets),
+        has_minimum=document["settled"]
+        or has_shown_minimum(look, look.layout.targets, read_held_slices(session)),
         not_activated=not_activated(look),
         removed_blueprints=[{**e._asdict(), "id": i} for i, e in sorted(removed.items())],
         majority=document["majority"],

@@ -11,6 +11,7 @@ from dataclasses import asdict
 from ...basics.errors import AetherError, Data, Options
 from ...cluster.refusals import FOREIGN
 from ...cluster.switchover.sides import Expected, Survey, changes
+from ...saving.blueprint_files import held_slices
 from ...saving.fingerprint import fingerprint
 from ...saving.keepers import ask_keepers
 from ...saving.state import declared_counts
@@ -50,7 +51,7 @@ def _read(session: Session, keeper_port: int) -> Survey:
         strangers=[reason.sentence for reason in look.reasons if reason.code in FOREIGN],
         applications=[blueprint.id for blueprint in gathered.state.blueprints],
         counts=gathered.state.counts or {},
-        declared=declared_counts(gathered.state),
+        declared={**declared_counts(gathered.state), **held_slices(gathered.state.overrides)},
         state=fingerprint(gathered.state),
         balancers=balancers,
         unfit_keepers=unfit_keepers,

@@ -75,9 +75,20 @@ class SliceEngine:
                 changes["target/" + artifact] = dict(target, instances=len(members), min=len(members))
             self._towards(artifact, dict(target, **self.believed.get(artifact, {})), on_duty, members, changes)
         self.just_set.clear()
+        if self.node.switches.load_drops:
+            self.node.switches.load_drops = False
+            self._scale_down(targets, changes)
         self._drain(targets, on_duty, changes)
         unloaded = [key for key, entry in changes.items() if self._unloads(key, entry, members)]
         return {"unloaded": unloaded, **changes} if unloaded else changes
+
+    def _scale_down(self, targets: Dict[str, dict], changes: Dict[str, Any]) -> None:
+        """Take one instance from each slice above its minimum. The new count becomes the minimum."""
+        for artifact, target in targets.items():
+            count = target["instances"] - 1
+            if count >= target["min"]:
+                changes["target/" + artifact] = dict(target, instances=count, min=count, owner=None)
+                self.node.event("SCALE_DOWN", "scaled down", {"artifact": artifact, "newInstances": str(count)})
 
     def _unloads(self, key: str, entry: Any, members: set) -> bool:
         """Does this change take a running instance from a member that stays?"""

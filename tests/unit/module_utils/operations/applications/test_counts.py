@@ -81,9 +81,9 @@ def test_the_counts_follow_the_members_up_and_down(april):
 
 
 @pytest.mark.parametrize("text", [SHOP, WITH_SECTIONS, INLINE], ids=["maven", "sections", "inline"])
-def test_deploy_takes_the_counts_and_keeps_the_minimum(april, text):
+def test_deploy_takes_the_counts_as_the_minimum(april, text):
     assert "Warning" not in deploy(april, "100%", text)["msg"]
-    assert numbers(april) == (5, 5, 2)
+    assert numbers(april) == (5, 5, 5)
     assert not deploy(april, "100%", text)["changed"]
     path = str(april.folder / "saved")
     assert april.task(state, state="saved", path=path, blueprint_files=[str(april.file)])["changed"]
@@ -97,7 +97,7 @@ def test_without_the_variable_deploy_warns_of_a_lower_count(april):
 def test_a_drained_member_refuses_no_deployment(april):
     april.task(drain, name="n5")
     deploy(april, "100%")
-    assert numbers(april) == (4, 5, 2)
+    assert numbers(april) == (4, 5, 5)
 
 
 def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(april):
@@ -106,7 +106,7 @@ def test_only_scale_slices_takes_away_what_the_autoscaler_has_added(april):
     assert not april.task(counts, **april.counts)["changed"]
     assert april.status()[0] == []
     april.scale_slices()
-    assert numbers(april) == (3, 3, 2)
+    assert numbers(april) == (3, 3, 3)
     assert not april.scale_slices()["changed"]
 
 
@@ -125,7 +125,7 @@ def test_a_dead_member_leaves_no_count_behind(april):
     april.cluster.kill("n5")
     april.unreachable.add("n5")
     april.run(f"{REMOVE} -e aether_remove_dead=true")
-    assert numbers(april) == (3, 3, 2)
+    assert numbers(april) == (3, 3, 3)
 
 
 @pytest.mark.parametrize("running", [2, 4], ids=["outdated", "valid"])
