@@ -371,7 +371,8 @@ scale_slices:
     default: false
     description: >-
       Let C(scale_slices) lower an instance count even if some members may then answer 404 for some
-      seconds, because they lose routes.
+      seconds, because they lose routes. Let a graceful C(remove_node) begin although it cannot lower
+      the counts safely, so that members may stop without a drain.
   aether_allow_swap:
     aliases: [allow_swap]
     type: bool

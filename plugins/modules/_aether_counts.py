@@ -30,6 +30,16 @@ options:
     type: list
     elements: str
     default: []
+  most_instances:
+    description:
+      - With O(leaving), lower each slice to this count at most, until the drains are over.
+      - V(0) makes no such room.
+    type: int
+    default: 0
+  allow_lost_routes:
+    description: Succeed although that room cannot be made.
+    type: bool
+    default: false
 attributes:
   diff_mode:
     support: full
@@ -49,8 +59,12 @@ EXAMPLES = r"""
 RETURN = r"""
 msg:
   description: The counts that have changed.
-  returned: always
+  returned: unless it makes room
   type: str
+needs_new_plan:
+  description: Whether a member that leaves was drained, so that the steps need another order.
+  returned: when it makes room
+  type: bool
 """
 
 from ..module_utils.operations.applications import counts

@@ -229,7 +229,8 @@ plan:
       C(leader).
     - C(left_down), the members that are down and whose hosts the play leaves out.
     - C(ran), the wanted number of instances of each slice that runs now.
-    - C(counts_first) and C(counts_last), the counts that C(slice_instances) sets before the first step and after the last one.
+    - C(counts_first) and C(counts_last), the counts that are set before the first step and after the last one,
+      for C(slice_instances) and to make room for the drains of a graceful removal.
     - C(anew), whether all nodes of a cluster of 1.0.0-rc4 stop before the first step; C(generation) of the nodes that start, V(alpha) or V(rc4). There,
       each step has the C(node_id) that its node starts with.
   returned: always

@@ -253,6 +253,17 @@ class HostResults:
         data = self._result(variable).get("plan")
         return RegisteredPlan(data, **fields_in(RegisteredPlan, data)) if data else None
 
+    @property
+    def keeps_room(self) -> bool:
+        """Only the variables of a task have it, while a removal plans again after making room."""
+        return bool(self._variables.get("aether__keeps_room"))
+
+    def first_plan(self, plan: RegisteredPlan) -> RegisteredPlan:
+        """Return the plan with which this one's change began. Mostly that is the same."""
+        first = self.plan("aether__first_plan")
+        is_second = float(self._variables.get("aether__second_plan_at") or 0) == plan.at
+        return first if first and is_second else plan
+
     # --- a user's play with the roles
 
     @property
@@ -480,7 +491,7 @@ class RunState:
     @property
     def ran_before(self) -> Mapping[str, int]:
         """The slices that the change must leave running. Empty once it has ended."""
-        return {} if self.has_ended else self.plan.ran
+        return {} if self.has_ended else self.own.first_plan(self.plan).ran
 
     @property
     def inspections(self) -> dict[str, Result]:

@@ -121,7 +121,14 @@ def test_a_confirmed_removal_lowers_the_counts(hosts):
         "aether_remove": "n3",
         "aether_lock": False,
         "aether__host_plan": {"confirmation": "", "lowers_counts": True},
-        "aether__plan": {"plan": {"anew": False, "save": False, "slice_instances": 2}},
+        "aether__plan": {
+            "plan": {
+                "anew": False,
+                "save": False,
+                "slice_instances": 2,
+                "steps": [{"most_instances": 0}],
+            }
+        },
     }
     confirm = {"name": "pragmatica.aether.aether_plan", "tasks_from": "confirm.yml"}
     run = hosts.run([play(hosts="n1", tasks=[{"import_role": confirm, "vars": planned}])])

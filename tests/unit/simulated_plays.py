@@ -209,7 +209,12 @@ class April(Plays):
         options.update(hosts=self.hosts(), allow_overload=True, **self.counts)
         plan = self.task(plan_info, change=change, **options)["plan"]
         if plan["counts_first"]:
-            self.task(counts, leaving=options["remove"], **self.counts)
+            room = {
+                "leaving": options["remove"],
+                "most_instances": plan["steps"][0]["most_instances"],
+            }
+            if self.task(counts, **room, **self.counts).get("needs_new_plan"):
+                plan = self.task(plan_info, change=change, **options)["plan"]
         if plan["copies_jars"]:
             self.task(slice_jars)
         saves = plan["save"] and not options.get("recover")  # that takes the keepers' state

@@ -85,7 +85,7 @@ def assert_harmless(name, run, folder):
 
 
 def test_an_error_that_nobody_expected_undoes_a_drain(monkeypatch, tmp_path):
-    monkeypatch.setattr(Drain, "_is_finished", lambda *_given: 1 / 0)
+    monkeypatch.setattr(Drain, "_look_and_repair", lambda *_given: 1 / 0)
     run = Run("drain", tmp_path)
     assert run.result["failure"]["kind"] == "unexpected" and run.result["failure"]["undone"]
     assert run.cluster.writes == 2 and run.cluster.states == dict.fromkeys(MEMBERS, "ON_DUTY")

@@ -17,8 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     api,
+    drain_progress,
     eviction,
     moves,
+    route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
@@ -43,7 +45,7 @@ PATHS = {CART: "/cart", NEWS: "/news"}
 def quick(monkeypatch, tmp_path):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(moves, "STUCK_AFTER", 1.0)
+    monkeypatch.setattr(drain_progress, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
     monkeypatch.setattr(moves, "REPEATED_WITHIN", 5.0)
 
@@ -180,14 +182,14 @@ def test_a_drain_waits_while_an_unload_may_be_repeated(by, comes_back, tmp_path,
 
 
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):
-    empty = moves.Moves.empty
+    empty = route_guard.follow_drain
 
     def then_raised(*given):
         is_empty = empty(*given)
         made.post("n1", "/api/scale", {"artifact": TAX, "instances": 3})
         return is_empty
 
-    monkeypatch.setattr(moves.Moves, "empty", then_raised)
+    monkeypatch.setattr(route_guard, "follow_drain", then_raised)
     with shop(tmp_path) as made:
         restart(made, "n2")
         assert counts(made) == [(2, 2, 2)] * 3
@@ -230,7 +232,7 @@ def test_a_member_that_does_not_serve_stops_the_play(tmp_path, monkeypatch):
 
 
 def test_the_autoscaler_raises_a_minimum_right_before_the_count_is_lowered(tmp_path, monkeypatch):
-    allow, pending = eviction.Eviction._allow, [TAX]
+    allow, pending = moves.Moves.allow, [TAX]
 
     def interfering(self, wanted):
         allow(self, wanted)
@@ -238,7 +240,7 @@ def test_the_autoscaler_raises_a_minimum_right_before_the_count_is_lowered(tmp_p
             made.autoscale("n1", pending.pop(), 3)
             made.wait(lambda: counts(made)[2] == (3, 3, 3), "the new minimum")
 
-    monkeypatch.setattr(eviction.Eviction, "_allow", interfering)
+    monkeypatch.setattr(moves.Moves, "allow", interfering)
     with shop(tmp_path) as made:
         assert restart(made, "n2")[0] == []
         assert settled(made) == [(3, 3, 2)] * 3

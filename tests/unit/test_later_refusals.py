@@ -128,3 +128,28 @@ def test_a_check_of_the_application_that_no_step_can_send(three, variables, name
     problem = {"only": "n1", "check_problem": host["check_problem"]}
     assert named in refusals(three, **problem)["bad_input"]
     assert refusals(three, "start", **problem) == {}
+
+
+@pytest.mark.parametrize(
+    ("checked", "leaving", "lacking"),
+    [
+        ({"n1": USING, "n2": USING}, ["n2"], "n3"),
+        ({"n1": USING, "n2": OUT}, ["n2"], "n3"),  # an interrupted run has taken it out
+        ({"n2": USING, "n3": USING}, ["n2", "n3"], "n1"),
+        ({"n1": USING, "n3": USING}, ["n2"], ""),
+        ({"n2": USING}, ["n2"], ""),  # that load balancer is meant for n2 alone
+    ],
+)
+def test_members_that_leave_do_not_count_in_the_load_balancer(
+    three, monkeypatch, checked, leaving, lacking
+):
+    keepers = Keepers(None)
+    keepers.seen = {name: [checked[name]] if name in checked else [] for name in three.names}
+    monkeypatch.setattr(health_checks, "ask_for_balancers", keepers.ask)
+    monkeypatch.setattr(health_checks, "ask_keepers", keepers.ask)
+    removal = {"remove": leaving, "allow_even": True, "allow_small": True}
+    found = refusals(three, "remove", removal, **WATCHING)
+    if lacking:
+        assert f"Add {lacking} to that load balancer" in found["last_in_balancer"]
+    else:
+        assert found == {}

@@ -446,7 +446,7 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
             cluster.wait_for_entry("cart", "ACTIVATING")
             return False
 
-        monkeypatch.setattr(route_guard.Moves, "empty", get_stuck)
+        monkeypatch.setattr(route_guard, "follow_drain", get_stuck)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
             guard = route_guard.RouteGuard(writing)
@@ -474,13 +474,13 @@ def test_only_a_slice_that_a_drain_has_moved_twice_is_surplus(entries, is_surplu
 def test_a_slice_that_loses_its_routes_in_a_drain_does_not_wait_for_its_turn(monkeypatch):
     with routed_cluster(5, {"cart": 2}) as cluster:
 
-        def lose_routes(_moves, _member, _timeout, meanwhile):
+        def lose_routes(_policy, _timeout, meanwhile):
             cluster.lose_routes()
             meanwhile()
             cluster.wait(lambda: not cluster.unreachable("cart"), "the repair")
             return False
 
-        monkeypatch.setattr(route_guard.Moves, "empty", lose_routes)
+        monkeypatch.setattr(route_guard, "follow_drain", lose_routes)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
             route_guard.RouteGuard(writing).empty(cluster.hosts("cart")[0])

@@ -41,6 +41,7 @@ class Step:
     step. ``untried``: a member that an earlier run has upgraded; it has the trial instead, before
     this step. ``precedes_stop``: the next step stops or restarts a member.
     ``raised_counts``: the instance counts that rise once the node has joined.
+    ``most_instances``: the count that a graceful removal keeps each slice at or below; else 0.
 
     What its generation adds: ``entries`` of the peer list. ``node_id``: the fresh id that the
     node starts with; empty if that is its name.
@@ -60,6 +61,7 @@ class Step:
     new: bool = False
     drain: bool = False
     precedes_stop: bool = False
+    most_instances: int = 0
     trial: float = 0.0
     untried: str = ""
     node_id: str = ""

@@ -10,13 +10,35 @@ A member runs one instance of a slice at most, so a drain needs a member without
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from .load import is_overloaded
 from .plan import Step
 from .report import short, some
 
 USE_SWITCHOVER = "Requests may fail then. The playbook switchover keeps the full capacity."
+FEWEST = 2  # instances of a slice that stay, unless a drain cannot do without a lower count
+
+
+@dataclass(frozen=True)
+class Room:
+    """What the drains of a removal need before its first step."""
+
+    most_instances: int  # that the tightest step allows
+    wanted: Mapping[str, int]  # the lower counts that the inventory gives the smaller cluster
+    leaving: Sequence[str] = ()
+    is_required: bool = True  # without it, the removal does not begin
+
+    def counts(self, running: Mapping[str, int]) -> dict[str, int]:
+        """Return the counts that have to fall."""
+        allowed = {a: min(self.wanted.get(a, n), self.most_instances) for a, n in running.items()}
+        return {a: count for a, count in allowed.items() if count < running[a]}
+
+
+def tightest_count(steps: Sequence[Step]) -> int:
+    """Return the highest count that leaves a member free for each drain. 0 without a drain."""
+    others = [len(step.running) - 1 for step in steps if step.drain]
+    return max(min(others), FEWEST) if others else 0
 
 
 def restores_counts(step: Step, steps: Sequence[Step]) -> bool:
@@ -84,12 +106,11 @@ def _serving(steps: Sequence[Step], usual: int, is_graceful: bool) -> Iterator[i
     """Yield the lowest number of instances in each step."""
     count = usual
     for step in steps:
+        count = min(count, step.most_instances or count)
         if step.drain:
             count = min(count, len(step.running) - 1)
             if step.skips_drain or not is_graceful:  # its instance is replaced after the stop
                 count = min(count, usual - 1)
-            elif step.action == "restart":  # a removal makes room for its last restart at once
-                count = min(count, len(step.peers) - 1)
         yield count
         if not is_graceful or restores_counts(step, steps):
             count = usual

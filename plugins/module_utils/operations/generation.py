@@ -24,6 +24,7 @@ from ..cluster.model import View
 from ..cluster.needs import Manifest, MemberSettings, Needs
 from ..cluster.plan import Plan, Step, Want
 from ..cluster.routes import Routing
+from ..cluster.serving_capacity import Room
 from ..cluster.slice_plan import Outcome, Policy, SlicePlan
 from ..host.node import Node
 from ..saving import difference
@@ -128,6 +129,9 @@ class Slices(Protocol):
 
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         """Keep the autoscaler from going below these counts. Returns remarks, and warnings."""
+
+    def make_room(self, room: Room) -> set[str]:
+        """Lower counts for all drains of a removal. Returns the leaving members that it drained."""
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         """Return a running blueprint so that sending it again keeps these scaled counts."""

@@ -27,6 +27,7 @@ class HostPlan:
     hook_files: Sequence[str]  # the user's tasks that this change runs
     exporters: Sequence[str]  # hosts whose exporters may use a key of the members
     has_further_checks: bool
+    ends_drains: bool  # those of an interrupted run
     fences: bool  # the member to replace is on aether_old_host
     confirmed_dead: str
 
@@ -93,6 +94,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         hook_files=hook_files,
         exporters=exporters,
         has_further_checks=change == "adopt" or runs_own_tasks or bool(exporters),
+        ends_drains=change != "full_restart" and not results.keeps_room,
         fences=fences,
         confirmed_dead=replaced if fences else value_of("aether_confirm_dead", variables),
         hands_over=hands_over,

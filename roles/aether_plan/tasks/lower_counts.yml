@@ -7,8 +7,15 @@
     name: pragmatica.aether.aether_lock
     tasks_from: begin.yml
 
-- name: Lower the instance counts to aether_slice_instances
+- name: Lower the instance counts before the first step
   pragmatica.aether._aether_counts:
     slice_instances: "{{ aether__plan.plan.slice_instances }}"
     leaving: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
+    most_instances: "{{ aether__plan.plan.steps[0].most_instances }}"
+    allow_lost_routes: "{{ lookup('pragmatica.aether._variable', 'aether_allow_lost_routes') }}"
   run_once: true
+  register: aether__room
+
+- name: Order the steps again, because a member that leaves was drained
+  ansible.builtin.include_tasks: plan_again.yml
+  when: aether__room.needs_new_plan | default(false)

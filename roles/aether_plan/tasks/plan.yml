@@ -15,7 +15,7 @@
   pragmatica.aether.aether_drain:
     state: settled
   run_once: true
-  when: aether_change != 'full_restart'
+  when: aether__host_plan.ends_drains
 
 - name: Prepare a full restart or a replacement
   ansible.builtin.include_tasks:

@@ -19,6 +19,7 @@ from http import HTTPStatus
 
 from ...basics.causes import explain
 from ...basics.errors import AetherError, Data, Options
+from ...basics.options import with_defaults
 from ...cluster.drain_plan import (
     Counts,
     DrainPlan,
@@ -27,26 +28,25 @@ from ...cluster.drain_plan import (
     why_not_drained,
 )
 from ...cluster.extra_instances import wanted_counts
-from ...cluster.failures import not_started
 from ...cluster.look import NO_VIEW, Look
 from ...cluster.model import DECOMMISSIONED, ON_DUTY
 from ...cluster.placement import NEXT_SLICE_AFTER, SETTLING, unsettled
 from ...cluster.report import short
 from ...cluster.unasked import lacking_endpoints
+from ...operations.applications.released import read_held_slices
+from ...operations.members.drain import ARGUMENT_SPEC
 from ...operations.session import Session, common_result
 from ...operations.via_leader import WriteFailed, ask, key_refusals, refused
-from .autoscaling import minimums_for, own_minimum
+from .autoscaling import own_minimum
+from .drain_progress import Strict, follow_drain
 from .intents import Intents, intents_of
 from .missing_instances import align_blueprints
-from .moves import OFF_DUTY, PATIENCE, PER_SLICE, Moves
+from .moves import OFF_DUTY, PATIENCE, Moves
+from .room import MAY_FAIL, make_room
 from .route_guard import RouteGuard
-from .unloading import keeping_subscriptions
 
-# How many looks in a row must show that a drain does not go on. Some states last only a moment.
-LOOKS = 6
 LOADS = ("LOAD", "LOADING")
 
-MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
 RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
 NOT_RESTORED = "Not restored: {}. When status shows a healthy cluster, run the playbook site."
 CANNOT = (
@@ -77,6 +77,19 @@ def run(params: Options, session: Session) -> Data:
         except AetherError as error:
             error.data = {"node": name, "result": drain.result(""), **error.data}
             raise
+
+
+def settle(session: Session) -> None:
+    """End the drains that hold no member on purpose, and restore their counts."""
+    run(with_defaults(ARGUMENT_SPEC, state="settled"), session)
+
+
+def _with_advice(error: AetherError) -> AetherError:
+    if error.kind == "routes_at_risk":
+        if error.data.get("restart"):
+            error.message += f" {RESTART_FIRST}"
+        error.message += " To drain all the same, set allow: [lost_routes]."
+    return error
 
 
 class Drain:
@@ -141,7 +154,8 @@ class Drain:
         """Finish or undo the drains that an interrupted run has left."""
         if not self.check_mode:
             self.intents.remove_ended()
-        for intent in self.intents.all():
+        # Members return to duty first, because the restored instances may need them.
+        for intent in sorted(self.intents.all(), key=lambda note: bool(note["restore"])):
             node, states = intent["node"], self.moves.states(intent["node"])
             is_off_duty = states == {None} or states & OFF_DUTY and intent["hold"]
             is_meant = self._is_member(node) and (is_off_duty or node == self.node)
@@ -177,21 +191,19 @@ class Drain:
         for attempt in range(2):
             self.started_again = attempt
             scale = self._plan()
-            self._note("draining", scale)
             keeps_routes = True
             if scale:
-                self._put_on_duty(node)  # slices of a node that drains cannot be scaled
-                keeps_routes = self._make_room({a: counts["to"] for a, counts in scale.items()})
-                if not self.check_mode:
-                    self._plan()  # meanwhile, the cluster may have changed
-            must_start = bool(scale) or not self.moves.states(node) & OFF_DUTY
-            if must_start and keeps_routes:  # else a repair would take the room again
+                keeps_routes = self._make_room(scale)
+            else:
+                self._note("draining", {})
+            is_new = bool(scale) or not self.moves.states(node) & OFF_DUTY
+            if is_new and keeps_routes:  # else a repair would take the room again
                 self._protect_routes()
-            with keeping_subscriptions(self.session, [node]):
-                if must_start:
-                    self._start()
-                if self.check_mode or self._is_finished():
-                    return
+            if is_new:
+                self.expected.update({node: DECOMMISSIONED, "slices": []})
+            policy = Strict(self.moves, is_new, self._lacks_room)
+            if follow_drain(policy, self.params["timeout"], self._look_and_repair):
+                return
         text = "Something else cancelled the drain of %s again, such as a restart."
         raise AetherError("called_off", text % node)
 
@@ -229,9 +241,9 @@ class Drain:
         except AetherError as error:
             if error.data["trouble"] != "not_aether":  # an old release has none
                 deployments = ["not certain: %s" % error.message.rstrip(".")]
-        make_room = params["make_room"]
+        may_lower = params["make_room"]
         minimums = self._own_minimums()
-        return plan_drain(self.look, self.node, make_room, params["allow"], deployments, minimums)
+        return plan_drain(self.look, self.node, may_lower, params["allow"], deployments, minimums)
 
     def _own_minimums(self) -> dict[str, int]:
         """Read those of the slices on the node whose minimum forbids one instance less."""
@@ -242,43 +254,29 @@ class Drain:
             if seen.minimums.get(artifact, 0) >= seen.targets.get(artifact, 0) > 1
         }
 
-    def _make_room(self, counts: Mapping[str, int]) -> bool:
+    def _make_room(self, scale: Counts) -> bool:
         """Lower these counts, and say whether every route has stayed reachable."""
-        self.moves.allow(minimums_for(self.session, counts))
-        keeps_routes = True
-        if self.check_mode:
-            self.remarks += self.guard.forecast(counts)
-        else:
-            keeps_routes = self._lower_safely(counts)
-            self.moves.allow(counts)  # the autoscaler may have raised one meanwhile
-        for artifact, count in counts.items():
-            if self.look.layout.targets.get(artifact) != count:
-                self._scale(artifact, count)
-        if not self.check_mode:
-            self.moves.until(lambda: unsettled(self.look, counts), PATIENCE, SETTLING)
-        return keeps_routes
 
-    def _lower_safely(self, counts: Mapping[str, int]) -> bool:
-        """Extra instances are the collection's own, so they are no reason to refuse a drain."""
-        has_extras = bool(self.guard.extras())
+        def prepare(_counts: Mapping[str, int]) -> None:
+            self._note("draining", scale)
+            self._put_on_duty(self.node)  # slices of a node that drains cannot be scaled
+
+        counts = {artifact: change["to"] for artifact, change in scale.items()}
+        # Extra instances are the collection's own, so they are no reason to refuse a drain.
+        may_lose_routes = "lost_routes" in self.params["allow"] or bool(self.guard.extras())
         try:
-            self.guard.lower(counts, keep_room=True)
+            keeps_routes = make_room(self.guard, counts, prepare, may_lose_routes)
         except AetherError as error:
-            if not (has_extras and error.kind == "routes_at_risk"):
-                self._raise_unless_allowed(error)
-            self.session.say(MAY_FAIL)
+            raise _with_advice(error) from None
+        if not keeps_routes:
             self.remarks.append(MAY_FAIL)
-            return False
-        return True
-
-    def _raise_unless_allowed(self, error: AetherError) -> None:
-        if error.kind != "routes_at_risk":
-            raise error
-        if "lost_routes" not in self.params["allow"]:
-            if error.data.get("restart"):
-                error.message += f" {RESTART_FIRST}"
-            error.message += " To drain all the same, set allow: [lost_routes]."
-            raise error
+        if self.check_mode:
+            self.expected.update({a: f"{count} wanted" for a, count in counts.items()})
+            self.remarks += self.guard.forecast(counts)
+            return keeps_routes
+        self.moves.until(lambda: unsettled(self.look, counts), PATIENCE, SETTLING)
+        self._plan()  # meanwhile, the cluster may have changed
+        return keeps_routes
 
     def _protect_routes(self) -> None:
         if self.check_mode:
@@ -287,45 +285,18 @@ class Drain:
         try:
             self.guard.before_drain(self.node, keep_room=True)
         except AetherError as error:
-            self._raise_unless_allowed(error)
+            if error.kind != "routes_at_risk" or "lost_routes" not in self.params["allow"]:
+                raise _with_advice(error) from None
 
-    def _start(self) -> None:
-        node, dialect = self.node, self.dialect
-        before = why_not_drained(self.look, node)
-        self.expected.update({node: DECOMMISSIONED, "slices": []})
-        # With the runbook's API, the node itself takes the request.
-        only = "" if dialect.HAS_IDS else node
-        request, why = dialect.drain(node), "drain %s" % node
-        self.moves.write(request, why, lambda: why_not_drained(self.look, node) != before, only)
+    def _look_and_repair(self) -> None:
+        self.guard.start_repair(self.session.observe().layout.on(self.node))
 
-    # --- wait
-
-    def _is_finished(self) -> bool:
-        """Wait until the node is drained. False if the drain must be started again."""
-        node, halted = self.node, 0
-        make_room = self.params["make_room"] and not self.started_again
-
-        def lacks() -> Sequence[str]:
-            nonlocal halted
-            self.guard.start_repair(self.look.layout.on(node))
-            found = why_not_drained(self.look, node)
-            minimums = self._own_minimums() if make_room and found else {}
-            is_stuck = plan_drain(self.look, node, make_room, own_minimums=minimums).scale
-            is_halted = found and (is_stuck or self.moves.states(node) == {ON_DUTY})
-            halted = halted + 1 if is_halted else 0
-            return found if halted < LOOKS else []
-
-        usual = PATIENCE + PER_SLICE * len(what_is_left(self.look, node))
-        waited = self.moves.until(lacks, self.params["timeout"] or usual)
-        if waited.met:
-            return not halted
-        left = what_is_left(self.look, node, not_started(self.session.events()))
-        reasons = [entry["sentence"] for entry in left] or [waited.last]
-        if not self.look.members[node].answers:
-            reasons.insert(0, "%s does not answer" % node)
-        text = "%s is not drained after %.0f s: %s."
-        text = text % (node, self.waited.seconds, "; ".join(reasons))
-        raise AetherError("not_drained", text, left=left, last=waited.last)
+    def _lacks_room(self) -> bool:
+        """Tell whether the drain needs a lower count, and may still start again with it."""
+        if self.started_again or not self.params["make_room"]:
+            return False
+        plan = plan_drain(self.look, self.node, make_room=True, own_minimums=self._own_minimums())
+        return bool(plan.scale)
 
     # --- undo
 
@@ -434,7 +405,8 @@ class Drain:
         if self.check_mode:
             lacks()
             return "%s would be put back on duty." % node
-        waited = self.moves.until(lacks, is_wanted and self.params["timeout"] or PATIENCE)
+        timeout = self.params["timeout"] if is_wanted else None
+        waited = self.moves.until(lacks, timeout or PATIENCE, f"Waiting for {node} to go on duty.")
         if self.moves.states(node) == {None} and not is_wanted:
             return "%s is not a member now, and is on duty after its next start." % node
         if not waited.met:
@@ -469,7 +441,9 @@ class Drain:
             # Drained members may return in any order, and the last one restores the whole count.
             held = self._held_counts(artifact, without=self.node)
             wanted = next((lowered for lowered in held if lowered["to"] == now), {"from": now})
-            restore[artifact] = {**counts, "from": restore.get(artifact, wanted)["from"]}
+            restore[artifact] = {**restore.get(artifact, wanted), "to": counts["to"]}
+            if self.look.layout.minimums.get(artifact, 0) > counts["to"]:
+                restore[artifact].setdefault("minimum", self._wanted_minimum(artifact))
         self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
         if self.check_mode:
             return
@@ -479,6 +453,13 @@ class Drain:
         elif not self.intents.store(self.intent):
             text = "The note of this drain is not on the hosts. It is lost unless %s is kept."
             self.session.say(text % self.intents.directory)
+
+    def _wanted_minimum(self, artifact: str) -> int:
+        """Find the minimum to restore: the inventory's or the blueprint's, not the autoscaler's."""
+        shown = self.look.layout.minimums[artifact]
+        if artifact in read_held_slices(self.session):
+            return shown
+        return own_minimum(self.session, artifact) or shown - 1
 
     # --- the result
 

@@ -10,52 +10,48 @@ needs that room (cluster/serving_capacity.py).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection
 from contextlib import suppress
 
 from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
-from ...cluster.drain_plan import GONE, Counts
-from ...cluster.extra_instances import wanted_counts
+from ...cluster.drain_plan import GONE
 from ...cluster.model import Instance
-from ...cluster.placement import LOADED, wanted_numbers
+from ...cluster.placement import LOADED
 from ...cluster.report import short, some
+from ...cluster.serving_capacity import FEWEST
 from ...operations.best_effort import best_effort
 from ...operations.members import balancer
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
-from .intents import intents_of
 from .missing_instances import align_blueprints
 from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
+from .room import RoomNotes, make_room
 from .route_guard import RouteGuard
 
 ATTEMPTS = 3  # the autoscaler may take the room again
-FEWEST = 2  # instances of a slice
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
 LOWER_COUNT = "lower an instance count"  # without that, the step only takes longer
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
 
 
 class Eviction:
-    """``staying``: the members that stay. ``timeout``: seconds for a drain, 0 for the default.
+    """Drains the member of one step.
 
+    ``staying``: the members that stay. ``timeout``: seconds for a drain, 0 for the default.
     ``lowered``: the counts that this run has lowered so far, also in earlier steps.
     """
 
     def __init__(self, session: Session, node: str, staying: Collection[str], timeout: float):
         self.session = session
         self.node = node
-        self.room = len(staying)
         self.timeout = timeout
-        self.intents = intents_of(session)
         self.moves = Moves(session, node)
         leaving = set(session.members).difference(staying) if staying else ()
-        self.guard = RouteGuard(session, self.moves, self.intents, spared=leaving)  # see leaving.py
-        self.lowered: Counts = {}
-        for note in sorted(self.intents.all(), key=lambda intent: intent["since"]):
-            if not note["hold"]:
-                self.lowered.update(note["restore"])
+        self.guard = RouteGuard(session, self.moves, spared=leaving)  # see leaving.py
+        self.notes = RoomNotes(self.guard, node, len(staying))
+        self.lowered = self.notes.lowered
 
     def run(self, before_drain: Callable[[], object] = lambda: None) -> str:
         """Drain the member. Returns why it still runs slices; empty if it does not.
@@ -73,21 +69,19 @@ class Eviction:
             self._fit_counts()  # the autoscaler, or a slice that moved twice, may have raised one
         return ""
 
-    def make_room_early(self) -> None:
-        """While members leave, lower the counts that the last restart would have to lower.
+    def keep_room(self, most_instances: int) -> None:
+        """Lower what the autoscaler or a repair has raised since a removal has made its room.
 
-        Until then, those instances would only be moved from one member to the next.
+        This drain may not need that, but a later one has fewer free members to do it safely.
         """
-        most = self.room - 1
-        targets = self.session.last.layout.targets
-        crowded = [a for a, count in targets.items() if count > most >= FEWEST]
-        counts = {artifact: most for artifact in crowded if artifact not in self.lowered}
-        if not counts:
-            return
-        with best_effort(self.session, LOWER_COUNT):
-            self._allow(counts)
-            self._announce(counts)
-            self.guard.lower_where_easy(counts)
+        layout = self.session.last.layout
+        counts = {
+            a: most_instances for a, count in layout.targets.items() if count > most_instances
+        }
+        has_spare_members = len(layout.on_duty) > most_instances + 1
+        if counts and has_spare_members and self.node in layout.on_duty:
+            with best_effort(self.session, LOWER_COUNT):
+                make_room(self.guard, counts, self.notes.write)
 
     def before_leader_changes(self) -> None:
         """A new leader activates each LOADED entry, and may go by the blueprints' counts."""
@@ -137,9 +131,7 @@ class Eviction:
         counts = {a: others for a, count in layout.targets.items() if count > others > 0}
         if not counts:
             return
-        self._allow(counts)
-        for artifact, count in counts.items():
-            self.moves.scale(artifact, count)
+        make_room(self.guard, counts, self.notes.write)
         align_blueprints(self.session, {})  # a leader that returns may go by them
 
     def _evict(self, before_drain: Callable[[], object]) -> None:
@@ -147,11 +139,10 @@ class Eviction:
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
-            self._allow(counts)
             if counts:
-                self.moves.activate(self.node)
-                self._announce(counts)
-                self.guard.lower(counts, keep_room=True)
+                self.moves.activate(self.node)  # slices of a member that drains cannot be scaled
+                self.session.observe()
+            make_room(self.guard, counts, self.notes.write)  # it also notes the drain itself
             self.guard.before_drain(self.node, keep_room=True)
             before_drain()
             # Those moves can leave a stale entry on the only free member.
@@ -191,41 +182,6 @@ class Eviction:
                 raise AetherError("not_drained", waited.last)
             self.session.observe()
         return without_room(self.moves.leaders_view(), self.node)
-
-    def _allow(self, counts: Mapping[str, int]) -> None:
-        """Note how to undo these counts, and lower the minimums that forbid them."""
-        numbers = wanted_numbers(self.session.last)
-        without_extras = wanted_counts(self.guard.extras())
-        for artifact in counts.keys() & numbers.keys():
-            running, minimum = numbers[artifact]
-            wanted = without_extras.get(artifact, running)
-            first = self.lowered.get(artifact, {"from": wanted, "minimum": minimum})
-            highest = max(first["from"], wanted)  # the autoscaler may have raised it since
-            restored = min(highest, self.room)
-            self.lowered[artifact] = {**first, "from": restored, "to": counts[artifact]}
-        # Earlier steps have their own notes. One without counts needs a visit to one host only.
-        noted = (self.intents.get(self.node) or {}).get("restore", {})
-        own = {a: lowered for a, lowered in self.lowered.items() if a in counts or a in noted}
-        self.intents.store(self.intents.make(self.node, own, hold=False))
-        self.moves.allow(counts)
-
-    def _announce(self, counts: Mapping[str, int]) -> None:
-        running = self.session.last.layout.targets
-        names_by_change: dict[tuple[int, int], list[str]] = {}
-        for artifact in sorted(counts.keys() & running.keys()):
-            change = (running[artifact], counts[artifact])
-            if counts[artifact] < running[artifact]:  # else a drain has only left a surplus
-                names_by_change.setdefault(change, []).append(short(artifact))
-        if not names_by_change:
-            return
-        changes = ", and ".join(
-            f"{some(names)} from {before} instances to {after}"
-            for (before, after), names in names_by_change.items()
-        )
-        self.session.say(
-            f"Lowering {changes}, so that members can be drained. Afterwards the counts are"
-            " raised again, as far as the members have room."
-        )
 
     def _wait_while_shown(self, is_awaited: Callable[[Instance], bool]) -> None:
         """Wait until the leader has no such entry. It may be stale, so a timeout is no error."""

@@ -11,8 +11,8 @@ An intent is written before the first write, and ends after the last. It lies on
      "restore": {"org.example:cart:1.0.0": {"from": 3, "to": 2}}, "since": "2026-01-31T12:00:00Z",
      "owner": "user@host"}
 
-``phase``: draining or drained. ``restore``: numbers of instances to restore; a graceful step
-adds the ``minimum``. ``hold``: true if the node must stay drained.
+``phase``: draining or drained. ``restore``: numbers of instances to restore, maybe with
+the ``minimum``. ``hold``: true if the node must stay drained.
 
 A lock file beside it shows that the drain still runs. The system releases
 that lock when the process ends. Of the copies of an intent, the one that was ``written`` last

@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Scales a slice, drains a member or puts it on duty, and waits until the members show that.
+"""Scales a slice or puts a member on duty, and waits until the members show that.
 
-The product reports neither a drain that is stuck nor the end of a scaling (docs/product.md 5).
+The product does not report the end of a scaling (docs/product.md 5).
 Whatever unloads here keeps the subscriptions.
 """
 
@@ -14,12 +14,11 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 
 from ...api.client import Write
-from ...basics.errors import AetherError
-from ...basics.waiting import SOON, Lasting, Polled, Waited, wait_until
+from ...basics.waiting import SOON, Lasting, Polled, Purpose, Waited, wait_until
 from ...cluster.drain_plan import GONE
 from ...cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY, View
 from ...cluster.placement import unsettled, wanted_numbers
-from ...cluster.report import short, some
+from ...cluster.report import short
 from ...operations.session import Session
 from ...operations.via_leader import ask, write_through
 from .missing_instances import apply_again
@@ -30,13 +29,11 @@ OFF_DUTY = {DRAINING, DECOMMISSIONED}
 # All in seconds.
 PATIENCE = 30.0  # if the leader is lost or a node restarts, nothing moves for up to 18 s
 PER_SLICE = 5.0  # a drain moves one slice at a time
-STUCK_AFTER = 9.0  # without progress; a slice seems to have no room while it moves
 INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
 UNLOADED_WITHIN = 10.0  # less than a keeper leaves the override of topic names alone
 RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
 CAME_BACK_AFTER = 0.1  # every entry outlasts its instance by one write
 REPEATED_WITHIN = 33.0  # a node sends an unacknowledged write again after 30 s
-EMPTY_AFTER = 3.0  # for the leader to notice that a node is empty
 
 
 def without_room(view: View, node: str) -> dict[str, int]:
@@ -101,6 +98,18 @@ class Moves:
             if unloading and (has_subscriptions or waits) and not self.session.check_mode:
                 self._wait_until_unloaded(artifact, hosts, count)
 
+    def drop_unplaced(self, counts: Mapping[str, int]) -> None:
+        """Lower slices toward these counts as far as that unloads nothing."""
+        for artifact, count in counts.items():
+            layout = self.session.last.layout
+            hosts = set(layout.hosts.get(artifact, ()))
+            own_view = self.session.last.view(self.node)
+            if self.node not in layout.on_duty and own_view and not own_view.loaded:
+                hosts.discard(self.node)  # it is drained, so its entry is stale
+            fitting = max(count, len(hosts))
+            if fitting < layout.targets.get(artifact, 0):
+                self.scale(artifact, fitting)
+
     def allow(self, counts: Mapping[str, int]) -> None:
         """Lower the minimums that forbid these counts."""
         numbers = wanted_numbers(self.session.last)
@@ -128,32 +137,6 @@ class Moves:
             remove_left_overrides(self.session, [member])
             self.write(self.session.dialect.activate(member), f"put {member} on duty", is_on_duty)
 
-    def empty(self, member: str, timeout: float, meanwhile: Callable[[], None]) -> bool:
-        """Drain the member until it runs nothing. False if a slice has no room.
-
-        ``timeout``: 0 for the default. Raises AetherError (``not_drained``) when the time is over.
-        """
-
-        def is_off_duty() -> bool:
-            return self.leaders_view().lifecycle.get(member) in OFF_DUTY
-
-        def poll() -> Polled:
-            meanwhile()
-            return progress.poll()
-
-        progress = _DrainProgress(self, member)
-        progress.begin()
-        timeout = timeout or PATIENCE + PER_SLICE * len(progress.left)
-        with keeping_subscriptions(self.session, [member]):
-            if not is_off_duty():
-                self.write(self.session.dialect.drain(member), f"drain {member}", is_off_duty)
-            waited = wait_until(
-                poll, timeout, self.session.say, longest_pause=SOON, purpose=progress.line
-            )
-        if progress.left and not waited.met:
-            raise AetherError("not_drained", f"After {waited.seconds:.0f} s, {waited.last}")
-        return not progress.left
-
     def until(
         self, lacks: Callable[[], Sequence[str]], timeout: float, purpose: str = ""
     ) -> Waited:
@@ -164,6 +147,10 @@ class Moves:
             lacking = lacks()
             return not lacking, "; ".join(lacking)
 
+        return self.wait(poll, timeout, purpose)
+
+    def wait(self, poll: Callable[[], Polled], timeout: float, purpose: Purpose = "") -> Waited:
+        """Poll often, and add the time to ``waited``."""
         waited = self.session.wait(poll, timeout, longest_pause=SOON, purpose=purpose)
         self.waited.seconds += waited.seconds
         self.waited.polls += waited.polls
@@ -214,49 +201,3 @@ class Moves:
 
     def _shows(self, artifact: str, count: int) -> bool:
         return {view.targets.get(artifact) for view in self.session.last.reliable} == {count}
-
-
-class _DrainProgress:
-    """Follows a drain by what the node itself has loaded: stale entries must not hold it up."""
-
-    def __init__(self, moves: Moves, member: str):
-        self._moves = moves
-        self._member = member
-        self._empty = Lasting()
-        self._moved_at = time.monotonic()
-        self._entries: set[tuple[str, str]] = set()  # only these show that a stale one moves
-        self.left: frozenset[str] = frozenset()
-
-    def begin(self) -> None:
-        self.left = self._loaded()
-
-    def line(self) -> str:
-        count = len(self.left)
-        return f"Draining {self._member}: {count} {'slice' if count == 1 else 'slices'} left."
-
-    def poll(self) -> Polled:
-        """Say whether the drain is over: finished, or stuck."""
-        loaded = self._loaded()
-        view = self._moves.leaders_view()
-        entries = {(entry.artifact, entry.node) for entry in view.instances}
-        if loaded != self.left or entries != self._entries:
-            self.left = loaded
-            self._entries = entries
-            self._moved_at = time.monotonic()
-        state = view.lifecycle.get(self._member)
-        stays_empty = self._empty.has_lasted(not loaded, EMPTY_AFTER)
-        if not loaded:
-            return stays_empty or state == DECOMMISSIONED, ""
-        crowded = without_room(view, self._member).keys()
-        is_stuck = bool(crowded) or state not in OFF_DUTY
-        # The leader takes a stale entry for an instance, and moves nothing else before it.
-        patience = PER_SLICE if crowded - loaded else STUCK_AFTER
-        is_over = is_stuck and time.monotonic() - self._moved_at > patience
-        return is_over, f"{self._member} still runs {some(sorted(map(short, loaded)))}."
-
-    def _loaded(self) -> frozenset[str]:
-        """Leave out slices that the node keeps after their entry has gone: nobody calls those."""
-        session = self._moves.session
-        view = session.ask(self._member, session.dialect.read_view)
-        entries = frozenset(i.artifact for i in view.instances if i.node == self._member)
-        return entries.intersection(view.loaded or ())

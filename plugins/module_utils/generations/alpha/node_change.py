@@ -18,7 +18,6 @@ from typing import Any
 from ...basics.causes import explain, in_words
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
-from ...basics.options import with_defaults
 from ...basics.waiting import FIRST_PAUSE, Lasting, Polled
 from ...cluster.look import Look
 from ...cluster.member_step import MemberStep
@@ -47,7 +46,6 @@ from ...operations.members.arrival import (
     wait_until_gone,
 )
 from ...operations.members.balancer import PlaceInBalancer
-from ...operations.members.drain import ARGUMENT_SPEC as DRAIN_OPTIONS
 from ...operations.members.hanging_writes import writes_hang
 from ...operations.members.plan_checks import migrating
 from ...operations.members.quorum_check import make_whole
@@ -243,8 +241,8 @@ class NodeChange:
         elif not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
         elif step.drain:
-            if step.action == "restart" and leaving_during(session.last, step):
-                self.eviction.make_room_early()
+            if step.most_instances:
+                self.eviction.keep_room(step.most_instances)
             self.not_drained = self.eviction.run()
         else:
             self.eviction.guard.before_drain(self.name, keep_room=False)
@@ -451,7 +449,7 @@ class NodeChange:
     def try_out(self, seconds: float, can_roll_back: bool) -> None:
         """Watch the member as a canary. If it fails, take it out of service for its rollback."""
         if self.eviction and self.eviction.lowered:  # on trial it has to run its slices
-            drain.run(with_defaults(DRAIN_OPTIONS, state="settled"), self.session)
+            drain.settle(self.session)
             del self.eviction  # its counts are no longer lowered
         canary = Canary(self.params, self.session)
         try:

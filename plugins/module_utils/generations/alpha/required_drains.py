@@ -34,7 +34,7 @@ def refused_drains(
 
 
 def _required_drains(steps: Sequence[Step], hosts: Sequence[Host]) -> Iterator[tuple[Step, Host]]:
-    """End where a graceful removal begins to lower counts by itself (eviction.py)."""
+    """End where a graceful step begins to lower counts by itself (eviction.py)."""
     by_id = {host.id: host for host in hosts}
     for step in steps:
         host = by_id.get(step.node)
@@ -42,8 +42,7 @@ def _required_drains(steps: Sequence[Step], hosts: Sequence[Host]) -> Iterator[t
             continue
         if host.must_drain:
             yield step, host
-        is_shrinking = step.action == "restart" and not set(step.running) <= set(step.peers)
-        if host.graceful and (is_shrinking or not host.must_drain):
+        elif host.graceful:
             return
 
 

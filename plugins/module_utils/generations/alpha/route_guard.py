@@ -29,6 +29,7 @@ from ...operations.session import Session
 from ...operations.via_leader import WriteFailed, write_through
 from ...saving.blueprint_files import from_note as from_file_note
 from ...saving.blueprint_files import held_slices, note_of
+from .drain_progress import BestEffort, follow_drain
 from .intents import Intents, intents_of
 from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
@@ -52,7 +53,8 @@ SIDE_EFFECTS = (
 class RouteGuard:
     """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``.
 
-    ``spared``: members that it never drains on its own account.
+    ``spared``: members that it never drains on its own account. ``reserve``: those that it
+    drains only if no other move lowers a count. ``drained``: those that it has drained.
     """
 
     def __init__(
@@ -61,16 +63,20 @@ class RouteGuard:
         moves: Moves | None = None,
         intents: Intents | None = None,
         spared: Collection[str] = (),
+        reserve: Collection[str] = (),
+        seconds: float = MOVES_WITHIN,
     ):
         self.session = session
-        self._moves = moves or Moves(session)
-        self._intents = intents or intents_of(session)
-        self._spared = {self._moves.node, *spared}
+        self.moves = moves or Moves(session)
+        self.intents = intents or intents_of(session)
+        self._spared = {self.moves.node, *spared}
+        self._reserve = set(reserve)
+        self.drained: set[str] = set()
         self._failed_drains: Counter[str] = Counter()
         self._moved_at = NEVER
-        self._seconds_left = MOVES_WITHIN
+        self._seconds_left = seconds
         self._tables = RouteTables(session)
-        self._repair = RouteRepair(session, self._tables, self._moves)
+        self._repair = RouteRepair(session, self._tables, self.moves)
 
     # --- extra instances
 
@@ -154,7 +160,7 @@ class RouteGuard:
         if not (artifacts and planner.exposed_by_removal()):
             return
         if lowest := self._lowest_counts(artifacts, for_good):
-            self._moves.allow(lowest)
+            self.moves.allow(lowest)
             minimums = {**planner.layout.minimums, **lowest}
             planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
         self._preview(planner.shrinking() or planner.before_removal())
@@ -170,7 +176,7 @@ class RouteGuard:
         if move.kind == "add":
             self._repair.add([move.subject])
         elif move.kind == "unload":
-            self._moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
+            self.moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
         else:
             with keeping_subscriptions(self.session, [move.subject]):
                 request = self.session.dialect.drain(move.subject)
@@ -188,7 +194,12 @@ class RouteGuard:
 
         ``keep_room``: a drain follows, which an instance on the last free member would block.
         """
-        planner = self._follow(lambda planner: planner.lowering(counts, keep_room))
+
+        def next_move(planner: RoutePlanner) -> Move | None:
+            with_reserve = replace(planner, drainable=self._drainable())
+            return planner.lowering(counts, keep_room) or with_reserve.toward(counts)
+
+        planner = self._follow(next_move)
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
             why = "The cluster has not kept a lower count, or has taken too long."
@@ -218,16 +229,16 @@ class RouteGuard:
             self.repair()
             return False, "A member may repeat an unload for 30 s, so the drain waits."
 
-        seconds = self._moves.may_repeat_until - time.monotonic()
+        seconds = self.moves.may_repeat_until - time.monotonic()
         if seconds > 0:
             self.session.wait(poll, seconds)
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
-        self._moves.allow(counts)
+        self.moves.allow(counts)
         for artifact in self._planner().above(counts):
-            self._moves.set_count(artifact, counts[artifact])
+            self.moves.set_count(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         """Scale slices down until their removal costs no other one its routes.
@@ -237,7 +248,7 @@ class RouteGuard:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
         self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
-        self._moves.allow(self._lowest_counts(artifacts, for_good))
+        self.moves.allow(self._lowest_counts(artifacts, for_good))
         self._follow(RoutePlanner.shrinking, artifacts)
 
     def _lowest_counts(self, leaving: Collection[str], for_good: bool) -> dict[str, int]:
@@ -267,11 +278,14 @@ class RouteGuard:
         self._announce_gap(planner.exposed_by_drain(member))
 
     def empty(self, member: str, timeout: float = 0.0) -> bool:
-        """As Moves.empty. The leader may move a slice twice, and then unloads another instance."""
+        """Drain the member as far as possible, and keep the routes. False if a slice has no room.
+
+        The leader may move a slice twice, and then unloads another instance.
+        """
         expected = set().union(*self._tables.routing.routes.values())
 
         def keep_routes() -> None:
-            moved_twice = surplus_after_move(self._moves.leaders_view(), member)
+            moved_twice = surplus_after_move(self.moves.leaders_view(), member)
             if moved_twice:
                 self._keep_surplus(moved_twice)
             table = self.session.ask_witness(self.session.dialect.route_table)
@@ -279,7 +293,7 @@ class RouteGuard:
                 self.session.observe()
                 self.start_repair(starting=self._planner().moved_by_drain(member))
 
-        is_empty = self._moves.empty(member, timeout, keep_routes)
+        is_empty = follow_drain(BestEffort(self.moves, member), timeout, keep_routes)
         if is_empty:
             self.session.observe()
             self.repair()  # nobody does that while the member is stopped
@@ -329,7 +343,7 @@ class RouteGuard:
         if self.session.check_mode or not self.session.dialect.TOPOLOGY:
             return []
         for artifact, count in self._repair.unfinished().items():
-            self._moves.scale(artifact, count, STARTS_WITHIN)
+            self.moves.scale(artifact, count, STARTS_WITHIN)
         self._repair.restore_minimums()
         if self.session.actions:
             self.unload_surplus()
@@ -386,12 +400,16 @@ class RouteGuard:
     # --- moving
 
     def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
+        untouched = self._reserve - self.drained
+        return self._tables.planner(self._drainable() - untouched, leaving)
+
+    def _drainable(self) -> frozenset[str]:
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
         drainable = untried - self._spared - found_by_address(look) if may_drain else set()
-        return self._tables.planner(look.layout.on_duty & drainable, leaving)
+        return look.layout.on_duty & drainable
 
     def _follow(
         self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
@@ -424,7 +442,7 @@ class RouteGuard:
             self.session.say(f"Starting an extra instance to keep {short(move.subject)} reachable.")
             self._repair.add([move.subject])
             waiting = [f"Waiting for the extra instance of {short(move.subject)} to start."]
-            self._moves.until(
+            self.moves.until(
                 lambda: waiting if self._repair.is_short(move.subject) else [], STARTS_WITHIN
             )
         self._moved_at = time.monotonic()
@@ -446,15 +464,15 @@ class RouteGuard:
                 self._repair.raise_counts({artifact: count})
                 self.session.observe()
             else:
-                self._moves.scale(artifact, layout.targets[artifact])
+                self.moves.scale(artifact, layout.targets[artifact])
 
     def _unload(self, artifact: str) -> None:
         count = self.session.last.layout.targets[artifact] - 1
-        self._moves.allow({artifact: count})
+        self.moves.allow({artifact: count})
         # A count that is set during the recount is carried out twice.
         time.sleep(max(0.0, self._moved_at + RECOUNTS_AFTER - time.monotonic()))
         try:
-            self._moves.scale(artifact, count)
+            self.moves.scale(artifact, count)
         except WriteFailed as error:
             if not error.is_below_minimum:  # the autoscaler has just raised it
                 raise
@@ -464,13 +482,14 @@ class RouteGuard:
 
         def is_over() -> bool:
             """The leader moves stale entries, too, which removes them."""
-            view = self._moves.leaders_view()
+            view = self.moves.leaders_view()
             return view.lifecycle.get(member) != DRAINING
 
         self.session.say(f"Moving {member}'s instances, so that all members learn their routes.")
-        is_noted = bool(self._intents.get(member))  # by an earlier step, with counts to restore
+        is_noted = bool(self.intents.get(member))  # by an earlier step, with counts to restore
         if not is_noted:
-            self._intents.store(self._intents.make(member, {}, hold=False))
+            self.intents.store(self.intents.make(member, {}, hold=False))
+        self.drained.add(member)
         is_empty = False
         with best_effort(self.session, f"move the instances of {member}"):
             is_empty = self.empty(member)
@@ -478,11 +497,11 @@ class RouteGuard:
         if not is_empty:
             self._failed_drains[member] += 1
         self.session.observe()
-        self._moves.activate(member)
+        self.moves.activate(member)
         if not is_noted:
-            self._intents.drop(member)
+            self.intents.drop(member)
         if not is_empty:  # the leader now unloads what the drain has started too many
-            self._moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
+            self.moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
 
     def _wait_until_announced(self, before: Routing) -> None:
         """Wait until the tables have the instances that have started since ``before``."""
@@ -492,4 +511,4 @@ class RouteGuard:
             late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
             return [f"Waiting for the routes of {names(late)}."] if late else []
 
-        self._moves.until(lacks, KNOWN_WITHIN)
+        self.moves.until(lacks, KNOWN_WITHIN)

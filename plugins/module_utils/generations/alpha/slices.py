@@ -16,6 +16,7 @@ from ...cluster.entries import OLD_AFTER
 from ...cluster.extra_instances import Extra
 from ...cluster.failures import past_their_start
 from ...cluster.model import View
+from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...operations.applications.slices import PlainSlices
 from ...saving.saved import Saved
@@ -23,6 +24,7 @@ from .autoscaling import minimums_for
 from .executor import Executor
 from .held_counts import hold_counts
 from .moves import Moves
+from .removal_room import make_room_for_removal
 from .restoration import Restoration
 from .rollout import Rollout
 from .route_guard import RouteGuard
@@ -43,17 +45,16 @@ class Slices(PlainSlices):
         session = self.session
         moves = Moves(session)
         moves.allow(minimums_for(session, counts))
-        for artifact, count in counts.items():
-            layout = session.last.layout
-            fitting = max(count, len(layout.hosts.get(artifact, ())))
-            if fitting < layout.targets.get(artifact, 0):  # this unloads nothing
-                moves.scale(artifact, fitting)
+        moves.drop_unplaced(counts)
         guard = RouteGuard(session, moves, spared=leaving)
         guard.lower_where_easy(counts)
         guard.align_blueprints()
 
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return hold_counts(self.session, counts)
+
+    def make_room(self, room: Room) -> set[str]:
+        return make_room_for_removal(self.session, room)
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         if not counts:

@@ -18,6 +18,7 @@ from ...cluster.count_rule import VARIABLE, CountRule, describe_changes
 from ...cluster.placement import NEXT_SLICE_AFTER
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.report import short
+from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Policy, SlicePlan, running_on
 from ..generation import Rollout
 from ..session import Session, common_result
@@ -29,7 +30,7 @@ from .rollback import carry_out_or_roll_back
 
 ARGUMENT_SPEC = {
     **RULE_SPEC,
-    **options(leaving=[], command="ansible-playbook"),
+    **options(leaving=[], most_instances=0, allow_lost_routes=False, command="ansible-playbook"),
     "counts": {"type": "dict", "default": {}},
 }
 # As at the end of any change of members, an instance that the product withholds is only reported.
@@ -46,6 +47,8 @@ def run(params: Options, session: Session) -> Data:
     members = len(set(look.ids).difference(leaving))
     given = {artifact: int(count) for artifact, count in params["counts"].items()}
     plan = plan_given_counts(session, given) if given else plan_counts(session, rule, members)
+    if params["most_instances"] and not unsafe_to_write(look):
+        return _make_room(params, session, plan)
     scaling = _Scaling(session, plan, AFTER_CHANGE)
     scaling.advice = f"{WAIT} {RUN_SITE}\n{params['command']} pragmatica.aether.site"
     if given:
@@ -61,6 +64,26 @@ def run(params: Options, session: Session) -> Data:
     # The plan has refused these, unless the cluster was down then.
     impossible = [refusal.sentence for refusal in plan.ruled.refusals]
     return {**scaling.result(), "warnings": [*impossible, *scaling.warnings]}
+
+
+def _make_room(params: Options, session: Session, plan: CountPlan) -> Data:
+    """Lower the counts for all drains of a graceful removal."""
+    before = session.last.layout.targets
+    # A removal that has begun, or that takes a dead member out, must get to its end.
+    is_required = session.last.holds("complete") and not params["allow_lost_routes"]
+    room = Room(params["most_instances"], plan.to_lower(), params["leaving"], is_required)
+    drained: set[str] = set()
+    after = {**before, **room.counts(before)}
+    if not session.check_mode:
+        drained = session.slices.make_room(room)
+        after = dict(session.last.layout.targets)
+    return common_result(
+        session,
+        session.last,
+        changed=after != before or bool(session.actions),
+        diff={"before": before, "after": after},
+        needs_new_plan=bool(drained),
+    )
 
 
 def apply_exactly(
@@ -120,8 +143,12 @@ class _Scaling:
     def lower_where_easy(self, counts: Mapping[str, int], leaving: list[str]) -> None:
         self._requested.update(counts)
         if counts and not self._session.check_mode:
-            self._session.say(f"Scaling down: {describe_changes(self._before, counts)}.")
+            self._session.say("Scaling down, one instance at a time.")
             self._session.slices.lower_where_easy(counts, leaving)
+            targets = self._session.last.layout.targets
+            lowered = {a: targets[a] for a in counts if 0 < targets.get(a, 0) < self._before[a]}
+            if leaving and lowered:  # else the result follows, which says it
+                self._session.say(f"Scaled down: {describe_changes(self._before, lowered)}.")
 
     def lower(self, artifact: str, count: int) -> None:
         """Raises AetherError if routes forbid it, which concerns the other slices, too."""

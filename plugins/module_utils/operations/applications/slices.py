@@ -18,6 +18,7 @@ from ...cluster.blueprints import Blueprint
 from ...cluster.extra_instances import Extra
 from ...cluster.look import Look
 from ...cluster.model import View
+from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...saving.difference import Step
 from ...saving.saved import Saved
@@ -74,6 +75,10 @@ class PlainSlices:
 
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return [], []
+
+    def make_room(self, room: Room) -> set[str]:
+        self.lower_where_easy(room.wanted, room.leaving)  # its drains need no free member
+        return set()
 
     def pin_counts(self, blueprint: Blueprint, counts: Mapping[str, int]) -> Blueprint:
         return blueprint

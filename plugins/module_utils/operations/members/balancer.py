@@ -47,10 +47,16 @@ def run(params: Options, session: Session) -> Data:
     return {"changed": changed}
 
 
-def last_in_balancer(member: str, balancer: str, keeper_port: int) -> str:
+def last_in_balancer(
+    member: str, balancer: str, keeper_port: int, lacking: Sequence[str], gone: Sequence[str] = ()
+) -> str:
+    """Say why the member must not stop. ``gone``: members of the balancer that are removed."""
+    without = f"without {', '.join(gone)}, " if gone else ""
+    names = ", ".join(lacking) or "other members"
     return (
-        f"{member} is not changed: it is the only member that is seen to pass the health checks of"
-        f" {balancer}. Check GET /ready on port {keeper_port} of the others, from there. {OVERRIDE}"
+        f"{member} is not changed: {without}it is the only member that is seen to pass the health"
+        f" checks of {balancer}. Add {names} to that load balancer, or check GET /ready on their"
+        f" port {keeper_port} from there. {OVERRIDE}"
     )
 
 
@@ -90,7 +96,8 @@ class PlaceInBalancer:
             if passing:
                 self._require_traffic(passing, f"{self._member} is not changed.")
             elif known or self._has_only_keeper():  # else it is meant for this member alone
-                message = last_in_balancer(self._member, name, self._settings.keeper_port)
+                lacking = sorted(others.keys() - known.keys())
+                message = last_in_balancer(self._member, name, self._settings.keeper_port, lacking)
                 raise AetherError("last_in_balancer", message, node=self._member)
 
     def begin_leaving(self, notes: Sequence[Data] = ()) -> None:

@@ -24,9 +24,13 @@ from .health_checks import HealthChecks
 
 
 def refused_later(
-    session: Session, look: Look, steps: Sequence[Step], hosts: Sequence[Host]
+    session: Session,
+    look: Look,
+    steps: Sequence[Step],
+    hosts: Sequence[Host],
+    leaving: Sequence[str],
 ) -> list[Finding]:
-    """``look``: with the instance counts that the steps begin with."""
+    """Collect these refusals. ``look``: with the instance counts that the steps begin with."""
     by_id = {host.id: host for host in hosts}
     changed = [by_id[step.node] for step in steps if step.node in by_id]
     refusals = merged(
@@ -37,11 +41,11 @@ def refused_later(
     if any(host.has_hooks or host.maintenance for host in changed):
         return refusals
     refusals += session.generation.members.refused_drains(session, look, steps, hosts)
-    return refusals + _last_in_balancer(session, steps, hosts)
+    return refusals + _last_in_balancer(session, steps, hosts, leaving)
 
 
 def _last_in_balancer(
-    session: Session, steps: Sequence[Step], hosts: Sequence[Host]
+    session: Session, steps: Sequence[Step], hosts: Sequence[Host], leaving: Sequence[str]
 ) -> list[Finding]:
     """Find a member that stops while it is the only one that a load balancer is seen to check."""
     stopping = set()
@@ -56,26 +60,29 @@ def _last_in_balancer(
     port = watched[0].keeper_port
     health_checks = HealthChecks(session, port)
     records = health_checks.read()
-    refusals = []
+    sentences: dict[str, str] = {}
     for host in watched:
         others = [other for other in hosts if other is not host and not other.retired]
+        staying = [other for other in others if other.id not in leaving]
         # The playbook starts a keeper that does not answer on its own host, but opens no firewall.
-        if not (others and all(other.keeper_answers_locally for other in others)):
+        if not (staying and all(other.keeper_answers_locally for other in staying)):
             continue
-        for name in _checking_only(records, host.id):
-            was_wider = any(name in records.get(other.id, {}) for other in others)
-            if was_wider or health_checks.answering_keepers() == {host.id}:
-                refusals.append(Finding("last_in_balancer", last_in_balancer(host.id, name, port)))
-    return refusals
+        for name in _checking_only(records, host.id, leaving):
+            checked = [other.id for other in others if name in records.get(other.id, {})]
+            if checked or health_checks.answering_keepers() == {host.id}:
+                lacking = [other.id for other in staying]
+                gone = [member for member in checked if member in leaving]
+                sentences[name] = last_in_balancer(host.id, name, port, lacking, gone)
+    return [Finding("last_in_balancer", sentence) for sentence in sentences.values()]
 
 
-def _checking_only(records: Records, member: str) -> list[str]:
-    """Name the load balancers that use this member, and check no other."""
+def _checking_only(records: Records, member: str, leaving: Sequence[str]) -> list[str]:
+    """Name the load balancers that use this member, and check no other one that stays."""
     elsewhere = {
         balancer.name
         for other, balancers in records.items()
         for balancer in balancers.values()
-        if other != member and balancer.is_checking
+        if other not in (member, *leaving) and balancer.is_checking
     }
     own = records.get(member, {})
     return [name for name in own if own[name].is_passing and name not in elsewhere]

@@ -111,9 +111,13 @@ def run(params: Options, session: Session) -> Data:
     counts = planned_counts(session, rule, want, order.steps)
     scaled = counts.during_steps(look)
     steps, fallback = (
-        counts.in_steps(steps_for(generation.members, ordered, scaled, want, hosts), want)
+        steps_for(generation.members, ordered, scaled, want, hosts)
         for ordered in (order.steps, order.fallback)
     )
+    if session.dialect.CAN_APPLY:
+        counts = counts.with_room(look, want, steps, hosts)
+    steps = counts.in_steps(steps, want)
+    fallback = counts.in_steps(fallback, want)
     if want.to_fence and session.check_mode:
         steps = after_its_stop(steps)
     drifted = drift(session, look, want, hosts, steps, order.anew)
@@ -127,7 +131,7 @@ def run(params: Options, session: Session) -> Data:
         *obstacles(hosts, steps),
         *standby_refusals(hosts, steps),
         *running_twice(session, look, hosts),
-        *(() if order.anew else refused_later(session, scaled, steps, hosts)),
+        *(() if order.anew else refused_later(session, scaled, steps, hosts, want.remove)),
     ]
     refusals = with_certificate_problems(refusals, hosts, steps)
     warnings = [*later_releases(hosts, steps), *counts.ruled.warnings]

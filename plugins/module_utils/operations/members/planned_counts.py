@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What aether_slice_instances adds to a change of members."""
+"""Plans the instance counts of a change of members: the inventory's, and the room for drains."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from dataclasses import dataclass, replace
 
 from ...basics.errors import AetherError
 from ...cluster.count_rule import CountRule, RuledCounts, describe_changes
+from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step, Want
-from ...cluster.serving_capacity import with_raised_counts
+from ...cluster.serving_capacity import Room, tightest_count, with_raised_counts
 from ..applications.count_plan import CountPlan, plan_counts
 from ..session import Session
 
@@ -24,9 +25,32 @@ class PlannedCounts:
     first: Mapping[str, int]  # set before the first step
     last: Mapping[str, int]  # set when no drain needs the room any more
     running: Mapping[str, int]
+    most_instances: int = 0  # as in Step
+
+    def with_room(
+        self, look: Look, want: Want, steps: Sequence[Step], hosts: Sequence[Host]
+    ) -> PlannedCounts:
+        """Let a graceful removal begin with the counts of its tightest step.
+
+        With aether_drain: always, each drain restores the counts of the one before it.
+        """
+        drained = {step.node for step in steps if step.drain and step.numbers}
+        are_graceful = [
+            host.graceful and not host.must_drain for host in hosts if host.id in drained
+        ]
+        if not (want.remove and are_graceful and all(are_graceful)):
+            return self
+        room = Room(tightest_count(steps), self.first)
+        running = {**look.layout.targets, **self.running}
+        first = room.counts(running)
+        staying = len(set(look.ids).difference(want.remove))
+        restored = {a: min(self.first.get(a, running[a]), staying) for a in first}
+        last = {a: count for a, count in restored.items() if count > first[a]}
+        return PlannedCounts(self.ruled, first, {**last, **self.last}, running, room.most_instances)
 
     def in_steps(self, steps: Sequence[Step], want: Want) -> tuple[Step, ...]:
-        """Let a cluster that grows gracefully raise its counts as the new nodes join."""
+        """Tell the steps of a removal their room, and those of a growth which counts rise."""
+        steps = [replace(step, most_instances=self.most_instances) for step in steps]
         rises_early = want.change == "add" and want.drains and all(s.numbers for s in steps)
         return with_raised_counts(steps, self.running, self.last) if rises_early else tuple(steps)
 
@@ -46,13 +70,14 @@ class PlannedCounts:
         return [*lines, *self.ruled.notes]
 
     def during_steps(self, look: Look) -> Look:
-        """Return the look with the counts that the steps begin with, and have to keep."""
+        """Return the look with the counts that the steps have to keep, or to restore."""
         if not self.first:
             return look
         views = []
         for view in look.views:
             targets = {a: self.first.get(a, count) for a, count in view.targets.items()}
-            views.append(replace(view, targets=targets))
+            minimums = {a: min(n, self.first.get(a, n)) for a, n in view.minimums.items()}
+            views.append(replace(view, targets=targets, minimums=minimums))
         return replace(look, views=tuple(views))
 
 

@@ -4,6 +4,8 @@
 
 """When lowered counts come back, and what the plan says about the lowest capacity."""
 
+from dataclasses import replace
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import serving_capacity
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
@@ -25,7 +27,8 @@ def steps_of(change, count):
         known = {"number": number, "running": tuple(running), "numbers": {CART: (count, 2)}}
         steps.append(Step(node, ACTIONS[sign], tuple(peers), drain=sign != "+", **known))
         running = steps[-1].running_after
-    return steps
+    most = serving_capacity.tightest_count(steps) if change is TO_THREE else 0
+    return [replace(step, most_instances=most) for step in steps]
 
 
 def plan_says(change, count, cpus=(), is_graceful=True):

@@ -9,7 +9,9 @@ from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance, View
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import moves
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    drain_progress,
+)
 
 THREE = ["n1", "n2", "n3"]
 
@@ -36,9 +38,8 @@ def test_a_drain_is_not_stuck_while_the_leader_moves_stale_entries(monkeypatch, 
         return frozenset(i.artifact for i in leaders_view().placed["real"] if i.node == "n2")
 
     began = time.monotonic()
-    monkeypatch.setattr(moves._DrainProgress, "_loaded", loaded)
-    progress = moves._DrainProgress(SimpleNamespace(leaders_view=leaders_view), "n2")
-    progress.begin()
+    monkeypatch.setattr(drain_progress.BestEffort, "_loaded", loaded)
+    progress = drain_progress.BestEffort(SimpleNamespace(leaders_view=leaders_view), "n2")
     while not progress.poll()[0]:
         time.sleep(0.2)
     assert progress.left == (set() if has_room else {"real"})

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.parametrize("error", [AetherError, EndpointTrouble])
 
 @pytest.fixture
 def drain(monkeypatch):
-    for name in ("intents_of", "Moves", "RouteGuard", "align_blueprints"):
+    for name in ("Moves", "RouteGuard", "align_blueprints"):
         monkeypatch.setattr(eviction, name, MagicMock())
     return eviction.Eviction(MagicMock(), "n2", ["n1", "n2", "n3"], 0)
 

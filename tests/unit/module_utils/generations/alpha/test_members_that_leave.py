@@ -77,18 +77,6 @@ def test_returning_leader_finds_no_member_that_its_list_lacks(members, leaving):
     assert order(steps).endswith(f"restart {min(plays.cluster.running())}")
 
 
-@pytest.mark.parametrize("leaving", ["n5 n4", "n5 n1"])
-def test_graceful_removal_lowers_a_count_once_and_restores_it(members, leaving):
-    plays = members(5, forgets_scaling=True)
-    plays.cluster.deploy("shop", cart=3)
-    for step in plan(plays, remove=leaving.split()):
-        plays.step({**step, "graceful": {"mark": "/mark", "timeout": 0}})
-        assert len(plays.cluster.hosts("cart")) == 2, order([step])
-    plays.names = step["peers"]
-    plays.task(drain, state="settled")
-    assert len(plays.cluster.hosts("cart")) == 3
-
-
 def test_a_drain_that_must_succeed_keeps_its_room(members):
     plays = members(5)
     plays.cluster.deploy("shop", cart=3)

@@ -201,3 +201,12 @@ def test_a_replacement_raises_the_counts_and_is_not_refused_for_them(april, valu
     replacement = plan(april, "replace", replace="n3", confirmed_dead=["n3"])
     assert replacement["refusals"] == []
     assert replacement["counts_last"] == raised
+
+
+@pytest.mark.parametrize("april", [3], indirect=True)
+def test_a_drain_gives_the_minimum_of_the_inventory_back(april):
+    deploy(april, "100%")
+    april.task(drain, name="n3", make_room=True)
+    assert numbers(april) == (2, 2, 2)
+    april.task(drain, name="n3", state="active")
+    assert numbers(april) == (3, 3, 3)
