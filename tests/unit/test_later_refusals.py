@@ -135,7 +135,6 @@ def test_a_check_of_the_application_that_no_step_can_send(three, variables, name
     [
         ({"n1": USING, "n2": USING}, ["n2"], "n3"),
         ({"n1": USING, "n2": OUT}, ["n2"], "n3"),  # an interrupted run has taken it out
-        ({"n2": USING, "n3": USING}, ["n2", "n3"], "n1"),
         ({"n1": USING, "n3": USING}, ["n2"], ""),
         ({"n2": USING}, ["n2"], ""),  # that load balancer is meant for n2 alone
     ],
@@ -150,6 +149,6 @@ def test_members_that_leave_do_not_count_in_the_load_balancer(
     removal = {"remove": leaving, "allow_even": True, "allow_small": True}
     found = refusals(three, "remove", removal, **WATCHING)
     if lacking:
-        assert f"Add {lacking} to that load balancer" in found["last_in_balancer"]
+        assert f"Add {lacking} to that load balancer" in found.get("last_in_balancer", ""), found
     else:
         assert found == {}

@@ -6,7 +6,10 @@
 
 from __future__ import annotations
 
+import time
+
 import pytest
+from ansible import constants
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.causes import once_each
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -19,6 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     capacity_info,
     info,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_notes import (
     closing_table,
@@ -84,7 +88,12 @@ def test_members_with_one_endpoint_are_all_named():
     assert "endpoints" not in caught.value.message
 
 
-def ending(actions, release="old", is_paused=False, **variables):
+@pytest.fixture(autouse=True)
+def folder_of_the_run(tmp_path, monkeypatch):
+    monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path))
+
+
+def ending(actions, release="old", is_paused=False, skipped=(), **variables):
     """n1 to n3 ran 1.0.0-alpha before these steps."""
     jars = {"old": {"name": "1.0.0-alpha"}, "new": {"name": "the April candidate"}}
     seen = {"active": True, "jar_releases": {**jars, "current": jars["old"]}}
@@ -94,7 +103,11 @@ def ending(actions, release="old", is_paused=False, **variables):
     steps = [Step(n, a, host=n, new=n > "n3", release=release).as_data() for n, a in actions]
     members = [node for node in FIVE if (node, "stop") not in actions]
     plan = {"change": "add", "steps": steps, "members": members, "everyone": FIVE}
-    hostvars["n1"]["aether__plan"] = {"plan": plan}
+    time.sleep(0.01)  # the steps of the last call are older than this plan
+    hostvars["n1"]["aether__plan"] = {"plan": {**plan, "at": time.time()}}
+    for step in steps:
+        if step["node"] not in skipped:
+            StepLog(constants.DEFAULT_LOCAL_TMP).note_done(Step.from_data(step))
     return closing_table(RunState(hostvars, "n1"), variables, is_paused)
 
 
@@ -106,6 +119,15 @@ def test_a_change_ends_with_what_changed_and_the_exact_version():
         "Aether version: the April candidate.",
     ]
     assert ending(steps, "new")[-1] == "Aether version: 1.0.0-alpha; the April candidate."
+
+
+def test_a_step_that_a_play_has_skipped_is_not_reported():
+    steps = [(name, "restart") for name in ("n3", "n2", "n1")]
+    assert ending(steps, "new", skipped=["n2"]) == [
+        "Changed: restarted n1, n3.",
+        "MEMBER",
+        "Aether version: 1.0.0-alpha; the April candidate.",
+    ]
 
 
 def test_a_run_that_only_updates_keepers_says_so():

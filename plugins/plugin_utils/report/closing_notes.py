@@ -8,9 +8,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
+from ansible import constants as C
+
 from ...module_utils.api.node_release import OF_APRIL
 from ...module_utils.cluster.plan import Step
 from ...module_utils.cluster.report import VERSION_LINE
+from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import HostVariables, Variables, as_list
 from ..render.generations import of_inventory
 from ..run_state import RunState
@@ -20,6 +23,13 @@ MAY_RETURN = (
     "The services of %s could not be disabled. If that host ever boots again, disable its node and"
     " keeper first, or it may connect to the members."
 )
+
+
+def steps_done(run: RunState) -> Sequence[Step]:
+    """Return the steps that have happened. A user's play may skip hosts that the plan has."""
+    if run.plan.anew:  # a full restart changes all nodes, or fails
+        return run.plan.steps
+    return StepLog(C.DEFAULT_LOCAL_TMP).done(run.plan.steps, since=run.plan.at)
 
 
 def _verbs(steps: Sequence[Step]) -> dict[str, str]:
@@ -101,9 +111,10 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
         return [dry_run_line(steps, run.plan.members, _left_while_down(run, variables))]
     if is_paused or not status.get("table"):
         return list(status.get("table") or ())
+    done = steps_done(run)
     version = shown = status["release"]
     if shown == OF_APRIL.name:  # only their JARs tell them apart
-        version = installed_versions(run, steps) or shown
+        version = installed_versions(run, done) or shown
     preflight = run.own.preflight_findings
     named = [finding["message"] for finding in preflight if finding["code"] == "release"]
     is_named = bool(named) and all(text.endswith(" %s." % version) for text in named)
@@ -111,8 +122,8 @@ def closing_table(run: RunState, variables: Variables, is_paused: bool) -> list[
     table = [new for line in status["table"] for new in instead.get(line, [line])]
     if variables.get("ansible_check_mode"):
         return table
-    dead = _left_while_down(run, variables) if steps else []
-    changes = changed_members(steps, run.plan.members, dead) or updated_keepers(run)
+    dead = _left_while_down(run, variables) if done else []
+    changes = changed_members(done, run.plan.members, dead) or updated_keepers(run)
     return [*changes, *table]
 
 

@@ -17,6 +17,7 @@ from ...module_utils.cluster.placement import vanished
 from ...module_utils.cluster.refusals import found
 from ...module_utils.cluster.report import short
 from ...module_utils.operations.repair_log import RepairLog
+from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import HostResults, RunState
@@ -184,7 +185,12 @@ def monitoring_notes(run: RunState, variables: Variables) -> list[str]:
 
 
 def repairs(run: RunState) -> list[str]:
-    return RepairLog(C.DEFAULT_LOCAL_TMP).sentences(since=run.plan.at) if run.is_planned else []
+    """Say when requests or messages may have been lost: at a stop, or until a repair."""
+    if not run.is_planned:
+        return []
+    since = run.own.first_plan(run.plan).at
+    folder = C.DEFAULT_LOCAL_TMP
+    return [*StepLog(folder).warnings(since), *RepairLog(folder).sentences(since)]
 
 
 def last_notes(run: RunState, variables: Variables) -> list[str]:

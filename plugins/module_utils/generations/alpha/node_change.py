@@ -53,6 +53,7 @@ from ...operations.members.start import verify_access, verify_start
 from ...operations.members.trial import Canary
 from ...operations.routes import read_routing
 from ...operations.session import Session, common_result
+from ...operations.step_log import StepLog
 from ...operations.via_leader import write_through
 from . import drain
 from .api import v1
@@ -141,6 +142,8 @@ class NodeChange:
         session.disk_lists, arrival = dict(step.disk_lists), Arrival()
         starts = state != "stopped" and not session.check_mode
         leads = self.may_go_ahead() and not session.check_mode
+        if self.stops_undrained():
+            StepLog(session.folder).note_undrained(node)
         numbers = step.numbers if step.count else wanted_numbers(session.last)
         hangs_connected = is_silent_but_connected(session.last, node)
         if step.reboot and state == "stopped":
@@ -251,6 +254,17 @@ class NodeChange:
         if self.eviction and (leads or self.changes_leader()):
             self.eviction.before_leader_changes()
         return self.check()
+
+    def stops_undrained(self) -> bool:
+        """Tell whether the member stops with instances, although the inventory asks for a drain."""
+        step = self.step
+        is_start = self.state == "started" or (step.reboot and self.state != "stopped")
+        if is_start or self.session.check_mode or not (step.graceful or step.drains_first):
+            return False
+        look = self.session.last
+        view = look.view(self.name)
+        loaded = set(view.loaded or ()) if view else set()
+        return bool(self.not_drained or loaded.intersection(look.layout.on(self.name)))
 
     def changes_leader(self) -> bool:
         """A node that starts proposes a leader from its own peer list."""

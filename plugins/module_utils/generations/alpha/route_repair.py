@@ -14,6 +14,7 @@ from collections.abc import Collection, Mapping
 
 from ...basics.waiting import Lasting
 from ...cluster.extra_instances import Extra, wanted_counts
+from ...cluster.report import short
 from ...cluster.routes import Routing, hosts_of
 from ...operations.repair_log import RepairLog
 from ...operations.routes import confirmed_routing
@@ -56,12 +57,12 @@ class RouteRepair:
         untreated = [artifact for artifact in sorted(lost) if not self._is_starting(artifact)]
         blocked = list(filter(planner.is_blocked, untreated))
         if self._blocked.has_lasted(blocked, BLOCKED_AFTER):
-            self._announce("Replacing an instance", _damage(planner.routing, blocked))
+            self._announce("Replacing an instance", planner.routing, blocked)
             self._replace(blocked)
             return blocked
         due = list(filter(planner.can_add, untreated))
         if due:
-            self._announce("Starting one more instance", _damage(planner.routing, due))
+            self._announce("Starting one more instance", planner.routing, due)
             self.add(planner.order_of_adding(due, starting))
         return due
 
@@ -147,9 +148,10 @@ class RouteRepair:
             self._session.observe()
         self._tables.note(self._tables.noted(), minimums={})
 
-    def _announce(self, remedy: str, damage: str) -> None:
-        self._session.say(f"{remedy} to repair {damage}.")
-        RepairLog(self._session.folder).note(damage)
+    def _announce(self, remedy: str, routing: Routing, artifacts: Collection[str]) -> None:
+        self._session.say(f"{remedy} to repair {_damage(routing, artifacts)}.")
+        for damage in damages(routing, artifacts):
+            RepairLog(self._session.folder).note(damage)
 
     def _note(self, counts: Mapping[str, int], minimums: Mapping[str, int] | None = None) -> None:
         """Note what people want, before these counts are set."""
@@ -207,9 +209,17 @@ class RouteRepair:
         return age < (STARTS_WITHIN if self.is_short(artifact) else KNOWN_WITHIN)
 
 
+def damages(routing: Routing, artifacts: Collection[str]) -> list[str]:
+    """Say what these slices lack. Each subscriber is named: its messages may need sending again."""
+    without_routes = routing.lost_slices().intersection(artifacts)
+    unsubscribed = set(routing.delivery.unsubscribed).intersection(artifacts)
+    called_in_vain = set(artifacts) - without_routes - unsubscribed
+    parts = [f"the routes of {names(without_routes)}"] if without_routes else []
+    parts += [f"the subscription of {short(artifact)}" for artifact in sorted(unsubscribed)]
+    if called_in_vain:
+        parts.append(f"the calls to {names(called_in_vain)}")
+    return parts
+
+
 def _damage(routing: Routing, artifacts: Collection[str]) -> str:
-    if routing.lost_slices().intersection(artifacts):
-        return f"the routes of {names(artifacts)}"
-    if routing.unreachable_slices().intersection(artifacts):
-        return f"the subscription of {names(artifacts)}"
-    return f"the calls to {names(artifacts)}"
+    return " and ".join(damages(routing, artifacts))

@@ -10,8 +10,10 @@ It may be a member in sync, connected to others, or gone.
 from __future__ import annotations
 
 from ...basics.errors import AetherError, Data, Options
+from ...cluster.plan import Step
 from ..history import with_history
 from ..session import Session, common_result
+from ..step_log import StepLog
 from .arrival import (
     CONNECTED_TIMEOUT,
     SYNC_TIMEOUT,
@@ -62,6 +64,8 @@ def run(params: Options, session: Session) -> Data:
             changed = session.generation.members.change(after_trial(params, session), session)
             if session.warnings:
                 changed["warnings"] = [*changed.get("warnings", ()), *session.warnings]
+            if not (session.check_mode or changed.get("falls_back") or changed.get("unfinished")):
+                StepLog(session.folder).note_done(Step.from_data(params["step"]))
             return changed
 
         return with_history(session, lambda: with_traffic(params, session, change))
