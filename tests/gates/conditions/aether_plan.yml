@@ -152,13 +152,25 @@ roles/aether_plan/tasks/main.yml:
     runs: {aether__due.is_prepared: null}
     skips: {aether__due.is_prepared: true}
 
+roles/aether_plan/tasks/lower_counts.yml:
+  Order the steps again, because a member that leaves was drained:
+    runs: {aether__room: {needs_new_plan: true}}
+    skips:
+      - aether__room: {needs_new_plan: false}
+      - aether__room: {}
+
+roles/aether_plan/tasks/plan_again.yml:
+  Restore the instance counts if the new plan is refused:
+    runs: {aether__second_plan_at: 0}
+    skips: {aether__second_plan_at: 1769860800.5}
+
 roles/aether_plan/tasks/plan.yml:
   Check adopted nodes, hooks and exporters:
     runs: {aether__host_plan.has_further_checks: true}
     skips: {aether__host_plan.has_further_checks: false}
   Finish or undo an interrupted drain:
-    runs: {aether_change: add}
-    skips: {aether_change: full_restart}
+    runs: {aether__host_plan.ends_drains: true}
+    skips: {aether__host_plan.ends_drains: false}
   Prepare a full restart or a replacement:
     runs:
       - aether__host_plan.fences: true
