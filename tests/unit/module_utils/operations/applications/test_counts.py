@@ -210,3 +210,13 @@ def test_a_drain_gives_the_minimum_of_the_inventory_back(april):
     assert numbers(april) == (2, 2, 2)
     april.task(drain, name="n3", state="active")
     assert numbers(april) == (3, 3, 3)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("text", [SHOP, WITH_SECTIONS], ids=["maven", "sections"])
+@pytest.mark.parametrize(("later", "count"), [("80%", 3), ("60%", 2)])
+def test_a_removal_lowers_the_minimum_with_the_count(april, text, later, count):
+    deploy(april, "80%", text)
+    april.counts = {"slice_instances": later}
+    april.run(REMOVE)
+    assert numbers(april) == (count, count, count)

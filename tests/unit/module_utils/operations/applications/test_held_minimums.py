@@ -102,10 +102,11 @@ def test_the_minimum_gives_way_also_without_the_variable(april, text):
     april.task(drain, name="n3", make_room=True)
     assert numbers(april) == (2, 2)
     april.task(drain, name="n3", state="active")
-    april.task(blueprint, artifact=CART, instances=3, **april.counts)
     assert numbers(april) == (3, 3)
     april.task(blueprint, artifact=CART, instances=2, allow_lost_routes=True)
     assert numbers(april) == (2, 2)
+    april.task(blueprint, artifact=CART, instances=3, **april.counts)
+    assert numbers(april) == (3, 3)
 
 
 def test_a_minimum_that_the_user_writes_later_is_the_users(april):
