@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import re
+import time
 from collections import Counter
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -185,18 +186,19 @@ class V1(Api):
         return "POST", "/api/node/drain/" + node, None
 
     def make_it_send(self, client: Client, endpoint: Endpoint) -> None:
-        """Make a member send about 100 KB to the others: it asks them for a long name.
+        """Make a member send about 100 KB to the others: it asks them for long names.
 
         Nothing changes. The member notices then which others do not take what it sends
-        (docs/product.md 2).
+        (docs/product.md 2). Only three members own a name, so each request has another one.
         """
+        batch = int(time.monotonic())
 
-        def ask(asked: Endpoint) -> None:
+        def ask(number: int) -> None:
             with contextlib.suppress(EndpointTrouble):  # members that are gone do not answer
-                name = "x.%s:x:1.0.0" % ("x" * LONGEST_NAME)
-                client.read(asked, "/repository/info/" + folder_of(name), retries=0)
+                name = f"x.{'x' * LONGEST_NAME}:x{batch}-{number}:1.0.0"
+                client.read(endpoint, "/repository/info/" + folder_of(name), retries=0)
 
-        client.ask_all(ask, [endpoint] * 30)
+        client.ask_all(ask, range(30))
 
     def samples(self, client: Client, endpoint: Endpoint, members: Sequence[str]) -> Samples:
         """Read the latest sample of each member, as this one has it."""

@@ -227,9 +227,10 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.change not in ("start", "full_restart") and order.steps:
             refusals += migrating(session)
         polls.append(Ordered(look, order, refusals, began, generation))
+        passing = [_cause_of(refusal) for refusal in refusals if refusal.code in PASSING]
         if _waits_for_survivors(want, look, refusals):
             session.generation.members.probe_connections(session, look)
-        passing = [refusal.sentence for refusal in refusals if refusal.code in PASSING]
+            passing = [f"Waiting for the members to notice that {', '.join(want.gone)} is gone."]
         if generation.members.may_still_form(look) and order.steps and not order.restore:
             passing.append("All nodes run, and may still form their cluster.")
         return not passing, " ".join(passing)
@@ -240,6 +241,12 @@ def _order(session: Session, want: Want, hosts: Sequence[Host], since: str) -> O
         if want.hung:
             session.wait(poll, PATIENCE)
     return polls[-1]
+
+
+def _cause_of(refusal: Finding) -> str:
+    """Return its first sentence. The advice after it is only right once the wait has failed."""
+    cause, stop, _advice = refusal.sentence.partition(". ")
+    return cause + stop.strip()
 
 
 def _waits_for_survivors(want: Want, look: Look, refusals: Sequence[Finding]) -> bool:

@@ -477,7 +477,7 @@ class Api:
         return name, entry
 
     def artifact_info(self, request, group, artifact, version):
-        self.node.network.ask_all(len(group))  # the artifacts are spread over the members
+        self.node.network.ask_owners(f"{group}:{artifact}:{version}")
         name, entry = self.known_artifact(group, artifact, version)
         deployed = self.node.store.get("target/" + name) is not None
         return {"artifact": name, "size": entry["size"], "chunkCount": chunks(entry), "md5": entry["md5"], "sha1": entry["sha1"], "deployedAt": entry["at"], "isDeployed": deployed}

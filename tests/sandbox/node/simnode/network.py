@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import asyncio
 import hashlib
+import hashlib
 import json
 import socket
 import zlib
@@ -129,10 +130,11 @@ class Network(asyncio.DatagramProtocol):
         for peer in list(self.links):
             self.send(peer, message)
 
-    def ask_all(self, size: int) -> None:
-        """Send everybody a question of so many bytes. Those that live answer at once, so this matters only for the others."""
-        for link in self.links.values():
-            link.unanswered += size
+    def ask_owners(self, key: str) -> None:
+        """Ask the three members that own this key. Those that live answer at once, so this matters only for the others."""
+        ring = sorted({self.node.id, *self.links}, key=lambda member: hashlib.sha256(f"{member} {key}".encode()).digest())
+        for link in (self.links[owner] for owner in ring[:3] if owner in self.links):
+            link.unanswered += len(key)
             if link.unanswered > WINDOW and link.full_since is None:
                 link.full_since = self.node.now()
 

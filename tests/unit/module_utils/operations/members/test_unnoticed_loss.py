@@ -4,8 +4,13 @@
 
 """A recovery does not wait for minutes until a survivor that does not lead notices the loss."""
 
+from contextlib import closing
+
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from fakes import host, run
 from simnode.testing import SimCluster
@@ -47,3 +52,15 @@ def test_members_that_still_run_are_not_taken_for_lost(three):
     with pytest.raises(AetherError, match="still connected"):
         plan_without_the_lost(three, phase="saved")
     assert three.connected("n3") == 2
+
+
+def test_the_probe_reaches_four_lost_members_of_seven():
+    lost = [*LOST, "n3", "n4"]
+    with SimCluster(7, time_factor=1) as seven:
+        seven.start_all()
+        for node in lost:
+            seven.kill(node)
+        endpoint = parse_endpoints(seven.endpoint_list())[-1]
+        with closing(Client([endpoint])) as client:
+            v1.make_it_send(client, endpoint)
+        assert all(seven.nodes["n7"].links[node].full_since for node in lost)
