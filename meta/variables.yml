@@ -198,7 +198,14 @@ restore_state:
     type: str
     description: >-
       The host on which C(restore_state) finds the directory O(aether_state_path). By default, the
-      directory is on the controller.
+      directory is on the controller. Give both to C(recover) to choose the state that it restores.
+  aether_state_discard:
+    type: bool
+    default: false
+    version_added: 0.12.0
+    description: >-
+      Give up the lost state that O(aether_state_host) and O(aether_state_path) name, instead of
+      restoring it. The playbooks then no longer report it, and the keepers may delete it.
 support_bundle:
   aether_bundle:
     type: bool

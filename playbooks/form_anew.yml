@@ -91,8 +91,12 @@
             state: stopped
             # A member that leaves must not come back, and none may start when its host reboots.
             enabled: "{{ omit if aether__step and not aether__maintains else false }}"
-            files: "{{ [aether__mark] if aether__has_state else [] }}"
+            files: "{{ [aether__run_note, aether__mark] if aether__has_state else [] }}"
           vars:
+            aether__run_note:
+              path: "{{ aether__copy }}/run.json"
+              content: "{{ aether__choice.note | to_json }}"
+              mode: "0600"
             aether__mark:
               path: "{{ aether__copy }}/name"
               content: "{{ aether__seen.path | basename }}"
@@ -200,7 +204,9 @@
           ansible.builtin.debug:
             msg: "{{ aether__served.msg.splitlines() }}"
           run_once: true
-          when: aether__unserved | length == 0
+          when:
+            - aether__unserved | length == 0
+            - aether__choice.from_members
 
         - name: Note the failure
           ansible.builtin.set_fact:

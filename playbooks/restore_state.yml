@@ -5,6 +5,7 @@
 # Restore a saved state into a running cluster: the newest one that the hosts have, or -e aether_state_path=DIRECTORY, on the controller or, with
 # -e aether_state_host=NAME, on that host. Only what is missing is sent.
 # Where the cluster has something newer, the play refuses and shows the difference; -e aether_state_overwrite=true overwrites it.
+# With -e aether_state_discard=true, it gives up a lost state on the hosts instead of restoring it.
 - name: Check the inventory
   ansible.builtin.import_playbook: check_inventory.yml
 
@@ -17,23 +18,19 @@
   vars:
     ansible_pipelining: "{{ hostvars[inventory_hostname].ansible_pipelining | default(true) }}"
     aether__given_path: "{{ aether_state_path | default('') }}"
+    aether__needs_hosts: "{{ aether__given_path is falsy or aether_state_discard | default(false) | bool }}"
   tasks:
     - name: Look for saved states on the hosts
       ansible.builtin.include_role:
         name: pragmatica.aether.aether_keeper
-        tasks_from: find.yml
-      when: aether__given_path | length == 0
+        tasks_from: inspect.yml
+      when: aether__needs_hosts
 
-    - name: Refuse without a saved state
-      ansible.builtin.assert:
-        that:
-          - (aether__given_path or aether__on_hosts) | length > 0
-          - aether__given_path | length > 0 or aether_state_host | default('') | length == 0
-        fail_msg: >-
-          No changes were made. {{ aether_state_host | default('No host', true) }} has no saved state that this playbook can choose. Name one with
-          -e aether_state_path=DIRECTORY. [no_saved_state]
-        quiet: true
+    - name: Choose the saved state
+      pragmatica.aether._aether_choice:
+        moment: on_request
       run_once: true
+      register: aether__choice
 
     - name: Take the cluster's lock
       ansible.builtin.include_role:
@@ -42,9 +39,21 @@
         aether__playbook: restore_state
         aether__extra_lock_seconds: 480  # to keep routes, instances may move for minutes
 
+    - name: Discard the saved state
+      ansible.builtin.include_role:
+        name: pragmatica.aether.aether_keeper
+        tasks_from: discard.yml
+      when: inventory_hostname in aether__choice.discards
+
+    - name: Show the choice
+      ansible.builtin.debug:
+        msg: "{{ aether__choice.lines }}"
+      run_once: true
+      when: aether__choice.lines is truthy
+
     - name: Restore the state and wait until every slice is active
       pragmatica.aether.aether_state:
-        path: "{{ aether__given_path or aether__on_hosts.path }}"
+        path: "{{ aether__choice.path }}"
         max_instances: "{{ aether__max_instances | default(0) }}"
         overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
         overwrite: "{{ lookup('pragmatica.aether._variable', 'aether_state_overwrite') }}"
@@ -53,12 +62,11 @@
       environment:
         PYTHONPATH: /opt/{{ aether_keeper_service_name | default('aether-keeper') }}  # reads TOML before Python 3.11
       # On a host only root can read it. Without a host it is on the controller, where become has no effect.
-      become: "{{ aether__state_host | length > 0 }}"
-      delegate_to: "{{ aether__state_host or omit }}"
-      vars:
-        aether__state_host: "{{ aether_state_host | default('') if aether__given_path else aether__on_hosts.host }}"
+      become: "{{ aether__choice.host is truthy }}"
+      delegate_to: "{{ aether__choice.host or omit }}"
       run_once: true
       register: aether__restored
+      when: aether__choice.path is truthy
 
     - name: Show the outcome
       ansible.builtin.debug:
@@ -68,6 +76,7 @@
         # The folder of a switchover is temporary, and its plan has named what is not copied.
         aether__of_copy: "{{ aether__restored.msg.splitlines() | map('replace', aether__given_path, aether_from) | list }}"
       run_once: true
+      when: aether__choice.path is truthy
 
     - name: Return the cluster's lock
       ansible.builtin.include_role:

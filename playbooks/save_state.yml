@@ -14,6 +14,25 @@
   timeout: 0
   gather_facts: false
   tasks:
+    - name: Look at the state
+      pragmatica.aether.aether_state_info:
+        source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
+      run_once: true
+      register: aether__seen
+
+    - name: Find out why the cluster has no application
+      when: (aether__seen.state or {}).get('blueprints') is falsy
+      block:
+        - name: Look for saved states on the hosts
+          ansible.builtin.include_role:
+            name: pragmatica.aether.aether_keeper
+            tasks_from: inspect.yml
+
+        - name: Refuse the backup of a cluster that has lost its state
+          pragmatica.aether._aether_choice:
+            moment: before_backup
+          run_once: true
+
     - name: Save and verify the state
       pragmatica.aether.aether_state:
         state: saved

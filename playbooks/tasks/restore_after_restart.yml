@@ -23,7 +23,11 @@
     name: pragmatica.aether.aether_keeper
     tasks_from: restore.yml
     apply: {ignore_errors: true}
-  when: aether__formed is not failed and aether__on_hosts | default({}) | length > 0
+  vars:
+    aether__down_since: "{{ 0 if aether__choice.from_members else aether__since }}"
+  when:
+    - aether__formed is not failed
+    - aether__choice.host is truthy
 
 - name: Restore the state and wait until every slice is active
   pragmatica.aether.aether_state:
@@ -32,7 +36,7 @@
     endpoints: "{{ aether__ask.endpoints | default(omit) }}"
     api: "{{ aether__ask.api | default(omit) }}"
     path: "{{ aether__seen.path }}"
-    keep_newer: "{{ aether__on_hosts | default({}) | length > 0 }}"
+    keep_newer: "{{ aether__choice.host is truthy }}"
     since: "{{ aether__since }}"
     overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
     overwrite: "{{ lookup('pragmatica.aether._variable', 'aether_state_overwrite') }}"
@@ -41,7 +45,10 @@
   run_once: true
   ignore_errors: true
   register: aether__served
-  when: aether__formed is not failed and aether__restored | default({}) is not failed
+  when:
+    - aether__formed is not failed
+    - aether__restored | default({}) is not failed
+    - aether__choice.from_members
 
 - name: Note what has failed
   ansible.builtin.set_fact:

@@ -99,6 +99,6 @@
   ansible.builtin.fail:
     msg: >-
       The full restart failed, and was undone. {{ aether__failed }} {{ aether__back.msg }}
-      {{ aether__served.msg }} The inventory still describes what failed: correct it before you run
+      {{ aether__served.msg if aether__choice.from_members else aether__restored.msg }} The inventory still describes what failed: correct it before you run
       another playbook. [went_back]
   run_once: true

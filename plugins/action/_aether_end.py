@@ -15,6 +15,7 @@ from ..module_utils.basics.errors import Data
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.plain import plain
 from ..plugin_utils.run.run_end import build_run_end
+from ..plugin_utils.run.state_choice import NO_LOSS, host_states, lost_states
 from ..plugin_utils.run_state import RunState
 
 
@@ -25,4 +26,8 @@ class ActionModule(ActionBase):
         super().run(tmp, task_vars)
         inventory = Inventory(task_vars, self._templar.template)
         run = RunState(inventory.hostvars, inventory.here.host)
-        return {"changed": False, "run_end": plain(asdict(build_run_end(run, inventory.here)))}
+        lost = NO_LOSS
+        if run.own.status:
+            lost = lost_states(host_states(inventory), run, inventory.here)
+        run_end = build_run_end(run, inventory.here, lost)
+        return {"changed": False, "run_end": plain(asdict(run_end))}

@@ -14,13 +14,13 @@ from ..module_utils.api import redaction
 from ..module_utils.host.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
-from ..plugin_utils.hosts.newest_state import newest_state
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host
 from ..plugin_utils.hosts.uninstall import uninstall_plan
 from ..plugin_utils.inventory.cluster import members, needed
 from ..plugin_utils.inventory.monitoring import watched_groups, watching
 from ..plugin_utils.inventory.variables import HostVariables, refusing, wrong_variables
 from ..plugin_utils.legacy.filters import machines, node_service, preflight_hosts, retired
+from ..plugin_utils.legacy.newest_state import newest_state
 from ..plugin_utils.render.alert_rules import alert_rules
 from ..plugin_utils.render.exporter_files import exporter_files
 from ..plugin_utils.render.node_files import node_secrets

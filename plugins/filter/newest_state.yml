@@ -5,10 +5,11 @@ DOCUMENTATION:
   name: newest_state
   author: Contributors to the pragmatica.aether project (!UNKNOWN)
   version_added: 0.2.0
-  short_description: Part of role aether_keeper - the newest state that keepers have saved on their hosts
+  short_description: The saved state with the highest number, by the names of the keepers' folders
   description:
     - Chooses by the number of a saved state, which all keepers share. Dates count only between equal numbers.
     - A number that a majority of hosts cannot have had does not count. One host may have saved alone.
+    - The names do not tell whether a cluster has started empty, or who its members were. The playbook C(restore_state) knows both, so prefer it.
     - Empty if no host has a saved state.
   positional: most, members
   options:

@@ -33,6 +33,7 @@ RETURN:
       - C(full_restart), the state whose full restart was interrupted.
       - C(brings_state), whether the run saves and restores the state; C(is_in_window), whether C(aether_window) is open.
       - C(restart_since), when the restart began that resumes with this host. Empty without one.
+      - C(may_lack_state), whether the cluster may have started without a state that a host has.
       - C(has_states), whether a host of the plan may have a saved state from before this run.
       - C(without_states), the hosts of the plan that had none.
       - C(closing_table) and C(closing_notes), the lines with which the run ends.

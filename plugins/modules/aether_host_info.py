@@ -306,6 +306,18 @@ saved_states:
   returned: always
   type: dict
   version_added: 0.9.0
+state_reports:
+  description: For each cluster name, a JSON text about its saved states in O(state_dir). The
+    playbooks choose a state by it. Any version may change its form.
+  returned: always
+  type: dict
+  version_added: 0.12.0
+interrupted_run:
+  description: The C(playbook) of an unfinished full restart, and its C(options). Empty without
+    one. Any version may change its form.
+  returned: always
+  type: dict
+  version_added: 0.12.0
 keeper_collection:
   description: The collection version that has installed the keeper. Empty before 0.9.0.
   returned: always

@@ -68,6 +68,11 @@ class RegisteredPlan:
     def steps(self) -> tuple[Step, ...]:
         return tuple(Step.from_data(step) for step in self.data["steps"])
 
+    @property
+    def forms(self) -> bool:
+        """Whether its nodes start as a new cluster."""
+        return any(step.action == "form" for step in self.steps)
+
     def step_of(self, host: str, play: int = 1) -> Step | None:
         """Find the host's step in this play. A host has at most one in each."""
         return next((step for step in self.steps if (step.host, step.play) == (host, play)), None)
@@ -373,8 +378,18 @@ class HostResults:
     # --- a full restart
 
     @property
+    def playbook(self) -> str:
+        """The one that the user has called. Only the variables of a task have it."""
+        return str(self._variables.get("aether__playbook") or "")
+
+    @property
+    def shown_state(self) -> Result:
+        """The result of aether_state_info, from before the first stop."""
+        return self._result("aether__seen")
+
+    @property
     def interrupted_phase(self) -> str:
-        return str(self._result("aether__seen").get("phase") or "")
+        return str(self.shown_state.get("phase") or "")
 
     @property
     def restart_journal(self) -> Sequence[Result]:
@@ -487,6 +502,11 @@ class RunState:
     def has_ended(self) -> bool:
         """Whether the planned change is verified already, and a later playbook runs."""
         return any(self.of(host).verified_plan == self.plan.at for host in self.plan.everyone)
+
+    @property
+    def brings_state(self) -> bool:
+        """Whether the run is a full restart with a state that it has saved itself."""
+        return self.plan.save or (self.plan.anew and bool(self.own.interrupted_phase))
 
     @property
     def ran_before(self) -> Mapping[str, int]:

@@ -89,6 +89,34 @@ def installed_by_hand(lab):
     lab.options = by_hand.paste(lab, lab.play("adopt", THREE, ok=False).output)
 
 
+@case("interrupted")
+def full_restart_half_done(lab):
+    lab.variables.update(aether_yes=True, aether_state_allow=["blueprint"], aether_restore="never")
+    lab.play("keeper", THREE)
+    lab.play_until("full_restart", THREE, "Step 1 of 3 done", lab.interrupt)
+    yield "The playbook full_restart has stopped all nodes"
+    del lab.variables["aether_restore"]
+
+
+@case("lost_state")
+def only_one_copy(lab):
+    start_beside_one_copy(lab)
+    yield "The cluster does not have the saved state"
+
+
+@case("unwanted_state")
+def copy_to_give_up(lab):
+    start_beside_one_copy(lab)
+    yield "If you do not want it back"
+
+
+def start_beside_one_copy(lab):
+    lab.pool.exec("n3", "systemctl", "stop", "aether")
+    lab.reinstall("n1")
+    lab.reinstall("n2")
+    lab.play("site", THREE, ok=False)
+
+
 def report(lab, host):
     return lab.pool.exec(host, "curl", "-s", "http://127.0.0.1:9186/", check=False).stdout
 
@@ -110,9 +138,9 @@ def test_the_printed_command_clears_the_finding(hosts, walked):
     sentence = next(steps)
     status = hosts.play("status", THREE)
     assert sentence in status.text, status.tail()
-    command = r"ansible-playbook .*?pragmatica\.aether\.(\w+(?: -e [\w=/]+)*)"
+    command = r"ansible-playbook .*?pragmatica\.aether\.(\w+(?: -e [\w=/-]+)*)"
     play, *options = re.search(command, status.text.partition(sentence)[2])[1].split()
-    assert play == walked.play.split()[0], status.tail()
+    assert play == walked.play.split()[0].format(command="full_restart"), status.tail()
     next(steps, None)
     hosts.play(play, THREE, *options, *hosts.options)
     status = hosts.play("status", THREE, *hosts.options)

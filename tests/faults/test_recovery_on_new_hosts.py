@@ -4,8 +4,6 @@
 
 """Two of three hosts are lost, and only the disk of the third still has the state."""
 
-import re
-
 import pytest
 from lab_rc4 import Rc4Lab
 
@@ -50,9 +48,8 @@ def test_new_hosts_may_take_the_lost_ids_as_status_advises(lab):
 @pytest.mark.parametrize("lab", ["april"], indirect=True)
 def test_site_says_how_to_restore_a_state_that_only_one_host_has(lab):
     lab.pool.exec("n3", "systemctl", "stop", "aether-keeper", "aether")
-    formed = lab.play("site", RECOVERED, ids=LOST_IDS)
-    advice = re.search(r"run restore_state with (-e \S+ -e [\w=/-]+)", formed.text)
-    assert advice, formed.tail()
+    formed = lab.play("site", RECOVERED, ids=LOST_IDS, ok=False)
+    playbook, *options = formed.commands[0]
     assert not lab.has_state("n3")
-    lab.play("restore_state", RECOVERED, *advice[1].split(), ids=LOST_IDS)
+    lab.play(playbook, RECOVERED, *options, ids=LOST_IDS)
     assert lab.serves(RECOVERED)

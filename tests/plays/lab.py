@@ -48,6 +48,10 @@ systemctl kill --signal=KILL aether 2>/dev/null; systemctl disable --now --quiet
 mountpoint -q /opt/aether && umount --lazy /opt/aether
 rm -rf %s /etc/systemd/system/aether.service.d /run/aether.lock* /var/lib/aether.lock /var/lib/aether-state/full-restart && systemctl daemon-reload && systemctl reset-failed
 """ % " ".join(FILES)
+NO_KEEPER = """
+systemctl disable --now --quiet aether-keeper 2>/dev/null
+rm -rf /etc/systemd/system/aether-keeper.service /etc/aether-keeper /opt/aether-keeper /var/lib/aether-state /var/lib/private/aether-state
+"""
 RESTORE = """
 cat > /run/aether.lock
 tar -xpf %s -C / && rm -f /var/lib/aether/.running && systemctl daemon-reload && systemctl enable --quiet aether
@@ -143,6 +147,12 @@ class Result:
     def phase(self) -> str:
         """Name of the play that the output ends in."""
         return (re.findall(r"^PLAY \[(.*)\] \**$", self.output, re.M) or [""])[-1]
+
+    @property
+    def commands(self) -> List[List[str]]:
+        """Each playbook that the output advises, with its options."""
+        printed = re.findall(r"ansible-playbook -i \S+ pragmatica\.aether\.(\w+(?: -e [\w=/,.-]+)*)", self.output)
+        return [command.split() for command in dict.fromkeys(printed)]
 
     def tail(self, lines: int = 60) -> str:
         return "\n".join(self.output.splitlines()[-lines:])
@@ -287,11 +297,11 @@ class Lab:
             assert (result.code == 0) is ok, result.tail()
         return result
 
-    def play_until(self, name: str, hosts: Sequence[str], line: str, then, **variables) -> Result:
+    def play_until(self, name: str, hosts: Sequence[str], line: str, then, *arguments: str, **variables) -> Result:
         """Run a play and call ``then(process)`` as soon as its output has ``line``; the result once it has ended."""
         start, output = time.monotonic(), []
         process = subprocess.Popen(
-            ["env", "--default-signal=INT", *self.command(playbook(name), hosts, **variables)],  # a background job ignores Ctrl-C
+            ["env", "--default-signal=INT", *self.command(playbook(name), hosts, *arguments, **variables)],  # a background job ignores Ctrl-C
             cwd=self.folder, env=self.environment(), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True,
         )
         done = False
@@ -418,6 +428,18 @@ class Lab:
         self.unfront(host)
         self.pool.exec(host, "sh", "-c", WIPE)
         self.switch(host)
+
+    def reinstall(self, host: str) -> None:
+        """As ``wipe``, and the keeper and its saved states are gone, too."""
+        if not self.pool.powered(host):
+            self.boot(host)
+        self.pool.exec(host, "sh", "-c", NO_KEEPER)
+        self.wipe(host)
+
+    def saved_versions(self, host: str) -> List[int]:
+        """The numbers of the states that the host's keeper has, the newest last."""
+        names = self.pool.exec(host, "ls", "/var/lib/aether-state/", check=False).stdout
+        return sorted(map(int, re.findall(r"Z-(\d+)$", names, re.M)))
 
     def boot(self, host: str) -> None:
         """Switch a host on again, with its node stopped: that would wait for other hosts, and the end of the boot for it."""

@@ -240,6 +240,7 @@
     - aether_state_dir
     - aether_state_path
     - aether_state_host
+    - aether_state_discard
     - aether_blueprint_files
     - aether_overrides
     - aether_state_allow

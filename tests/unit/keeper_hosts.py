@@ -91,6 +91,7 @@ class Hosts:
             "versions": 5,
             "copy": "",
             "jars": str(self.folder / (node + "-jars")),
+            "data": str(self.folder / (node + "-data")),
             "restore": True,
             "jar": str(self.folder / (node + ".jar")),
             "maintenance": str(self.folder / (node + ".maintenance")),

@@ -233,7 +233,8 @@ class World:
         quiet = self.now - host.shown[1]
         seen = keeping.Seen(shown, self.active, events, self.uptimes(), quiet, DEFAULT_THRESHOLDS)
         at = self.now + host.clock
-        now, decision, version = keeping.consider(seen, host, keepers, self.now, at)
+        verdict = keeping.consider(seen, host, keepers, self.now, at)
+        now, decision, version = verdict.state, verdict.decision, verdict.version
         if decision.action == keeping.RESTORE:
             self.restore(host.copy_of(version).state, host)
             assert self.fine(), "%s restored %s" % (host.name, self.lost())

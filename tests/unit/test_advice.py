@@ -710,8 +710,7 @@ def emptied(april):
     april.cluster.start_all()
     april.have_saved(confirmed_seconds_ago=900)
     yield
-    april.restore_state()  # as the keepers do
-    april.have_saved()
+    april.have_saved()  # as the keepers say after the restore
 
 
 @case("node_certificate")

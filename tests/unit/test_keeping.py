@@ -39,7 +39,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
     Version,
     mark,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.newest_state import (
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.newest_state import (
     newest_state,
 )
 from builders import cluster, gone, member
@@ -138,7 +138,8 @@ def test_without_a_majority_of_copies_nothing_is_put_back():
     assert decide(EMPTY, {"n1": claim(saved)}, own=[saved]) == WAIT
     assert decide(EMPTY, {"n1": claim(saved), "n2": claim()}, own=[saved]) == WAIT
     told = {"n1": claim(saved), "n2": claim(), "n3": claim()}
-    assert decide(EMPTY, told, own=[saved]) == SAVE, "left there by another cluster"
+    assert decide(EMPTY, told, own=[saved]) == WAIT, "an empty start is no state to save"
+    assert decide(PARTLY, told, own=[saved]) == SAVE, "the copy may be of another cluster"
     assert decide(EMPTY, dict(all_have(saved), n1=claim())) == WAIT, "a new host"
 
 

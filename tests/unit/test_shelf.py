@@ -137,6 +137,7 @@ def test_states_without_their_jars_do_not_push_out_the_last_complete_one(tmp_pat
     made = shelf.Shelf(str(tmp_path), "shop", 1, print)
     for number in (1, 2, 3):
         made.add(version_of(number), lambda folder, number=number: fill(folder, number))
+        made.rotate()
     assert [version.number for version in opened(tmp_path).versions] == [3, 1]
 
 

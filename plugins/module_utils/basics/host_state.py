@@ -68,10 +68,12 @@ class HostState:
     drains: Sequence[str] = ()
     has_states: bool = False
     saved_states: Data = field(default_factory=dict)
+    state_reports: Mapping[str, str] = field(default_factory=dict)
     keeper_collection: str = ""
     standby: Mapping[str, str] = field(default_factory=dict)
     last_id: str = ""
     full_restart: str = ""
+    interrupted_run: Data = field(default_factory=dict)
     restart_since: str = ""
     unfinished_step: str = ""
     maintained_at: str = ""

@@ -38,6 +38,7 @@ class WantedNode:
 class Host:
     id: str = ""
     host: str = ""  # its name in the inventory
+    cluster: str = "aether"  # the name under which its keeper saves states
     endpoint: str = ""  # ID=URL
     peer: str = ""  # ID:ADDRESS:PORT
     socket: str = ""  # ADDRESS:PORT
@@ -63,6 +64,7 @@ class Host:
     drain_allow: Sequence[str] = ()
     watches_balancer: bool = False  # its step reads the keepers' records of health checks
     check_problem: str = ""  # why its step cannot use aether_check_path or its headers
+    keeps_states: bool = True  # aether_keeper; without it, saved states are only leftovers
     has_keeper: bool = False
     keeper_answers_locally: bool = False
     keeper_port: int = 0

@@ -100,9 +100,9 @@ REFUSALS = {
         " to another one. Correct its address in the inventory."
     ),
     "interrupted": (
-        "A full restart was interrupted, and the cluster does not have its state. Run"
-        " full_restart with the same options. To start over with an empty cluster, move the"
-        " saved state away."
+        "A playbook was interrupted after it had stopped all nodes, and the cluster does not have"
+        " its state. Run %s again, with the same options as before. To start over with an empty"
+        " cluster instead, move aether_keeper_dir away on every host."
     ),
     # The cluster as it runs now
     "no_cluster": "No node of the inventory answers. Start the cluster with site.",

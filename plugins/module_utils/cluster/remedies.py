@@ -16,6 +16,9 @@ from ..basics.release import RC4
 
 SITE, RESTART, FULL_RESTART = "site", "rolling_restart", "full_restart"
 APPLY = "scale_slices -e aether_blueprint=FILE"
+# The cluster may have another version of the application by now.
+RESTORE = "restore_state {state} -e aether_state_overwrite=true"
+DISCARD = "restore_state {state} -e aether_state_discard=true"
 NO_PLAY = ""  # the sentence says what to do
 
 
@@ -112,7 +115,10 @@ REMEDIES = {
     "stale_lock": Remedy("site -e aether_break_lock={run}"),
     "no_keeper": Remedy("keeper"),
     "not_saved": Remedy("keeper"),
-    "not_restored": BY_HAND,
+    "not_restored": Remedy("restore_state"),
+    "lost_state": Remedy(RESTORE),
+    "unwanted_state": Remedy(DISCARD),
+    "interrupted": Remedy("{command}"),
     "passed_over": Remedy("restore_state -e aether_state_host={host} -e aether_state_path={path}"),
     "damaged_state": BY_HAND,
     "newer_release": BY_HAND,

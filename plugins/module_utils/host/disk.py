@@ -77,8 +77,9 @@ class Disk(JarFolder):
     def write_drain(self, note: Data) -> None:
         path = Path(self.data, DRAINS, quote(note["node"], safe="") + ".json")
         with as_user(self._owner):
-            path.parent.mkdir(0o700, exist_ok=True)
-            write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o600)
+            path.parent.mkdir(exist_ok=True)
+            path.parent.chmod(0o750)  # the keeper reads them, through the node's group
+            write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o640)
 
     def has_intents(self, folder: str | None) -> bool:
         """Whether a drain that ran on this host has left a note. See alpha/intents.py."""

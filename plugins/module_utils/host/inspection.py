@@ -41,6 +41,7 @@ from .runtimes import find_java, find_python
 from .sections import repositories_in
 from .standby import read_note
 from .state_history import survey
+from .state_reports import state_reports
 from .unit import FENCE, UNIT, main_process, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
@@ -164,10 +165,12 @@ def inspect_host(module: Any) -> HostState:
         drains=_drains_on(disk),
         has_states=os.path.exists(given["state_dir"]),
         saved_states=saved_states,
+        state_reports=state_reports(given["state_dir"], unit["InvocationID"] if is_active else ""),
         keeper_collection=str(keeper.get("collection", "")),
         standby=vars(read_note(given["install_dir"])),
         other_nodes=other_nodes(service),
         full_restart=note(given["state_dir"], notes.FULL_RESTART, "name"),
+        interrupted_run=read_json(f"{given['state_dir']}/{notes.INTERRUPTED_RUN}"),
         paths={p: described(module, p) for p in given["paths"] if os.path.lexists(p)},
         boot_id=machine.boot_id(),
         machine=machine.describe(int(unit["MainPID"] or 0), data_dir, given["cpu_seconds"]),

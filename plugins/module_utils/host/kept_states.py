@@ -20,7 +20,7 @@ from pathlib import Path
 
 from ..basics.errors import AetherError
 from ..saving import saved, stored
-from ..saving.shelf import CONFIRMED, SET_ASIDE, folder_name
+from ..saving.layout import CONFIRMED, SET_ASIDE, folder_name
 from .installation import Installation, Part
 from .jar_folder import path_of
 from .notes import BALANCERS, COPIED, FULL_RESTART, OF_JOBS, RESTART_NODE

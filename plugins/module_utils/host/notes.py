@@ -24,6 +24,7 @@ BALANCERS = "balancers.json"  # those that the health check has turned away
 COPIED = "copied"
 RESTART_NODE = "restart-node"  # if it exists when the keeper ends, the node is restarted
 FULL_RESTART = "full-restart"
+INTERRUPTED_RUN = FULL_RESTART + "/run.json"  # see saving/restart_journal.py
 OF_JOBS = "of-jobs"
 
 # By the name of a service.

@@ -16,8 +16,8 @@ from glob import escape, glob
 
 from ..basics.errors import Data
 from ..basics.files import read_json
+from ..saving.lineage import ANEW
 from ..saving.stored import fits
-from ..saving.versions import ANEW
 
 MANIFEST = {"number": int, "cluster": str, "format": (int,), "passed_over": ([str],)}
 SLICES = {"blueprints": [{"slices": [{"artifact": str}]}]}

@@ -12,30 +12,14 @@ from typing import Any
 
 from ..api.client import Client, Endpoint, EndpointTrouble
 from ..api.endpoints import at_port
-from ..basics.standby import Standby
 from ..cluster.balancers import Balancer, Records
 from ..cluster.look import Look
 from ..cluster.quorum import majority
 from . import stored
-from .versions import Keepers, Report, mark, version_from
+from .choice import choose
+from .versions import MOST, Keepers, Report, report_from
 
 CONNECT_TIMEOUT, READ_TIMEOUT = 1.0, 2.0
-MOST = 100  # versions, balancers or members that one keeper can tell
-FORM = {
-    "cluster": str,
-    "versions": ([{}],),
-    "run": (str,),
-    "generation": (str,),
-    "standby": ({str: str},),
-    "damaged": ([str],),
-    "confirmed_seconds_ago": (float,),
-    "trouble": (bool,),
-    "short_interval": (bool,),
-    "endpoints": ([str],),
-    "locked": (bool,),
-    "cpu_limit": (float,),
-    "leaving": ([str],),
-}
 BALANCER_FORM = {
     "name": str,
     "interval": float,
@@ -91,31 +75,6 @@ def _read(members: Sequence[Endpoint], port: int, path: str) -> dict[str, Any]:
     return {str(endpoint.name): document for endpoint, document in answers}
 
 
-def report_from(data: Any) -> Report | None:
-    """None for whatever no keeper says. The first release only tells its newest version."""
-    if not stored.fits(data, FORM):
-        return None
-    versions = set(map(version_from, [data, *(data.get("versions") or [])[:MOST]]))
-    agreed = version_from(data.get("agreed"))
-    return Report(
-        tuple(sorted(filter(None, versions), reverse=True)),
-        mark(agreed) if agreed else None,
-        data.get("run") or "",
-        frozenset(data.get("damaged") or ()),
-        data["cluster"],
-        data.get("confirmed_seconds_ago"),
-        bool(data.get("trouble")),
-        bool(data.get("short_interval")),
-        is_old="versions" not in data,
-        generation=data.get("generation") or "",
-        standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
-        endpoints=tuple((data.get("endpoints") or ())[:MOST]),
-        is_locked=bool(data.get("locked")),
-        leaving=tuple((data.get("leaving") or ())[:MOST]),
-        cpu_limit=max(data.get("cpu_limit") or 0, 0) or None,
-    )
-
-
 def is_saved(reports: Mapping[str, Report], look: Look) -> bool:
     """Whether a majority of the hosts can restore the newest state that each has saved."""
     versions = [(report.version, report.damaged) for report in reports.values()]
@@ -132,7 +91,8 @@ def may_stop_hung_nodes(reports: Mapping[str, Report], look: Look) -> bool:
 
 def sentence(reports: Mapping[str, Report]) -> str:
     """Which state is saved, and where; empty without any."""
-    newest = Keepers("", tuple(reports), reports).winner()
+    keepers = Keepers("", tuple(reports), reports)
+    newest = choose(keepers).version or choose(keepers, is_asked=True).version
     if newest is None:
         return ""
     holders = [m for m, r in reports.items() if r.version and r.version.digest == newest.digest]

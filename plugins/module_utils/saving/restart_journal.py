@@ -2,16 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Was a full restart interrupted?
+"""Tells whether a full restart was interrupted, and which command finishes it.
 
-Each host has the name of its saved state, from the stop of its node until the state is restored.
-Earlier releases also noted its progress in ``journal.json`` beside the state on the controller.
+Each host has the name of its saved state and a ``RestartRun``, from the stop of its node until the
+state is restored. Earlier releases also noted its progress in ``journal.json`` beside the state on
+the controller.
 """
 
 from __future__ import annotations
 
 import os
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
@@ -19,8 +21,51 @@ from ..basics.errors import AetherError
 from ..cluster.full_restart import UNFINISHED
 from ..cluster.host import Host
 from . import stored
+from .host_states import option
 
 PHASES = ("saved", *UNFINISHED, "restored")
+PLAYBOOKS = ("full_restart", "recover", "upgrade", "add_node", "remove_node")
+# Those that say which cluster forms, and with which state. None of them holds a secret.
+OPTIONS = (
+    "aether_remove",
+    "aether_remove_dead",
+    "aether_confirm_dead",
+    "aether_allow_even",
+    "aether_allow_small",
+    "aether_release",
+    "aether_tls_before",
+    "aether_state_source",
+    "aether_state_host",
+    "aether_state_path",
+)
+RUN_FORM = {"playbook": str, "options": {str: str}, "slices": [str], "source": str}
+
+
+@dataclass(frozen=True)
+class RestartRun:
+    """A run that stops all nodes. ``slices``: those that the member ``source`` showed before."""
+
+    playbook: str = PLAYBOOKS[0]
+    options: Mapping[str, str] = field(default_factory=dict)
+    slices: Sequence[str] = ()
+    source: str = ""
+
+    @property
+    def command(self) -> str:
+        """The playbook with its options."""
+        given = [option(name, self.options[name]) for name in OPTIONS if name in self.options]
+        return " ".join([self.playbook, *given])
+
+
+def interrupted_run(hosts: Sequence[Host]) -> RestartRun | None:
+    """Find the run that has not ended. Collection 0.11.0 and earlier did not note which it was."""
+    known = interrupted(hosts)
+    if known is None:
+        return None
+    note = next(host.state.interrupted_run for host in hosts if host.host == known[1])
+    if not stored.fits(note, RUN_FORM) or note["playbook"] not in PLAYBOOKS:
+        return RestartRun()
+    return RestartRun(**{name: note[name] for name in RUN_FORM})
 
 
 def phase_of(path: str) -> str:

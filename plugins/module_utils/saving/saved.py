@@ -34,12 +34,12 @@ from ..basics.files import sync
 from ..cluster.blueprints import from_toml
 from . import restart_journal, stored
 from .blueprint_files import fits, text_of, whole_file
+from .layout import MANIFEST, STATE
+from .lineage import Version
 from .state import State, as_data, dormant, from_data
-from .versions import Version
 
 FORMAT = 3  # the newest; see _format_of
 PART = ".part"
-MANIFEST, STATE = "manifest.json", "state.json"
 MANIFEST_FORM = {
     "cluster": str,
     "at": str,
@@ -156,11 +156,11 @@ def read(path: str, is_new: bool = False) -> Saved:
     Raises AetherError: ``incomplete`` if a file is missing or changed, ``newer_release``.
     """
     try:
-        about = stored.load(Path(path, MANIFEST), MANIFEST_FORM, FORMAT)
+        about = _load(path, MANIFEST, MANIFEST_FORM)
         for name, known in about["files"].items():
             if not is_new and _checksum(Path(path, name)) != known["sha256"]:
                 raise ValueError("%r has changed since the save" % name)
-        state = from_data(stored.load(Path(path, STATE), {}, FORMAT))
+        state = from_data(_load(path, STATE, {}))
     except (OSError, ValueError) as error:
         raise _incomplete(path, error) from None
     version = Version(about.get("number") or 0, about["at"], about.get("digest") or "")
@@ -192,7 +192,7 @@ def _entry(path: str) -> Data:
     try:
         if path.endswith(PART):
             raise ValueError("a save was interrupted")
-        about = stored.load(Path(path, MANIFEST), MANIFEST_FORM, FORMAT)
+        about = _load(path, MANIFEST, MANIFEST_FORM)
     except (OSError, ValueError, AetherError) as error:
         why = str(error)
     return {
@@ -220,6 +220,14 @@ def unpack(packed: Path, path: str) -> None:
             zipfile.ZipFile(packed).extractall(folder)
         except zipfile.BadZipFile as error:
             raise _incomplete(path, error) from None
+
+
+def _load(path: str, name: str, form: Any) -> Any:
+    """Read a JSON file of a saved state. Its errors name the file."""
+    try:
+        return stored.load(Path(path, name), form, FORMAT)
+    except ValueError as error:
+        raise ValueError(f"{name} cannot be read ({error})") from None
 
 
 def _checksum(path: Path) -> str:

@@ -4,11 +4,6 @@
 
 """The states that a keeper has saved on its host, and what it remembers about them.
 
-    FOLDER/
-        CLUSTER-20261220T181500Z-12/    a saved state (saved.py) with its date and number
-        confirmed.json                  when the cluster last showed the newest one
-        uninstalled/                    states of a cluster that was removed; no keeper reads them
-
 A file may be damaged. Then an older state is not taken for the newest one: ``confirmed.json`` has
 all versions, too. A state of a newer format is not damaged, and no older one stands in for it.
 """
@@ -17,22 +12,24 @@ from __future__ import annotations
 
 import json
 import os
-import re
 import shutil
 import time
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from pathlib import Path
 
 from ..basics.errors import AetherError, Data
+from ..basics.files import read_json
 from . import stored
+from .ancestry import lineage_of
 from .keeping import Confirmed, outdated
-from .saved import MANIFEST, PART, Saved, read, writing
+from .layout import CONFIRMED, DISCARDED, MANIFEST, SET_ASIDE, folder_ending, folder_name
+from .lineage import ANEW, Copy, Version, intact_heads, lineage_from, mark, version_from
+from .saved import PART, Saved, read, writing
 from .state import digest
-from .versions import ANEW, Report, Version, mark, version_from
+from .versions import Keepers, Report
 from .wanted_state import Removals
 
-CONFIRMED = "confirmed.json"
-SET_ASIDE = "uninstalled"
 FORMAT = 1
 FORM = {
     "clock": (float,),
@@ -43,11 +40,6 @@ FORM = {
     "deletions": ([str],),
     "past": ([str],),
 }
-
-
-def folder_name(cluster: str) -> str:
-    """How the folders of its states begin. tasks/find.yml does the same."""
-    return re.sub(r"[^A-Za-z0-9_.-]", "_", cluster)
 
 
 def clock() -> float:
@@ -81,10 +73,11 @@ class Shelf:
         self.versions = sorted(found.union(self._in_manifests()), reverse=True)
         self._read: dict[Version, Saved | None] = {}
         self._too_new: dict[Version, AetherError] = {}
+        self._heads: tuple[Copy, ...] = ()
         self._open_newest()
 
     def path_of(self, version: Version) -> str:
-        return os.path.join(self.folder, self.name + _ending(version))
+        return os.path.join(self.folder, self.name + folder_ending(version))
 
     def report(self, run: str) -> Report:
         """What the keeper tells the others. Another thread asks for it, at any time."""
@@ -92,7 +85,17 @@ class Shelf:
         readable = {v.digest for v, files in opened.items() if files}
         damaged = frozenset(v.digest for v in opened if v not in self._too_new) - readable
         age = clock() - self.confirmed.at if self.versions else None
-        return Report(tuple(self.versions), self.agreed, run, damaged, self.cluster, age)
+        heads = [replace(head, is_discarded=self._is_discarded(head)) for head in self._heads]
+        return Report(
+            tuple(self.versions),
+            self.agreed,
+            run,
+            damaged,
+            self.cluster,
+            age,
+            told_heads=tuple(heads),
+            confirmed_runs=self.confirmed.runs,
+        )
 
     def copy_of(self, version: Version) -> Saved | None:
         """What this host has of the state of a version."""
@@ -108,15 +111,34 @@ class Shelf:
         self._read.pop(version, None)
         self.versions = sorted({version, *self.versions}, reverse=True)
         self._open_newest()
+        self._remember()
+
+    def rotate(self) -> None:
+        """Delete old states, but neither a head nor the newest one that has all its JARs."""
+        old_versions = outdated(self.versions, self.keep)
+        if not old_versions:
+            return
         readable = filter(None, map(self._open, self.versions))
         complete = next((state for state in readable if not state.missing_jars), None)
         staying = {state.version for state in (self.copy, complete) if state}
-        for old in outdated(self.versions, self.keep):
+        staying.update(head.version for head in self._heads)
+        for old in old_versions:
             if old not in staying:
                 shutil.rmtree(self.path_of(old), ignore_errors=True)
                 self.versions.remove(old)
                 self._read.pop(old, None)
-        self._remember()
+
+    def amend(self, keepers: Keepers) -> None:
+        """Renew the lineage of the newest state. Its members can change while the state stays."""
+        if not (self.copy and self._heads):
+            return
+        lineage = lineage_of(self.copy, keepers, self.copy_of, is_continued=True)
+        if lineage == self._heads[0].lineage:
+            return
+        path = Path(self.copy.path, MANIFEST)
+        if manifest := read_json(str(path)):
+            stored.write(path, {**manifest, "lineage": lineage.as_data()})
+            self._find_heads()
 
     def confirm(self, uptimes: Mapping[str, float], runs: Mapping[str, str], agreed: bool) -> None:
         """Note that members in sync show the newest saved state now.
@@ -150,6 +172,20 @@ class Shelf:
     def _open_newest(self) -> None:
         intact = (v for v in self.versions if self._open(v) or v in self._too_new)
         self.copy = next(map(self._open, intact), None)
+        self._find_heads()
+
+    def _find_heads(self) -> None:
+        copies = []
+        for version in self.versions:
+            if manifest := read_json(os.path.join(self.path_of(version), MANIFEST)):
+                copies.append(Copy(version, lineage_from(manifest)))
+        self._heads = intact_heads(copies, self._is_intact)
+
+    def _is_intact(self, copy: Copy) -> bool:
+        return bool(self._open(copy.version)) or copy.version in self._too_new
+
+    def _is_discarded(self, copy: Copy) -> bool:
+        return os.path.isdir(os.path.join(self.path_of(copy.version), DISCARDED))
 
     def _open(self, version: Version) -> Saved | None:
         """The saved state, None if it is damaged."""
@@ -180,7 +216,7 @@ class Shelf:
             if (
                 version
                 and about.get("cluster") == self.cluster
-                and folder.endswith(_ending(version))
+                and folder.endswith(folder_ending(version))
             ):
                 # The first release had all characters of the cluster's name there, also slashes.
                 os.rename(folder, self.path_of(version))
@@ -206,7 +242,3 @@ class Shelf:
             "past": sorted(self.removals.past),
         }
         stored.write(Path(self.folder, CONFIRMED), data)
-
-
-def _ending(version: Version) -> str:
-    return "-%s-%d" % (re.sub(r"[^0-9TZ]", "", version.at), version.number)

@@ -2,9 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Which saved version counts, if the hosts have different ones?
+"""Counts the hosts that have each saved version, and numbers new ones.
 
-What a majority of hosts had saved. One host may say anything, and others may have been away.
+One host may say anything, and others may have been away. choice.py builds on this vote.
 
 * A version is its number and the checksum of its state. Dates come from clocks, which may be wrong.
 * A new state gets a number above all that a majority of hosts knows. So it is greater than each
@@ -15,48 +15,39 @@ What a majority of hosts had saved. One host may say anything, and others may ha
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any, NamedTuple
+from typing import Any
 
+from ..basics.errors import Data
 from ..basics.standby import Standby
 from ..cluster.quorum import majority
 from . import stored
+from .lineage import ANEW, Copy, Mark, Version, copy_from, mark, version_from
 
 # A number that is further ahead than this is wrong. So nobody can use up the numbers.
 REACH = 1_000_000
-ANEW = 1000  # the number of a state that was restored is a multiple of this
 OLD = 120.0  # seconds after which a state counts as one that the members do not show any more
-VALID = re.compile(r"([0-9]{4}(-[0-9]{2}){2}T([0-9]{2}:){2}[0-9]{2}Z)? [0-9a-z]{1,64}")
-
-Mark = tuple[int, str]
-
-
-class Version(NamedTuple):
-    """Identifies a saved state, equally on all hosts.
-
-    The greatest is the newest. Dates count only between equal numbers.
-    """
-
-    number: int
-    at: str
-    digest: str
-
-
-def mark(version: Version) -> Mark:
-    """A version, equally on all hosts."""
-    return version.number, version.digest
-
-
-def version_from(data: Any) -> Version | None:
-    """The version in a keeper's answer or in a manifest. None if there is no valid one."""
-    if not stored.fits(data, {"number": int, "at": (str,), "digest": str}):
-        return None
-    found = Version(data["number"], data.get("at") or "", data["digest"])
-    is_valid = found.number and VALID.fullmatch("%s %s" % (found.at, found.digest))
-    return found if is_valid else None
+MOST = 100  # versions, balancers or members that one keeper can tell
+FORM = {
+    "cluster": str,
+    "versions": ([{}],),
+    "run": (str,),
+    "generation": (str,),
+    "standby": ({str: str},),
+    "damaged": ([str],),
+    "confirmed_seconds_ago": (float,),
+    "trouble": (bool,),
+    "short_interval": (bool,),
+    "endpoints": ([str],),
+    "locked": (bool,),
+    "cpu_limit": (float,),
+    "leaving": ([str],),
+    "heads": ([{}],),
+    "confirmed_runs": ({str: str},),
+    "unreadable": ([str],),
+}
 
 
 @dataclass(frozen=True)
@@ -73,6 +64,9 @@ class Report:
     ``endpoints``: of the members that it knows, each as ID=URL. Empty before collection 0.11.0.
     ``is_locked``: a playbook holds its host's lock. ``leaving``: whom that removes or replaces.
     ``cpu_limit``: the cores that a CPU quota leaves to its node. None without a quota.
+    ``told_heads``: see ``heads``. Empty before collection 0.12.0, as is ``confirmed_runs``: the
+    ``run`` of each member when the cluster last showed the newest state.
+    ``unreadable``: sentences about its newest states that are damaged. Only an inspection has them.
     """
 
     versions: tuple[Version, ...] = ()
@@ -90,6 +84,15 @@ class Report:
     is_locked: bool = False
     leaving: tuple[str, ...] = ()
     cpu_limit: float | None = None
+    told_heads: tuple[Copy, ...] = ()
+    confirmed_runs: Mapping[str, str] = field(default_factory=dict)
+    unreadable: tuple[str, ...] = ()
+
+    @cached_property
+    def heads(self) -> tuple[Copy, ...]:
+        """The intact states that no other one on this host includes, the newest first."""
+        intact = [version for version in self.versions if version.digest not in self.damaged]
+        return self.told_heads or tuple(map(Copy, intact[:1]))
 
     @property
     def version(self) -> Version | None:
@@ -100,6 +103,11 @@ class Report:
     def current(self) -> bool:
         return not self.trouble and self.confirmed is not None and self.confirmed < OLD
 
+    @property
+    def is_behind(self) -> bool:
+        """Whether it has not seen its state for long. During a playbook, a new member's waits."""
+        return bool(self.version) and not (self.current or self.is_locked)
+
     @cached_property
     def marks(self) -> frozenset[Mark]:
         return frozenset(map(mark, self.versions))
@@ -108,19 +116,89 @@ class Report:
         """Whether this host has this version, or its state as the newest one."""
         return self.versions[0].digest == version.digest or mark(version) in self.marks
 
+    def states_as_data(self) -> Data:
+        """Describe the saved states, for ``report_from``."""
+        return {
+            **(self.version._asdict() if self.version else {}),
+            "cluster": self.cluster,
+            "versions": [version._asdict() for version in self.versions[:MOST]],
+            "heads": [head.as_data() for head in self.told_heads],
+            "agreed": dict(zip(("number", "digest"), self.agreed or ())),
+            "damaged": sorted(self.damaged),
+            "unreadable": list(self.unreadable),
+            "run": self.run,
+            "confirmed_runs": dict(self.confirmed_runs),
+        }
+
+
+def report_from(data: Any) -> Report | None:
+    """Read a keeper's answer; None if it is none. The first release tells only one version."""
+    if not stored.fits(data, FORM):
+        return None
+    versions = set(map(version_from, [data, *(data.get("versions") or [])[:MOST]]))
+    agreed = version_from(data.get("agreed"))
+    heads = map(copy_from, (data.get("heads") or [])[:MOST])
+    return Report(
+        tuple(sorted(filter(None, versions), reverse=True)),
+        mark(agreed) if agreed else None,
+        data.get("run") or "",
+        frozenset(data.get("damaged") or ()),
+        data["cluster"],
+        data.get("confirmed_seconds_ago"),
+        bool(data.get("trouble")),
+        bool(data.get("short_interval")),
+        is_old="versions" not in data,
+        generation=data.get("generation") or "",
+        standby=Standby.from_data(data["standby"]) if data.get("standby") else None,
+        endpoints=tuple((data.get("endpoints") or ())[:MOST]),
+        is_locked=bool(data.get("locked")),
+        leaving=tuple((data.get("leaving") or ())[:MOST]),
+        cpu_limit=max(data.get("cpu_limit") or 0, 0) or None,
+        told_heads=tuple(filter(None, heads)),
+        confirmed_runs=data.get("confirmed_runs") or {},
+        unreadable=tuple((data.get("unreadable") or ())[:MOST]),
+    )
+
 
 @dataclass(frozen=True)
 class Keepers:
-    """``told``: what the keepers say that answer, the own one included."""
+    """The saved states on the members' hosts.
+
+    ``told``: what the keepers say that answer, the own one included. ``addresses``: of the members.
+    ``needed``: the majority that the peer lists demand, which is less half-way through a resize.
+    """
 
     me: str
     members: tuple[str, ...]
     told: Mapping[str, Report]
     leader: str | None = None
+    addresses: Mapping[str, str] = field(default_factory=dict)
+    needed: int = 0
 
     @property
     def majority(self) -> int:
         return majority(len(self.members))
+
+    @property
+    def enough_to_last(self) -> int:
+        """How many nodes must keep running, so that the cluster keeps its state."""
+        return min(self.needed or self.majority, self.majority)
+
+    @cached_property
+    def up_to_date(self) -> dict[str, Copy]:
+        """The newest state of each host whose keeper has seen it in the cluster that runs now."""
+        newest = {}
+        for member, report in self.believed.items():
+            if not report.heads:
+                continue
+            head = report.heads[0]
+            same = [
+                m for m, run in self.runs.items() if run and report.confirmed_runs.get(m) == run
+            ]
+            size_then = len(head.lineage.members or self.members)
+            if len(same) >= min(self.enough_to_last, majority(size_then)):
+                newest[member] = head
+        return newest
 
     @property
     def silent(self) -> list[str]:
@@ -186,8 +264,13 @@ class Keepers:
         ``anew``: the state is that of a cluster that has formed anew. It gets a number above all
         that a host may have saved alone before that, and that is away now.
         """
-        top = max((v.number for v in self.newest), default=0)
-        is_saved = top and all(v.digest == digest for v in self.newest if v.number == top)
+        # A host that has left may have had a higher number than all that answer.
+        included = [
+            version for head in self.told[self.me].heads for version in head.history.values()
+        ]
+        known = [*self.newest, *(v for v in included if v.number > self.own.number)]
+        top = max((v.number for v in known), default=0)
+        is_saved = top and all(v.digest == digest for v in known if v.number == top)
         if is_saved and not (anew and self.own.number == top):
             return top
         if anew and top:

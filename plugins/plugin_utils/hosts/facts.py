@@ -24,7 +24,7 @@ from ...module_utils.generations.nodes import api_of
 from ...module_utils.host.node import Membership
 from ...module_utils.host.node_jar import generation_on, of_jar
 from ...module_utils.operations.members.steps import UPGRADES
-from ..inventory.cluster import Inventory, member_of, members_of, wrong_members
+from ..inventory.cluster import Inventory, cluster_name, member_of, members_of, wrong_members
 from ..inventory.download_url import shown
 from ..inventory.key_rotation import changes_keys, lockout
 from ..inventory.variables import (
@@ -179,6 +179,8 @@ def for_status(inventory: Inventory) -> list[Data]:
             release = (value_of("aether_release", variables) or jar["sha256"])[:12].lower()
             node = wanted_node(variables, member["id"], seen, found)
             member.update(seen=seen, wanted=node, wanted_release=release)
+            member["cluster"] = cluster_name(variables)
+            member["keeps_states"] = value_of("aether_keeper", variables)
         except (AnsibleError, ValueError):
             member["not_seen"] = "a variable of the node cannot be used; preflight names it"
     return found + [{**member, "retired": True} for member in inventory.retired_members()]

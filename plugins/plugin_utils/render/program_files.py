@@ -92,6 +92,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         "folder": folder,
         "copy": "" if copy_command else copy,
         "jars": jar_folder_of(variables),
+        "data": of("data_dir"),
         "user": of("user"),
         "restore": of("restore") == "auto",
         "versions": of("keeper_versions"),

@@ -17,6 +17,7 @@ from .build_step import build_step
 from .keeper_service import may_have_keeper, needs_of_keeper
 from .once_per_task import once_per_task
 from .run_end import changes_members, last_notes, left_to_do, members_at_end, requirement, unsettled
+from .state_choice import may_lack_state
 from .steps_left import is_open
 
 
@@ -42,7 +43,8 @@ def results_of(hostvars: Any, host: str, play: int = 1) -> Data:
         "lock_age": time.time() - lock.at if lock else 0.0,
         "group": run.own.state.default_group,
         "full_restart": run.own.state.full_restart,
-        "brings_state": plan.save or (plan.anew and bool(run.own.interrupted_phase)),
+        "brings_state": run.brings_state,
+        "may_lack_state": may_lack_state(run),
         "is_in_window": is_open(variables),
         "restart_since": run.own.state.restart_since,
         "has_states": any(run.of(step.host).state.has_states for step in plan.steps),

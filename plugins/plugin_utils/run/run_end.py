@@ -21,6 +21,7 @@ from ...module_utils.operations.step_log import StepLog
 from ..inventory.variables import Variables, value_of
 from ..report.closing_notes import closing_notes, closing_table
 from ..run_state import HostResults, RunState
+from .state_choice import NO_LOSS, LostStates
 
 SETTLE_TIMEOUT = 30  # seconds; it takes 20 to know that an entry is old
 WATCH = (
@@ -57,13 +58,14 @@ class RunEnd:
     # Once the status is read
     repairs_routes: bool
     lost_routes: Sequence[str]  # they fail the run
+    lost_state: Sequence[str]  # so do these lines
     has_enough_instances: bool
     unsettled: Sequence[str]
     repairs: Sequence[str]
     closing_lines: Sequence[str]
 
 
-def build_run_end(run: RunState, variables: Variables) -> RunEnd:
+def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOSS) -> RunEnd:
     is_dry_run = bool(variables.get("ansible_check_mode"))
     health = run.own.health
     status = run.own.status
@@ -103,10 +105,11 @@ def build_run_end(run: RunState, variables: Variables) -> RunEnd:
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
         lost_routes=[] if is_dry_run and run.is_planned else problems,
+        lost_state=lost.lines if lost.fail_the_run else [],
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *unsettled(run)],
         repairs=repairs(run),
-        closing_lines=[*table, *last_notes(run, variables), *warning],
+        closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
 
 

@@ -43,7 +43,13 @@ NO_REASON_TO_REBUILD = (
     "aether_user_group",
 )
 # With -e they would reach the plays that a switchover composes, for both clusters.
-NOT_FOR_SWITCHOVER = ("aether_group", "aether_instance", "aether_state_path", "aether_state_host")
+NOT_FOR_SWITCHOVER = (
+    "aether_group",
+    "aether_instance",
+    "aether_state_path",
+    "aether_state_host",
+    "aether_state_discard",
+)
 
 
 class Groups:

@@ -10,12 +10,15 @@
   when: aether__keeper_fails
 
 # The keepers would do this, too, when the play has returned the lock. Here the user sees the result.
-- name: Restore the state of a cluster that has formed anew
-  ansible.builtin.include_tasks: after_forming.yml
-  when:
-    - aether__forms and aether__earlier.has_states and not aether__earlier.brings_state
-    - aether_keeper | bool and aether_restore == 'auto'
-    - not ansible_check_mode
+- name: Choose the saved state for a cluster that has started empty
+  pragmatica.aether._aether_choice:
+    moment: after_start
+  run_once: true
+  register: aether__choice
+
+- name: Restore the chosen state
+  ansible.builtin.include_tasks: restore.yml
+  when: aether__choice.host is truthy
 
 - name: Remove the copy of the state for a full restart
   ansible.builtin.file:

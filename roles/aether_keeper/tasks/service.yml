@@ -18,4 +18,4 @@
 
 - name: Report a keeper that does not start, or restore the state
   ansible.builtin.include_tasks: after_start.yml
-  when: aether__keeper_fails or aether__forms or aether__copied or aether__kept.unreachable | default(false)
+  when: aether__keeper_fails or aether__has_state_work or aether__kept.unreachable | default(false)

@@ -2,10 +2,9 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
-aether__keeper_cluster: "{{ aether_cluster_name | default(aether_group | default('aether')) }}"
 aether__keeper_all: "{{ hostvars | pragmatica.aether.members(groups[aether_group | default('aether_nodes')]) }}"
 aether__earlier: "{{ hostvars | pragmatica.aether.results_of(inventory_hostname) }}"
-aether__forms: "{{ aether__earlier.plan.steps | selectattr('action', 'eq', 'form') | length > 0 }}"
+aether__has_state_work: "{{ aether__earlier.may_lack_state or aether__copied }}"
 aether__copied: "{{ aether__earlier.full_restart | length > 0 or aether__earlier.brings_state }}"
 aether__keeper_fails: "{{ not aether__kept.start.listening | default(true) }}"
 # A member that a play has just removed is still in the inventory.

@@ -28,8 +28,8 @@
         packed: true
         cluster: "{{ aether__host_plan.cluster }}"
         # The hosts have saved the files, too, and the members may not show their blueprints any more.
-        blueprint_files: "{{ omit if aether__on_hosts else lookup('pragmatica.aether._variable', 'aether_blueprint_files') }}"
-        allow: "{{ aether_state_allow | default([]) + (aether__whole_state if aether__on_hosts else []) }}"
+        blueprint_files: "{{ omit if aether__choice.host else lookup(aether__read, 'aether_blueprint_files') }}"
+        allow: "{{ aether_state_allow | default([]) + (aether__whole_state if aether__choice.host else []) }}"
         source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
         overrides: "{{ lookup('pragmatica.aether._variable', 'aether_overrides') }}"
       vars:

@@ -52,7 +52,8 @@
     profile: "{{ lookup('pragmatica.aether._variable', 'aether_profile') }}"
   vars:
     aether__scaling_changes: [apply, start, add, remove, replace]
-    aether__scales: "{{ aether_change in aether__scaling_changes and aether__stage is not defined }}"
+    aether__is_scaling_change: "{{ aether_change in aether__scaling_changes or aether_recover | bool }}"
+    aether__scales: "{{ aether__is_scaling_change and aether__stage is not defined }}"
     aether__usual_trial: "{{ 60 if aether__change == 'upgrade' else 0 }}"
   run_once: true
   register: aether__plan

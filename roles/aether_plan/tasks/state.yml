@@ -13,18 +13,6 @@
     - aether__plan.plan.save | default(false) and not ansible_check_mode
     - not (hostvars | pragmatica.aether.results_of(inventory_hostname)).is_in_window
 
-# Only a recovery may rely on the keepers' copy instead of saving the whole state.
-- name: Forget the saved state that an earlier play has found
-  ansible.builtin.set_fact:
-    aether__on_hosts: {}
-  when: aether__on_hosts is truthy
-
-- name: Look for saved states on the hosts
-  ansible.builtin.include_role:
-    name: pragmatica.aether.aether_keeper
-    tasks_from: find.yml
-  when: aether_recover | bool
-
 - name: Look at the state, and for an interrupted restart
   pragmatica.aether.aether_state_info:
     endpoints: "{{ aether__endpoints }}"
@@ -36,11 +24,15 @@
   run_once: true
   register: aether__seen
 
+- name: Choose the state that the new cluster gets
+  pragmatica.aether._aether_choice:
+    moment: before_full_restart
+  run_once: true
+  register: aether__choice
+
 - name: Show the state
   ansible.builtin.debug:
-    msg: "{{ aether__seen.table + ([aether__from_hosts] if aether__on_hosts else []) }}"
-  vars:
-    aether__from_hosts: What the members have lost comes from the saved state {{ aether__on_hosts.number }} of {{ aether__on_hosts.at }} on the hosts.
+    msg: "{{ aether__seen.table + aether__choice.lines }}"
   run_once: true
   when: aether_change != 'start'
 
@@ -60,4 +52,4 @@
     refuse_newer: "{{ not aether_state_overwrite | default(false) | bool }}"
   loop: "{{ [aether__endpoints, omit] if aether__changes_tls else [omit] }}"
   run_once: true
-  when: aether__seen.phase | length > 0
+  when: aether__choice.compares_cluster

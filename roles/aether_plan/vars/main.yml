@@ -9,8 +9,6 @@ aether__seconds_of_load: "{{ 0 if aether_change in ['add', 'full_restart'] or ae
 # In a user's play, the Batch of plugins/plugin_utils/run/batch.py.
 aether__own_play: {}
 aether__change: "{{ aether__own_play.change | default(aether_change) }}"
-# The newest saved state on the hosts, if role aether_keeper has looked for it.
-aether__on_hosts: {}
 aether__group: "{{ aether_group | default('aether_nodes') }}"
 aether__members: "{{ hostvars | pragmatica.aether.members(groups[aether__group]) }}"
 aether__old_service: "{{ lookup(aether__read, 'aether_service_name', host=aether_old_host, default='aether') }}"

@@ -60,6 +60,17 @@
     name: pragmatica.aether.aether_lock
     tasks_from: free.yml
 
+- name: Check that the cluster has its saved state
+  ansible.builtin.fail:
+    msg: |-
+      The members are healthy, but a saved state was not restored.
+      {% for line in aether__run_end.lost_state %}
+      {{ line }}
+      {% endfor %}
+      The hosts keep that state until you run one of these commands. [lost_state]
+  run_once: true
+  when: aether__run_end.lost_state is truthy
+
 - name: Check that requests and messages reach every slice
   ansible.builtin.fail:
     msg: |-

@@ -34,6 +34,9 @@ roles/aether_verify/tasks/main.yml:
   Repair the routes after a change:
     runs: {aether__run_end.repairs_routes: true}
     skips: {aether__run_end.repairs_routes: false}
+  Check that the cluster has its saved state:
+    runs: {aether__run_end.lost_state: [The cluster does not have it.]}
+    skips: {aether__run_end.lost_state: []}
   Check that requests and messages reach every slice:
     runs: {aether__run_end.lost_routes: [GET /cart]}
     skips: {aether__run_end.lost_routes: []}

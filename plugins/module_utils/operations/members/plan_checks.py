@@ -151,8 +151,10 @@ def interrupted(
     except AetherError:  # only full_restart.yml needs the directory
         states = []
     urls = [endpoint.url for endpoint in session.endpoints]
-    known = restart_journal.interrupted(hosts) or restart_journal.interrupted_here(states, urls)
-    return found(interrupted=bool(known))
+    if run := restart_journal.interrupted_run(hosts):
+        return found(interrupted=run.command)
+    is_known_here = restart_journal.interrupted_here(states, urls)
+    return found(interrupted="full_restart" if is_known_here else "")
 
 
 def running_twice(session: Session, look: Look, hosts: Sequence[Host]) -> list[Finding]:

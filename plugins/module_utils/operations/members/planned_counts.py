@@ -97,7 +97,7 @@ def planned_counts(
     last = plan.to_raise(len(on_duty))
     if not first:
         last.update(plan.to_lower(above=len(staying)))
-    ruled = _only_warning(plan.ruled) if want.change == "replace" else plan.ruled
+    ruled = _only_warning(plan.ruled) if want.change == "replace" or want.recover else plan.ruled
     return PlannedCounts(ruled, first, last, plan.running)
 
 

@@ -19,6 +19,7 @@ from functools import partial
 
 from ...api.client import Write
 from ...api.management.settings import OWN_NOTE
+from ...basics.causes import once_each
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import Finding
 from ...basics.options import options, required
@@ -113,7 +114,22 @@ def save(path: str, params: Options, session: Session) -> Data:
     done = _marked(result(text, changed=True), missing, now.why_without_jar())
     if params["packed"]:
         done["packed"] = saved.pack(path, session.folder or os.path.dirname(path))
-    return done
+    return _with_lowered_counts(done, session)
+
+
+def _with_lowered_counts(result: Data, session: Session) -> Data:
+    """Add a warning if the saved counts are those of a drain."""
+    lowered = []
+    with suppress(AetherError):  # status names a note that cannot be read
+        lowered = session.generation.members.lowered_counts(session)
+    if not lowered:
+        return result
+    warning = (
+        "A change is under way, so this backup has temporary instance counts. Save again when it"
+        f" has ended. {' '.join(once_each(lowered))}"
+    )
+    warnings = [*result.get("warnings", ()), warning]
+    return {**result, "msg": f"{result['msg']} {warning}", "warnings": warnings}
 
 
 def _marked(result: Data, missing: Sequence[str], why: str) -> Data:
@@ -234,9 +250,7 @@ class Restore:
 
     def _left_over(self, left: Difference) -> Iterator[str]:
         """Says what is not as it was at the save."""
-        # A recovery has restored the keepers' state just before, so it has added that itself.
-        is_recovery = self.params["keep_newer"] and self.params["since"]
-        if left.newer and not is_recovery:
+        if left.newer:
             yield "The cluster also has newer state:"
             yield from (f"- {step.why}" for step in left.newer)
         # The first release also named notes of the product, which it writes again by itself.

@@ -36,7 +36,7 @@ NOT_SAVED = (
 )
 NOT_RESTORED = (
     "The cluster lost its state. The keepers of %s restore it when all members are healthy,"
-    " provided that most hosts have a copy."
+    " provided that most hosts have a copy. Otherwise, restore it yourself."
 )
 SHORT_INTERVAL = (
     "The short sync interval of an urgent start is still set on %s. With it, a lost majority may"
@@ -127,7 +127,7 @@ def needs_attention(
 def of_keepers(reports: Mapping[str, Report], look: Look) -> list[ToFix]:
     members = [view.id for view in look.answering]
     told = {node: reports[node] for node in members if node in reports}
-    behind = [i for i, r in told.items() if r.trouble or r.version and not r.current]
+    behind = [i for i, r in told.items() if r.trouble or r.is_behind]
     absent = [node for node in members if node not in reports]
     # After a lost majority, the keepers restore a saved state whatever the interval is.
     is_at_risk = any(view.evidence for view in look.reliable) and not is_saved(reports, look)

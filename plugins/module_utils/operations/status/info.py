@@ -57,6 +57,7 @@ from .compared_hosts import not_compared, stale_locks, with_hosts
 from .document import SUBSETS, gather
 from .host_history import of_crashes, of_saved_states, of_strangers, with_identities
 from .lost_members import outdated_line, without_effects
+from .lost_states import with_lost_states
 from .peer_lists import with_peer_lists
 
 NOT_STOPPED = (
@@ -154,7 +155,7 @@ def _keepers(params: Options, session: Session) -> dict[str, Report]:
 
     def confirmed() -> Polled:
         reports.update(ask_keepers(session.endpoints, params["keeper_port"]))
-        return all(r.current or r.trouble or not r.version for r in reports.values()), ""
+        return all(r.trouble or not r.is_behind for r in reports.values()), ""
 
     wait_until(confirmed, min(params["settle_timeout"], KEEPERS_CONFIRM))
     return reports
@@ -260,6 +261,7 @@ def _result(
     to_fix += application.findings()  # last, because each other finding may be its cause
     to_fix = with_peer_lists(with_identities(to_fix, look, hosts), look, hosts)
     to_fix = sorted(without_effects(to_fix), key=lambda entry: entry.code != "not_in_inventory")
+    to_fix = with_lost_states(to_fix, look, hosts)
     standby = prevailing(r.standby for r in keepers.values()) if keepers else standby_of(hosts)
     is_stopped = standby.is_stopped and not look.answering
     if standby.is_stopped:  # every play leaves it so

@@ -21,7 +21,7 @@ from aether.basics.errors import AetherError
 from aether.cluster.balancers import DOWN, UP, Balancer
 from aether.host.notes import BALANCERS
 from aether.saving import stored
-from aether.saving.keepers import MOST
+from aether.saving.versions import MOST
 
 # User agents of people, scripts and monitoring.
 NO_BALANCER = re.compile(

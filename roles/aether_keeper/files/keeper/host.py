@@ -32,8 +32,10 @@ from aether.operations.state import state
 from aether.operations.state.upkeep import RENEWAL, Upkeep, log
 from aether.saving import saved
 from aether.saving.keepers import ask_for_balancers, ask_keepers
+from aether.saving.lineage import address_of
 from aether.saving.shelf import Shelf
 from aether.saving.versions import Keepers, Report
+from aether.saving.wanted_counts import lowered_slices
 
 from .check_record import CheckRecord
 
@@ -135,9 +137,29 @@ class Host:
         return {m: report for m, report in told.items() if report.cluster == self.config.cluster}
 
     def all_keepers(self, look: Look) -> Keepers:
-        """What all keepers that answer have saved."""
+        """Ask the keepers of the present members what they have saved.
+
+        The configuration still has a member that has left, until its removal ends.
+        """
+        listed = frozenset[str]().union(*look.peer_lists.values()) if look.quorate else look.listed
+        members = tuple(member for member in look.ids if member in listed or member == self.me)
+        endpoints = parse_endpoints(self.config.options["endpoints"])
         told = {**self.other_keepers(), self.me: self.shelf.report(self.run_of_node())}
-        return Keepers(self.me, look.ids, told, look.leader)
+        return Keepers(
+            self.me,
+            members,
+            {member: report for member, report in told.items() if member in members},
+            look.leader,
+            addresses={str(endpoint.name): address_of(endpoint.url) for endpoint in endpoints},
+            needed=look.needed,
+        )
+
+    def lowered_slices(self) -> frozenset[str]:
+        """Name the slices whose counts a drain has lowered, by its notes on this host."""
+        try:
+            return lowered_slices(Disk("", "", "", data=self.config.data).read_drains())
+        except OSError:  # earlier collection versions hide the notes from the keeper
+            return frozenset()
 
     def why_wait(self, look: Look) -> str:
         """Why the keeper must not change the cluster now, else empty."""

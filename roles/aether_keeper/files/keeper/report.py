@@ -16,7 +16,6 @@ from aether.basics.files import read_json
 from aether.host.booting import is_locked
 from aether.host.cgroups import cpu_limit
 from aether.host.machine import read_text
-from aether.saving.keepers import MOST
 
 from .bounded_server import BoundedServer
 from .host import Host
@@ -25,18 +24,13 @@ from .readiness import Readiness
 
 
 def report(host: Host) -> dict[str, Any]:
-    """The other keepers, the plays and the exporter read this (aether/saving/keepers.py)."""
+    """The other keepers, the plays and the exporter read this (aether/saving/versions.py)."""
     found = host.shelf.report(host.run_of_node())
     lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
     # By the unit's name, because a keeper may not see the node's process.
     quota = cpu_limit(0, unit=host.config.node_run.partition("invocation:")[2])
     return {
-        **(found.version._asdict() if found.version else {}),
-        "versions": [version._asdict() for version in found.versions[:MOST]],
-        "agreed": dict(zip(("number", "digest"), found.agreed or ())),
-        "run": found.run,
-        "damaged": sorted(found.damaged),
-        "cluster": found.cluster,
+        **found.states_as_data(),
         "member": host.me,
         "standby": vars(host.standby()),
         "generation": host.generation,

@@ -11,6 +11,7 @@ from functools import partial
 
 from aether.cluster.look import Look
 from aether.cluster.model import ACTIVE
+from aether.host.booting import is_locked
 from aether.operations.session import Session
 from aether.operations.state.gathered import Gathered, store
 from aether.saving import keeping
@@ -24,11 +25,13 @@ class SavedState:
     """``is_shared``: whether a majority of hosts has the newest state.
 
     ``is_final``: whether the whole state need not be read again before something changes.
+    ``holds_back_counts``: whether the cluster has temporary counts, which are not saved.
     """
 
     def __init__(self, host: Host):
         self.host, self.shelf = host, host.shelf
         self.is_shared = self.is_final = False
+        self.holds_back_counts = False
         self._shown = "", 0.0  # checksum of what the cluster shows, and since when
         self._searched = ""  # path of the state whose missing JARs were looked for
 
@@ -49,14 +52,20 @@ class SavedState:
             keeping.healthy_uptimes(look),
             clock() - self._shown[1],
             gathered.defaults,
+            is_locked(self.host.config.lock),
+            self.host.lowered_slices(),
         )
-        gathered.state, (action, why), version = keeping.consider(
-            seen, self.shelf, self.host.all_keepers(look), clock(), time.time()
-        )
+        keepers = self.host.all_keepers(look)
+        verdict = keeping.consider(seen, self.shelf, keepers, clock(), time.time())
+        action, why = verdict.decision
+        version = verdict.version
+        gathered.state = verdict.state
+        self.holds_back_counts = verdict.holds_back_counts
         if action == keeping.NOTHING and self._finds_missing_jars(gathered):
             action, why = keeping.SAVE, "The saved state lacks JARs that this host has."
-        wanted = gathered.state.blueprints
-        starting = [b.id for b in shown.blueprints if b not in wanted and not b.own <= seen.active]
+        has_run = [blueprint.own for blueprint in verdict.state.blueprints]
+        new = [blueprint for blueprint in shown.blueprints if blueprint.own not in has_run]
+        starting = [blueprint.id for blueprint in new if not blueprint.own <= seen.active]
         self.is_final = not starting or seen.quiet > keeping.TURN
         if starting:
             why += " %s is saved when each of its slices has run." % ", ".join(starting)
@@ -74,6 +83,7 @@ class SavedState:
         if action == keeping.SAVE:
             about = {"cluster": self.shelf.cluster, **version._asdict()}
             about["passed_over"] = self.shelf.passed_over(version)
+            about["lineage"] = verdict.lineage.as_data()
             # Also if something cannot be read. The manifest names it.
             write = partial(store, gathered=gathered, previous=copy, **about)
             self.shelf.add(version, write)
@@ -94,3 +104,6 @@ class SavedState:
         keepers, copy = self.host.all_keepers(look), self.shelf.copy
         self.is_shared = copy is None or keepers.agree(copy.version.digest)
         self.shelf.confirm(keeping.healthy_uptimes(look), keepers.runs, self.is_shared)
+        self.shelf.amend(keepers)
+        if not is_locked(self.host.config.lock):  # a playbook may have chosen any state
+            self.shelf.rotate()

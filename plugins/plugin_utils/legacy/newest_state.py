@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Chooses the newest saved state on the hosts."""
+"""The filter newest_state, which goes by the names of folders. No playbook uses it any more."""
 
 from __future__ import annotations
 
@@ -11,14 +11,15 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.saving.versions import Keepers, Version
+from ...module_utils.saving.lineage import Version
+from ...module_utils.saving.versions import Keepers
 from ...module_utils.saving.versions import Report as Claim
 
 SAVED = re.compile(r"-(\d{8}T\d{6}Z)-(\d+)$")
 
 
 def newest_state(found: Mapping[str, Iterable[Any]], most: bool = False, members: int = 0) -> Data:
-    """See newest_state.yml. It chooses like the keepers."""
+    """See newest_state.yml."""
     saved: dict[str, dict[Version, str]] = {host: {} for host in found}
     for host, entries in found.items():
         for path in (e if isinstance(e, str) else e["path"] for e in entries):

@@ -1,0 +1,92 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The saved states that a playbook has found on the hosts, and the words and commands for them."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from ..cluster.host import Host
+from ..cluster.remedies import DISCARD, RESTORE
+from .choice import Candidate, unrestored
+from .layout import folder_name
+from .lineage import address_of
+from .versions import Keepers, Report, report_from
+
+TO_DISCARD = "If you do not want it back, discard it."
+
+
+@dataclass(frozen=True)
+class HostStates:
+    """``hosts``: as they were inspected. ``command``: the words before the name of a playbook."""
+
+    hosts: Sequence[Host]
+    command: str = "ansible-playbook"
+
+    @cached_property
+    def keepers(self) -> Keepers:
+        """What the keepers of these hosts would say."""
+        hosts = [host for host in self.hosts if not host.retired]
+        return Keepers(
+            me="",
+            members=tuple(host.id for host in hosts),
+            told={host.id: _report_of(host) for host in hosts if host.is_reached},
+            addresses={host.id: address_of(host.endpoint) for host in hosts},
+        )
+
+    def host_of(self, member: str) -> str:
+        return next(host.host for host in self.hosts if host.id == member)
+
+    def lost(self, running: Collection[str]) -> list[Candidate]:
+        """List the states that a working cluster with these slices has lost."""
+        return unrestored(self.keepers, running)
+
+    def describe(self, state: Candidate) -> str:
+        version = state.copy.version
+        return (
+            f"saved state {version.number} of {version.at} on {self.host_of(state.member)}, with"
+            f" {applications(state.copy.slices)}"
+        )
+
+    def loss_of(self, state: Candidate) -> str:
+        return f"The cluster does not have the {self.describe(state)}. Restore it."
+
+    def options_for(self, state: Candidate) -> str:
+        host = option("aether_state_host", self.host_of(state.member))
+        return f"{host} {option('aether_state_path', state.copy.path)}"
+
+    def command_line(self, playbook: str) -> str:
+        """Return an indented line to copy. ``playbook``: its name and its options."""
+        return f"    {self.command} pragmatica.aether.{playbook}"
+
+    def lines_about_loss(self, lost: Iterable[Candidate]) -> list[str]:
+        lines = []
+        for state in lost:
+            options = self.options_for(state)
+            lines += [self.loss_of(state), self.command_line(RESTORE.format(state=options))]
+            lines += [TO_DISCARD, self.command_line(DISCARD.format(state=options))]
+        return lines
+
+
+def applications(slices: Collection[str]) -> str:
+    """Name slices with their versions, and without their groups."""
+    names = [artifact.partition(":")[2].replace(":", " ") for artifact in sorted(slices)]
+    return ", ".join(names) or "no application"
+
+
+def option(name: str, value: str) -> str:
+    """Return an extra variable for a shell. Ansible would split NAME=VALUE at a blank."""
+    if shlex.quote(value) == value:
+        return f"-e {name}={value}"
+    return f"-e {shlex.quote(json.dumps({name: value}))}"
+
+
+def _report_of(host: Host) -> Report:
+    text = host.state.state_reports.get(folder_name(host.cluster), "null")
+    return report_from(json.loads(text)) or Report()

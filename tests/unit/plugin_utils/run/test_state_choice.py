@@ -1,0 +1,204 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What site, recover, full_restart, restore_state, save_state and status do with saved states."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import lost_states
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
+    ToFix,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import state_choice
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
+from builders import cluster, gone
+from saved_states import SILENT, THREE, hosts_with, state
+
+OLD = state(5, cart=1)
+NEW = state(6, cart=2)
+FOREIGN = state(500, cart=9, epoch="z")
+ONE_COPY = dict(n1=[], n2=[], n3=[OLD, NEW])
+ALL_COPIES = dict.fromkeys(THREE, [OLD, NEW])
+FORMS = {"change": "start", "steps": [{"node": "n1", "host": "n1", "action": "form"}]}
+RECOVER = {"aether_recover": True}
+RECOVERY = {"playbook": "recover", "options": {"aether_remove": "n4"}, "slices": [], "source": "n3"}
+
+
+def run_of(states, shown=(), running=(), phase="", **plan):
+    """``shown``: the slices before the stop. ``running``: those at the end."""
+    blueprints = [{"slices": [{"artifact": artifact}]} for artifact in shown]
+    results = {
+        "aether__plan": {"plan": {"everyone": THREE, "at": 1, **FORMS, **plan}},
+        "aether__seen": {"state": {"blueprints": blueprints}, "members": ["n3"], "phase": phase},
+        "aether__status": {"majority": True, "slices": {"n1": running}},
+    }
+    return RunState(
+        {h.host: {**results, "aether__host": vars(h.state)} for h in states.hosts}, "n1"
+    )
+
+
+def refusal(choose, states, variables, **run):
+    with pytest.raises(AetherError) as raised:
+        choose(states, run_of(states, **run), variables)
+    return raised.value
+
+
+@pytest.mark.parametrize(
+    ("copies", "variables", "plan", "restores"),
+    [
+        (ALL_COPIES, {}, {}, True),
+        (ALL_COPIES, {}, {"steps": []}, True),
+        ({**ALL_COPIES, "watching": THREE}, {}, {}, True),
+        ({**ALL_COPIES, "watching": THREE}, {}, {"steps": []}, False),
+        (ALL_COPIES, {}, {"steps": [], "ran": {"a:b:1": 1}}, False),
+        (ALL_COPIES, {}, {"steps": [], "change": "restart"}, False),
+        (ALL_COPIES, {}, {"save": True}, False),
+        (ALL_COPIES, {"aether_restore": "never"}, {}, False),
+        (ALL_COPIES, {"aether_keeper": False}, {}, False),
+        (ALL_COPIES, {"ansible_check_mode": True}, {}, False),
+        (ONE_COPY, {}, {}, False),
+        (ONE_COPY, RECOVER, {"change": "full_restart"}, True),
+    ],
+)
+def test_what_fills_a_cluster_that_has_started_empty(copies, variables, plan, restores):
+    states = hosts_with(**copies)
+    chosen = state_choice.after_start(states, run_of(states, **plan), variables)
+    assert chosen["path"] == (NEW.path if restores else "")
+
+
+@pytest.mark.parametrize(
+    ("variables", "run", "outcome"),
+    [
+        ({}, {}, "fails"),
+        ({}, {"steps": []}, "fails"),
+        ({}, {"running": OLD.slices}, "fails"),
+        ({}, {"steps": [], "change": "full_restart", "anew": True}, "fails"),
+        ({}, {"running": NEW.slices}, ""),
+        ({}, {"steps": [], "running": OLD.slices, "ran": {"a:b:1": 1}}, "warns"),
+        ({}, {"steps": [], "change": "restart"}, "warns"),
+        (RECOVER, {"running": OLD.slices}, "warns"),
+        ({"aether_restore": "never"}, {}, "warns"),
+        ({"aether_keeper": False}, {}, ""),
+        ({"aether__stage": "form"}, {}, ""),
+        ({"ansible_check_mode": True}, {}, ""),
+    ],
+)
+def test_how_a_run_ends_beside_a_lost_state(variables, run, outcome):
+    states = hosts_with(**ONE_COPY)
+    ended = run_of(states, **run)
+    end = build_run_end(ended, {}, state_choice.lost_states(states, ended, variables))
+    assert bool(end.lost_state) == (outcome == "fails")
+    assert any(NEW.path in line for line in end.closing_lines) == bool(outcome)
+
+
+@pytest.mark.parametrize(
+    ("variables", "shown", "path", "from_members"),
+    [
+        ({}, OLD.slices, "", True),
+        (RECOVER, (), NEW.path, False),
+        (RECOVER, NEW.slices, NEW.path, True),
+        ({**RECOVER, "aether_state_path": "/backups/tonight"}, (), NEW.path, False),
+        ({**RECOVER, "aether_state_source": "n3"}, OLD.slices, "", True),
+        (
+            {**RECOVER, "aether_state_host": "n3", "aether_state_path": OLD.path + "/"},
+            NEW.slices,
+            OLD.path,
+            False,
+        ),
+    ],
+)
+def test_what_a_full_restart_restores(variables, shown, path, from_members):
+    states = hosts_with(**ONE_COPY)
+    chosen = state_choice.before_full_restart(states, run_of(states, shown), variables)
+    assert (chosen["path"], chosen["from_members"]) == (path, from_members)
+    assert chosen["note"]["slices"] == shown and not chosen["compares_cluster"]
+
+
+def test_a_recovery_offers_each_state_with_its_command():
+    states = hosts_with(n1=[FOREIGN], n2=[], n3=[OLD])
+    variables = {**RECOVER, "aether_remove": ["n4", "n5"], "aether_remove_dead": True}
+    error = refusal(state_choice.before_full_restart, states, variables, shown=NEW.slices)
+    command = "    ansible-playbook pragmatica.aether.recover -e aether_remove=n4,n5"
+    command += " -e aether_remove_dead=true -e aether_state_"
+    assert error.kind == "several_states"
+    assert error.message.splitlines()[1:-1] == [
+        "- The saved state 500 of 2027-01-02T12:00:00Z on n1, with cart 9.0.0:",
+        f"{command}host=n1 -e aether_state_path={FOREIGN.path}",
+        "- The saved state 5 of 2027-01-02T12:00:00Z on n3, with cart 1.0.0:",
+        f"{command}host=n3 -e aether_state_path={OLD.path}",
+        "- The state that n3 has shown, with cart 2.0.0:",
+        f"{command}source=n3",
+    ]
+
+
+def test_a_survivor_with_another_application_than_its_keeper_is_a_reason_to_ask():
+    states = hosts_with(**ONE_COPY)
+    error = refusal(state_choice.before_full_restart, states, RECOVER, shown=FOREIGN.slices)
+    assert "cart 2.0.0" in error.message and "cart 9.0.0" in error.message
+
+
+def test_full_restart_finishes_a_recovery():
+    states = hosts_with(note=RECOVERY, **ONE_COPY)
+    chosen = state_choice.before_full_restart(states, run_of(states, phase="stopping"), {})
+    assert (chosen["host"], chosen["path"]) == ("n3", NEW.path)
+    assert chosen["note"]["playbook"] == "recover" and not chosen["compares_cluster"]
+
+
+def test_an_interrupted_full_restart_resumes_unless_the_keepers_have_moved_on():
+    note = {**RECOVERY, "playbook": "upgrade", "slices": list(OLD.slices)}
+    states = hosts_with(note=note, **dict.fromkeys(THREE, [OLD]))
+    chosen = state_choice.before_full_restart(states, run_of(states, phase="stopping"), {})
+    assert not chosen["host"] and chosen["compares_cluster"]
+    states = hosts_with(note=note, **ALL_COPIES)
+    error = refusal(state_choice.before_full_restart, states, {}, phase="stopping")
+    assert error.kind == "several_states"
+
+
+@pytest.mark.parametrize(
+    ("note", "command"),
+    [
+        (RECOVERY, "recover -e aether_remove=n4"),
+        ({}, "full_restart"),
+        ({**RECOVERY, "playbook": "uninstall"}, "full_restart"),
+        ({**RECOVERY, "options": {"ansible_user": "x"}}, "recover"),
+    ],
+)
+def test_status_and_save_state_name_the_interrupted_playbook(note, command):
+    states = hosts_with(note=note, **ONE_COPY)
+    down = cluster(*map(gone, THREE), ids=THREE)
+    (finding,) = lost_states.with_lost_states([ToFix("down", "")], down, states.hosts)
+    assert (finding.code, finding.values) == ("interrupted", {"command": command})
+    assert f"Run {command} again" in refusal(state_choice.before_backup, states, {}).message
+
+
+def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():
+    lost = hosts_with(**ONE_COPY)
+    assert refusal(state_choice.before_backup, lost, {}).kind == "lost_state"
+    assert state_choice.before_backup(lost, run_of(lost), {"aether_state_allow": ["nothing"]})
+    just_emptied = hosts_with(watching=THREE, **ALL_COPIES)
+    assert state_choice.before_backup(just_emptied, run_of(just_emptied), {})
+
+
+@pytest.mark.parametrize(
+    ("variables", "sentence"),
+    [
+        ({}, "No host has a saved state. These hosts could not be read: n3."),
+        ({"aether_state_host": "n1"}, "Also name the state on n1"),
+        ({"aether_state_discard": True}, "name no intact state"),
+    ],
+)
+def test_restore_state_without_a_state(variables, sentence):
+    error = refusal(state_choice.on_request, hosts_with(n1=[], n2=[], n3=SILENT), variables)
+    assert error.kind == "no_saved_state" and sentence in error.message
+
+
+@pytest.mark.parametrize(
+    ("watching", "discards"), [((), {"n2": [OLD.path], "n3": [NEW.path]}), (["n3"], {})]
+)
+def test_a_state_is_discarded_with_its_predecessors_unless_the_cluster_has_it(watching, discards):
+    states = hosts_with(watching, n1=[FOREIGN], n2=[OLD], n3=[NEW])
+    named = {"aether_state_host": "n3", "aether_state_path": NEW.path}
+    chosen = state_choice.on_request(states, None, {**named, "aether_state_discard": True})
+    assert (chosen["path"], chosen["discards"]) == ("", discards)
