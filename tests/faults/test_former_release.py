@@ -9,6 +9,7 @@ The release comes from the history of this clone.
 
 from __future__ import annotations
 
+import json
 import re
 import subprocess
 from functools import partial
@@ -188,3 +189,35 @@ def test_certificates_that_0_8_0_has_issued_are_no_drift(tmp_path):
         shown = lab.play("status", THREE).text
         assert "3 of 3 healthy" in shown and "not compared" not in shown, shown
         assert findings(shown) == []
+
+
+def test_keepers_of_0_11_0_work_beside_new_ones(tmp_path):
+    with Rc4Lab("t-0-11-0", THREE, tmp_path, 0.2) as lab:
+        lab.jar = lab.april
+        lab.variables.update(aether_cluster_secret="", aether_slice_instances="80%")
+        state = {"aether_state_path": str(tmp_path / "saved")}
+        lab.more = former_release(tmp_path / "collections", "8c7c2f54")
+        lab.play("site", THREE)
+        lab.release_shop(THREE)
+        lab.play("save_state", THREE, given=state)
+
+        lab.more = {}
+        for updated, warning in (("n1", 0.31), ("n2", 0.32)):
+            lab.play("keeper", THREE, "--limit", updated)
+            threshold = {"metric": "cpu.usage", "warning": warning, "critical": 0.9}
+            lab.request("POST", "n1", "/api/thresholds", json.dumps(threshold))
+            lab.wait(partial(lab.has_saved, str(warning), *THREE), "all keepers to save")
+        for host in THREE:
+            lab.pool.kill(host)
+        for host in THREE:
+            lab.pool.boot(host, wait=False)
+        lab.wait(lambda: lab.serves(THREE), "the state to come back", 150)
+        assert lab.get("n3", "/api/thresholds")["cpu.usage"]["warning"] == 0.32
+
+        before = [lab.started(host) for host in THREE]
+        lab.play("site", THREE)
+        assert [lab.started(host) for host in THREE] == before
+        assert "Needs attention" not in lab.play("status", THREE).text
+        lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
+        lab.play("restore_state", THREE, given={**state, "aether_state_overwrite": True})
+        assert lab.serves(THREE)
