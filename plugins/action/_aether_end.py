@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -14,6 +14,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.basics.errors import Data
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.plain import plain
+from ..plugin_utils.report.rollback_command import rollback_lines
 from ..plugin_utils.run.run_end import build_run_end
 from ..plugin_utils.run.state_choice import NO_LOSS, host_states, lost_states
 from ..plugin_utils.run_state import RunState
@@ -30,4 +31,5 @@ class ActionModule(ActionBase):
         if run.own.status:
             lost = lost_states(host_states(inventory), run, inventory.here)
         run_end = build_run_end(run, inventory.here, lost)
-        return {"changed": False, "run_end": plain(asdict(run_end))}
+        lines = [*run_end.closing_lines, *rollback_lines(run.plan, inventory)]
+        return {"changed": False, "run_end": plain(asdict(replace(run_end, closing_lines=lines)))}

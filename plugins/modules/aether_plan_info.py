@@ -91,6 +91,7 @@ options:
     description:
       - The step of the first member that restarts gets so many seconds as C(trial), if others follow. See M(pragmatica.aether.aether_node).
       - In a resumed upgrade there is no other trial.
+      - A rollback, which is an upgrade to a build that the hosts have got earlier, has no trial.
     type: float
     default: 0.0
     version_added: 0.3.0
@@ -225,6 +226,7 @@ plan:
       of the play that does it. A step with the action C(prepare) or C(finish) changes no node. It only runs hooks, and tells load balancers.
     - C(summary), the plan as numbered sentences; C(notes); C(refusals), each with C(code), C(sentence) and the C(option) that overrides it.
     - C(remaining), those notes that still hold after the last step.
+    - C(previous_release), the build that an upgrade replaces. Empty for a rollback, and for other changes.
     - C(members), the ids that are members afterwards; C(retired), nodes that are in the peer lists and never run; C(baseline), the members in sync now;
       C(leader).
     - C(left_down), the members that are down and whose hosts the play leaves out.

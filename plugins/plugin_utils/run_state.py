@@ -53,6 +53,7 @@ class RegisteredPlan:
     everyone: Sequence[str] = ()
     notes: Sequence[str] = ()
     remaining: Sequence[str] = ()
+    previous_release: str = ""
     summary: Sequence[str] = ()
     refusals: Sequence[Result] = ()
     done: bool = False

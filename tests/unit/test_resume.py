@@ -77,6 +77,35 @@ def test_an_upgrade_has_a_trial_until_a_second_member_has_the_release(three, upg
     assert [(step["trial"], step["untried"]) for step in upgrade(three, upgraded)] == trials
 
 
+@pytest.mark.parametrize(
+    ("builds", "is_named", "has_trial"),
+    [
+        (["NEW old"] * 3, True, False),
+        (["NEW old"] * 3, False, False),  # aether_jar is set back
+        (["NEW old", "new OLD", "NEW old"], True, False),  # resumed, or after half an upgrade
+        (["NEW old", "NEW old", "NEW"], False, False),  # n3 was added after the upgrade
+        (["NEW old", "old NEW", "NEW old"], True, False),  # a chown has changed the times on n2
+        (["NEW old", "old NEW", "old NEW"], False, True),
+        (["old NEW"] * 3, True, True),  # it was installed later, so it may never have run
+        (["NEW"] * 3, False, True),
+    ],
+)
+def test_a_rollback_has_no_trial(three, builds, is_named, has_trial):
+    """``builds``: of each host, the last installed one first. It runs the one in capitals."""
+    hosts = []
+    for name, words in zip(three.ids, builds):
+        releases = [NEW if word == "new" else OLD for word in words.lower().split()]
+        seen = host(three, name, release=NEW if "NEW" in words else OLD, releases=releases)
+        hosts.append({**seen, "wanted_release": OLD, "installed": is_named})
+    plan = run(plan_info, three, change="upgrade", hosts=hosts, trial_seconds=60)["plan"]
+    assert any(step["trial"] for step in plan["steps"]) == has_trial
+    assert plan["previous_release"] == (NEW if has_trial else "")
+    assert any("This is a rollback" in line for line in plan["summary"]) != has_trial
+    assert any("Set aether_jar" in line for line in plan["remaining"]) == (
+        is_named and not has_trial
+    )
+
+
 def test_no_other_member_stops_if_the_upgraded_one_is_worse(monkeypatch):
     monkeypatch.setattr(trial, "PATIENCE", 1.0)
     with SimCluster(3) as cluster:

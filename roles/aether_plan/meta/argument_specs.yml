@@ -104,7 +104,8 @@ argument_specs:
         description: >-
           How many seconds to watch the first restarted member as a canary. If it does worse than
           the others, the playbook restores its previous version and configuration, and stops. The
-          default is 60 for an upgrade, and 0 for other changes.
+          default is 60 for an upgrade, and 0 for other changes. The rollback of an upgrade has no
+          trial.
       aether_window:
         type: str
         description: >-

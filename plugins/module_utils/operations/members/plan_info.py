@@ -54,6 +54,7 @@ from .plan_checks import (
     with_certificate_problems,
 )
 from .planned_counts import planned_counts
+from .previous_build import previous_release, rollback_notes
 from .resume import restart_began, seconds_since, unmaintained
 from .steps import UPGRADES, changed_jars, generation_to_start, steps_for
 from .traffic import effect_on_clients
@@ -152,6 +153,7 @@ def run(params: Options, session: Session) -> Data:
                 refusals += too_busy(scaled, order, want, loads)
 
     remaining = [*order.notes, *adoption_notes(adopted), *drifted.remaining]
+    remaining += rollback_notes(want.change, hosts) if steps else []
     has_only_drift = not steps and (drifted.copies or drifted.remaining or counts.last)
     changes = [*changed_jars(steps), *drifted.applied, *counts.lines(steps)]
     plan = Plan(
@@ -169,6 +171,7 @@ def run(params: Options, session: Session) -> Data:
         **_as_data(session, want, plan, scaled, hosts, began or utc(), loads),
         "generation": generation.name,
         "remaining": remaining,
+        "previous_release": previous_release(want.change, hosts, steps),
         "copies_jars": bool(drifted.copies),
         "moved": drifted.moved,
         "slice_instances": params["slice_instances"] if rule else None,
@@ -189,7 +192,7 @@ def _stays_stopped(session: Session, want: Want, hosts: Sequence[Host]) -> Data:
         raise refused([Finding("standby", sentence)])
     look = session.look()
     data = _as_data(session, want, Plan(want.change, story=(sentence,)), look, hosts, utc())
-    data.update(generation="", remaining=[], copies_jars=False, moved=[])
+    data.update(generation="", remaining=[], copies_jars=False, moved=[], previous_release="")
     data.update(slice_instances=None, counts_first={}, counts_last={})
     return common_result(session, look, plan=data, slices={}, msg=sentence)
 
