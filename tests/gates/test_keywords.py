@@ -291,6 +291,37 @@ def test_a_play_works_or_is_refused_before_the_lock(hosts, case):
         assert not run.of_task("Return the cluster's lock")
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("is_gathered_earlier", [True, False], ids=["earlier play", "own batch"])
+@pytest.mark.parametrize(("skipped", "is_down"), [("n2", False), ("n2", True), ("n3", True)])
+def test_a_host_that_a_fact_skips_is_left_out(hosts, is_gathered_earlier, skipped, is_down):
+    hosts[skipped].write(f"/etc/{skipped}-facts/own.fact", '{"skips": true}')
+    plays = unless_fact_on(skipped, WITH_DEFAULT)
+    if is_gathered_earlier:
+        plays = tasks(*plays[0].pop("pre_tasks"), serial=None) + plays
+    if is_down:
+        hosts.lose(skipped)
+    else:
+        hosts.variables["aether_heap"] = "300m"
+    run = hosts.run(plays)
+    assert run.code == 0
+    assert not run.locked
+    assert set(run.started) == (set() if is_down else {"n1", "n3"})
+    assert set(re.findall(r"n\d", " ".join(re.findall("Changed: .*", run.output)))) == {
+        *run.started
+    }
+    assert (f"left out {skipped}" in run.output) == is_down
+
+
+@pytest.mark.slow
+def test_a_member_that_is_down_starts_if_its_facts_allow_that(hosts):
+    hosts["n2"].stop()
+    run = hosts.run(unless_fact_on("n2", WITH_DEFAULT))
+    assert run.code == 0
+    assert set(run.started) == {"n2"}
+    assert not run.locked
+
+
 FIXED_SHUFFLE = """#!{python}
 from ansible.cli.playbook import main
 from ansible.inventory import manager

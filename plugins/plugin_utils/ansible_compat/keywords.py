@@ -19,7 +19,7 @@ from .running_task import RunningTask, running_task
 OWN_CONDITION = re.compile(r"\baether__")
 FREE_STRATEGIES = ("free", "host_pinned")
 # Every host has these, but with other values once its own batch runs.
-OF_OWN_BATCH = ("ansible_facts", "ansible_local", "ansible_play_batch", "play_hosts")
+OF_OWN_BATCH = ("ansible_play_batch", "play_hosts")
 
 
 @dataclass(frozen=True)
@@ -47,7 +47,8 @@ def play_keywords() -> PlayKeywords:
 def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     """Tell whether ``when`` lets the running role run on a host. ``variables``: those of the task.
 
-    None if that shows only in the host's own batch, because it depends on facts or results.
+    None if that shows only in the host's own batch, because it depends on results, or on facts
+    that the host does not have yet.
     """
     running = running_task()
     if running is None or host == variables["inventory_hostname"]:
@@ -58,7 +59,7 @@ def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     of_host = running.on_host(host)
     certain = conditions
     if host not in variables["ansible_play_batch"]:
-        certain = [each for each in conditions if not _names_facts(each, host, running, variables)]
+        certain = [each for each in conditions if not _reads_late(each, host, running, variables)]
     templar = Templar(loader=running.play.get_loader(), variables=of_host)
     try:
         if not all(_is_true(condition, templar) for condition in certain):
@@ -68,7 +69,7 @@ def passes_conditions(host: str, variables: Mapping[str, Any]) -> bool | None:
     return True if certain == conditions else None
 
 
-def _names_facts(
+def _reads_late(
     condition: str, host: str, running: RunningTask, variables: Mapping[str, Any]
 ) -> bool:
     """Tell whether the condition reads what a host gets in its own batch.
@@ -78,13 +79,20 @@ def _names_facts(
     own_host = variables["inventory_hostname"]
     of_host = running.on_host(host)
     own = running.on_host(own_host)
-    facts = {*(own.get("ansible_facts") or ()), *(of_host.get("ansible_facts") or ())}
-    late = {*OF_OWN_BATCH, *running.facts_set_on(own_host), *(f"ansible_{name}" for name in facts)}
-    for name in _names_in(condition, of_host):
-        is_fact = name.startswith("ansible_") or (name in facts and name in own)
-        if name in late or (is_fact and name not in of_host):
-            return True
-    return False
+    gathered = set(of_host.get("ansible_facts") or ())
+    missing = set(own.get("ansible_facts") or ()) - gathered
+    names = _names_in(condition, of_host)
+    if not names.isdisjoint([*OF_OWN_BATCH, *running.facts_set_on(own_host)]):
+        return True
+    # These two exist without any fact.
+    if "ansible_facts" in names and (names & missing or not names & gathered):
+        return True
+    if "ansible_local" in names - gathered:
+        return True
+    undefined = names.difference(of_host, gathered)
+    return any(
+        name.startswith("ansible_") or (name in missing and name in own) for name in undefined
+    )
 
 
 def _names_in(condition: str, variables: Mapping[str, Any]) -> set[str]:

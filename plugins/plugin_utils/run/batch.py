@@ -37,7 +37,7 @@ class Batch:
     others: Sequence[str]  # the hosts that are not in this batch
     hosts_left: Sequence[str]  # from this batch on
     order: Sequence[str]  # their ids, if the plan has to follow them
-    is_last: bool  # this host verifies and unlocks
+    is_last: bool  # this host ends the run, and unlocks
     needs_plan: bool
     needs_preparation: bool
     settings: Mapping[str, str]  # a checksum of each, to compare two plays
@@ -55,6 +55,8 @@ class Batch:
     after: Demand
     has_step: bool
     checks_members: bool  # after the last step, aether_verify does that, and may repair one
+    left_down: Sequence[str]  # the run ends before these members start: `when` may skip them
+    verifies: bool  # whether aether_verify ends the run
 
 
 def build_batch(inventory: Inventory, rolls: bool) -> Batch:
@@ -75,13 +77,17 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
     rescued = [host for host in passed if run.of(host).is_rolling]
     later = hosts_left[1:]
     is_last = not later or (not is_certain[later[0]] and _may_end_before(later, run, is_serial))
+    starts = [step.node for step in run.plan.steps if step.host in later and step.action == "join"]
+    left_down = starts if is_last else []
+    # Slices may need those members, and a failure now would keep the play from starting them.
+    verifies = is_last and not left_down and not run.plan.stays_stopped
     ids = {member["host"]: member["id"] for member in members_of(inventory.nodes)}
     node = ids.get(variables.host, "")
     requested = variables.get("aether_change") or APPLY
     with_steps = [step.host for step in run.plan.steps]
     stays = node in run.plan.baseline and node in run.plan.members
     after = demand_after(run, later)
-    is_verified = is_last and variables.host in with_steps and requirement(run) == "complete"
+    is_verified = verifies and variables.host in with_steps and requirement(run) == "complete"
     return Batch(
         requested=requested,
         is_serial=is_serial,
@@ -105,14 +111,21 @@ def build_batch(inventory: Inventory, rolls: bool) -> Batch:
         after=after,
         has_step=variables.host in with_steps,
         checks_members=bool(after.healthy) and not is_verified,
+        left_down=left_down,
+        verifies=verifies,
     )
 
 
 def _may_end_before(later: Sequence[str], run: RunState, is_serial: bool) -> bool:
-    """Tell whether the cluster is complete without these hosts. One that comes plans anew."""
-    actions = {step.action for step in run.plan.steps if step.host in later}
-    only_restarts = actions == {"restart"} and run.plan.change in ("restart", "upgrade")
-    return not actions or (is_serial and only_restarts)
+    """Tell whether the steps of these hosts can wait. A host that comes plans anew."""
+    steps = [step for step in run.plan.steps if step.host in later]
+    if not steps:
+        return True
+    keeps_members = run.plan.change in ("start", "restart", "upgrade")
+    can_wait = {"restart"} if run.plan.change != "start" else set()
+    if run.own.healthy_in_plan:  # the majority runs without the members that are down
+        can_wait.add("join")
+    return is_serial and keeps_members and all(step.action in can_wait for step in steps)
 
 
 def _last_demand(passed: Sequence[str], run: RunState) -> Demand:

@@ -7,20 +7,28 @@
     name: pragmatica.aether.aether_keeper
     tasks_from: all_batches.yml
   when:
-    - not aether__plan.plan.stays_stopped
+    - aether__batch.verifies
     - not hostvars | pragmatica.aether.steps_left(group=aether_group | default('aether_nodes'))
 
 - name: Verify the cluster, and release its lock
   ansible.builtin.import_role:
     name: pragmatica.aether.aether_verify
     rolespec_validate: false
-  when: not aether__plan.plan.stays_stopped
+  when: aether__batch.verifies
 
-- name: Release the lock of a cluster that a switchover has stopped
+- name: Name the members that are still down
+  ansible.builtin.debug:
+    msg: >-
+      Warning: so far this run has left out {{ aether__batch.left_down | join(', ') }}, so the cluster
+      is not complete, and its slices are not checked. A member starts if `when` lets the role run
+      on its host.
+  when: aether__batch.left_down is truthy
+
+- name: Release the lock of a cluster that is stopped or not complete
   ansible.builtin.include_role:
     name: pragmatica.aether.aether_lock
     tasks_from: free.yml
-  when: aether__plan.plan.stays_stopped
+  when: not aether__batch.verifies
 
 # The play may have left out hosts without a step.
 - name: Note that the plan is carried out

@@ -47,6 +47,28 @@ def test_the_order_is_that_of_ansible(monkeypatch, order):
     ],
 )
 def test_a_condition_on_facts_is_uncertain_for_a_later_host(monkeypatch, conditions, passes):
+    assert passes_on_n2(monkeypatch, conditions, {"ansible_facts": {}}) is passes
+
+
+@pytest.mark.parametrize(
+    ("condition", "passes"),
+    [
+        ("ansible_facts.os_family != 'RedHat'", False),
+        ("ansible_facts['os_family'] == 'RedHat'", True),
+        ("ansible_os_family == 'RedHat'", True),
+        ("is_debian", False),
+        ("ansible_local.skips is not defined", True),
+        ("ansible_facts.os_family == 'RedHat' and ansible_facts.packages is not defined", None),
+        ("ansible_facts.services is not defined", None),
+    ],
+)
+def test_facts_that_a_later_host_has_are_evaluated(monkeypatch, condition, passes):
+    facts = {"os_family": "RedHat", "ansible_local": {}}
+    gathered = {"ansible_facts": facts, "ansible_os_family": "RedHat", "ansible_local": {}}
+    assert passes_on_n2(monkeypatch, [condition], gathered) is passes
+
+
+def passes_on_n2(monkeypatch, conditions, gathered):
     shared = {
         "ansible_host": "127.0.0.1",
         "ansible_play_batch": ["n1"],
@@ -57,7 +79,7 @@ def test_a_condition_on_facts_is_uncertain_for_a_later_host(monkeypatch, conditi
     first = {"ansible_facts": facts, "ansible_os_family": "Debian", "packages": {}, "own": {}}
     variables = {
         "n1": {**shared, **first, "inventory_hostname": "n1"},
-        "n2": {**shared, "ansible_facts": {}, "inventory_hostname": "n2"},
+        "n2": {**shared, **gathered, "inventory_hostname": "n2"},
     }
     running = SimpleNamespace(
         task=SimpleNamespace(when=map(trusted, conditions), get_first_parent_include=lambda: None),
@@ -66,4 +88,4 @@ def test_a_condition_on_facts_is_uncertain_for_a_later_host(monkeypatch, conditi
         facts_set_on=lambda _host: {"own": {}},
     )
     monkeypatch.setattr(keywords, "running_task", lambda: running)
-    assert keywords.passes_conditions("n2", variables["n1"]) is passes
+    return keywords.passes_conditions("n2", variables["n1"])
