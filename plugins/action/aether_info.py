@@ -7,8 +7,7 @@
 from __future__ import annotations
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.cluster.count_rule import VARIABLE as COUNTS
-from ..plugin_utils.hosts.facts import for_status
+from ..plugin_utils.hosts.facts import check_problem, for_status
 from ..plugin_utils.inventory.cluster import Inventory
 from ..plugin_utils.inventory.dispensable import why_counts_are_unusable, why_unusable
 from ..plugin_utils.operation_action import OperationAction
@@ -28,14 +27,21 @@ def _unusable_options(arguments: Data, inventory: Inventory) -> dict[str, str]:
     reasons = {
         option: why_unusable(f"aether_{option}", [inventory.here])
         for option in ("check_path", "check_headers", "slice_instances")
-        if not arguments.get(option)
+        if _is_of_inventory(option, arguments, inventory)
     }
-    counts = arguments.get("slice_instances")
-    is_of_inventory = counts and counts == _usable_counts(inventory)
-    if is_of_inventory and (wrong := why_counts_are_unusable(inventory.nodes)):
+    if "check_path" not in reasons:  # the task makes a request of its own
+        reasons.pop("check_headers", None)
+    elif arguments.get("check_path") and reasons.get("check_headers") == "":
+        reasons["check_headers"] = check_problem(inventory.here)
+    has_counts = arguments.get("slice_instances") and "slice_instances" in reasons
+    if has_counts and (wrong := why_counts_are_unusable(inventory.nodes)):
         reasons["slice_instances"] = f"{'; '.join(wrong)}."
     return {option: reason for option, reason in reasons.items() if reason}
 
 
-def _usable_counts(inventory: Inventory) -> object:
-    return None if inventory.here.wrong(COUNTS) else inventory.variable(COUNTS)
+def _is_of_inventory(option: str, arguments: Data, inventory: Inventory) -> bool:
+    """Tell whether the task leaves the option out, or gives it the value of its variable."""
+    if not arguments.get(option):
+        return True
+    variable = f"aether_{option}"
+    return not inventory.here.wrong(variable) and arguments[option] == inventory.variable(variable)

@@ -75,7 +75,7 @@ options:
     description:
       - A path of the application, such as V(/notes/count), that the task asks once with GET on every member in sync.
       - An HTTP status from 400 on, or a request without an answer, is added to RV(attention). It does not fail the task.
-      - If no request can be made of the path and the headers, RV(application) has the reason in C(not_checked).
+      - If no request can be made of the path and the headers, the task fails. See O(unusable) for the exception.
     type: str
     version_added: 0.10.0
   check_headers:
@@ -86,7 +86,7 @@ options:
     description:
       - Why the inventory gives no usable value for O(check_path), O(check_headers) or
         O(slice_instances), by the name of the option. The task leaves that check out, and shows the reason.
-      - With O(compare), the task finds this out itself.
+      - With O(compare), the task finds this out itself, unless it has other values than the inventory.
     type: dict
     default: {}
     version_added: 0.11.0

@@ -26,6 +26,7 @@ def table_of(run):
         ("/cart", {"Authorization": IN_VAULT}, IN_VAULT, "aether_check_headers has a template"),
         (IN_VAULT, IN_VAULT, "all", "aether_check_path has a template"),
         ("cart", {}, {"cart": 2}, "aether_check_path is 'cart'"),
+        ("/cart", {"A B": "secret-token"}, "all", "The header 'A B' of aether_check_headers"),
     ],
 )
 def test_status_shows_the_cluster_and_what_it_left_out(hosts, path, headers, counts, reason):

@@ -127,11 +127,12 @@ def _for_later_steps(variables: HostVariables) -> Data:
         "drain_allow": value_of("aether_drain_allow", variables),
         "watches_balancer": is_watched,
         "keeper_answers_locally": bool(HostResults(variables).running_keeper),
-        "check_problem": _check_problem(variables),
+        "check_problem": check_problem(variables),
     }
 
 
-def _check_problem(variables: HostVariables) -> str:
+def check_problem(variables: HostVariables) -> str:
+    """Say why aether_check_path and its headers give no request. Empty if they do."""
     wrong = wrong_variables([variables], ["aether_check_path", "aether_check_headers"])
     if wrong:
         return f"{wrong[0]}."

@@ -63,18 +63,24 @@ class ApplicationCheck:
         return [ToFix("application_fails", " ".join([*sentences, *sorted(hints)]))]
 
 
+def refuse_wrong_request(params: Options) -> None:
+    """Raise AetherError (``bad_input``) if no request can be made of the task's arguments."""
+    if params["check_path"] and not _why_unusable(params):
+        checked_headers(params["check_path"], params["check_headers"] or {})
+
+
+def _why_unusable(params: Options) -> str:
+    return str(params["unusable"].get("check_path") or params["unusable"].get("check_headers", ""))
+
+
 def check_application(session: Session, params: Options) -> ApplicationCheck:
     """Ask the members that were in sync at the last poll. Without a path, nothing is sent."""
     path = params["check_path"] or ""
-    unusable = params["unusable"]
-    if not path and "check_path" not in unusable:
+    if not path and "check_path" not in params["unusable"]:
         return ApplicationCheck()
-    if reason := unusable.get("check_path") or unusable.get("check_headers"):
-        return _not_checked(session, reason)
-    try:
-        headers = checked_headers(path, params["check_headers"] or {})
-    except AetherError as error:
-        return _not_checked(session, error.message)
+    if reason := _why_unusable(params):
+        return ApplicationCheck(not_checked=dict.fromkeys(session.last.ids, reason))
+    headers = checked_headers(path, params["check_headers"] or {})
     ports, not_checked = _application_ports(session)
     endpoints = [at_port(session.endpoint_of(member), port) for member, port in ports.items()]
     working = []
@@ -87,10 +93,6 @@ def check_application(session: Session, params: Options) -> ApplicationCheck:
         else:  # the node runs: it has just told its port
             not_checked[member] = answer.problem.removesuffix("; is the node running?")
     return ApplicationCheck(without_query(path), sorted(working), failing, not_checked)
-
-
-def _not_checked(session: Session, reason: str) -> ApplicationCheck:
-    return ApplicationCheck(not_checked=dict.fromkeys(session.last.ids, reason))
 
 
 def _application_ports(session: Session) -> tuple[dict[str, int], dict[str, str]]:

@@ -42,7 +42,7 @@ from ..members.quorum_check import holds
 from ..routes import confirmed_routing
 from ..session import SECOND_LOOK, Session, common_result
 from ..via_leader import failing_with
-from .application_check import ApplicationCheck, check_application
+from .application_check import ApplicationCheck, check_application, refuse_wrong_request
 from .attention import (
     ToFix,
     attention_lines,
@@ -84,7 +84,8 @@ ARGUMENT_SPEC = {
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``bad_input`` for a wrong expression, ``not_met`` at the deadline."""
+    """Raises AetherError: ``bad_input`` for a wrong argument, ``not_met`` at the deadline."""
+    refuse_wrong_request(params)
     conditions = [Query(condition, "wait_for") for condition in params["wait_for"]]
     query = None if params["query"] is None else Query(params["query"], "query")
     # Also the parts that the expressions name.

@@ -15,6 +15,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from ansible.utils.display import Display
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import at_port
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     application_check,
@@ -115,6 +116,19 @@ def test_status_says_that_it_knows_no_port(is_running):
     [
         ({"check_path": f"http://n1/cart?token={TOKEN}"}, "Give only the path"),
         ({"check_path": "/cart", "check_headers": {"A B": TOKEN}}, "cannot be sent"),
+        ({"check_path": "cart/count", "compare": True}, "Give only the path"),
+    ],
+)
+def test_an_argument_that_gives_no_request_is_refused(options, reason):
+    with SimCluster(1) as cluster, pytest.raises(AetherError, match=reason) as caught:
+        run(info, cluster, **options)
+    assert caught.value.kind == "bad_input"
+    assert TOKEN not in caught.value.message
+
+
+@pytest.mark.parametrize(
+    ("options", "reason"),
+    [
         ({"check_path": "/cart", "unusable": {"check_headers": "No vault."}}, "No vault."),
         ({"unusable": {"check_path": "No vault."}}, "No vault."),
     ],
