@@ -144,8 +144,7 @@ hangs:
   version_added: 0.8.0
 crashes:
   description: How often systemd has restarted the node after a crash (C(count)) in the last
-    C(minutes), and the C(log_command) that shows why. Crashes before the last planned start do not
-    count. Empty without a recent crash.
+    C(minutes), and the C(log_command) that shows why. Empty without a recent crash.
   returned: always
   type: dict
   sample: {count: 4, minutes: 30, log_command: journalctl -u aether --since=-30min}

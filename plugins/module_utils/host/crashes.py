@@ -17,16 +17,15 @@ RESTART_SCHEDULED = "5eb03494b6584870a536b337290809b3"
 
 
 def recent_crashes(module: Any, unit: Mapping[str, str]) -> Data:
-    """Describe the crashes since the last planned start. Empty without a recent one.
+    """Describe the crashes that the journal has. Empty without a recent one.
 
-    NRestarts counts since that start, however long ago it was. The journal has the times.
+    NRestarts would not do: each restart by a keeper or a playbook resets it.
     """
-    restarts = int(unit["NRestarts"] or 0)
-    if not restarts:
+    if unit["LoadState"] != "loaded":
         return {}
     since = f"--since=-{MINUTES}min"
     matches = ["_PID=1", f"UNIT={unit['Id']}", f"MESSAGE_ID={RESTART_SCHEDULED}"]
-    command = ["journalctl", "--quiet", "--no-pager", "--output=cat", since, *matches]
-    count = min(restarts, len(module.run_command(command)[1].splitlines()))
+    command = ["journalctl", "--quiet", "--no-pager", "--output=json", since, *matches]
+    count = module.run_command(command)[1].count(RESTART_SCHEDULED)
     log_command = f"journalctl -u {unit['Id'].removesuffix('.service')} {since}"
     return {"count": count, "minutes": MINUTES, "log_command": log_command} if count else {}

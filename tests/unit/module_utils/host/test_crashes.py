@@ -17,6 +17,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     host_history,
 )
 
+ENTRY = '{"MESSAGE":"Scheduled restart job.","MESSAGE_ID":"5eb03494b6584870a536b337290809b3"}\n'
+
 
 def printed(restarts, minutes_ago):
     """``restarts``: NRestarts. ``minutes_ago``: the crashes in the journal."""
@@ -25,15 +27,19 @@ def printed(restarts, minutes_ago):
         (since,) = [word for word in words if word.startswith("--since=-")]
         window = int(since.removeprefix("--since=-").removesuffix("min"))
         recent = [age for age in minutes_ago if age < window and "UNIT=shop.service" in words]
-        return 0, "Scheduled restart job.\n" * len(recent), ""
+        return 0, ENTRY * len(recent), ""
 
-    unit = {"Id": "shop.service", "NRestarts": restarts}
+    unit = {"Id": "shop.service", "LoadState": "loaded", "NRestarts": restarts}
     crashes = recent_crashes(SimpleNamespace(run_command=journalctl), unit)
     to_fix = host_history.of_crashes([Host("n3", "i-0a1", state=HostState(crashes=crashes))])
     return attention.attention_lines(attention.with_remedies(to_fix, "", False), "", ["n3"])
 
 
-@pytest.mark.parametrize("restarts, ages, count", [("4", [0, 1, 2, 4], 4), ("3", [5, 20, 90], 2)])
+@pytest.mark.parametrize(
+    "restarts, ages, count",
+    [("4", [0, 1, 2, 4], 4), ("3", [5, 20, 90], 2), ("0", [5, 6, 7], 3), ("1", [1, 6, 7], 3)],
+    ids=["all recent", "one long ago", "restarted by its keeper", "once since such a restart"],
+)
 def test_a_crash_loop_is_named_with_the_command_for_its_log(restarts, ages, count):
     lines = printed(restarts, ages)
     assert lines[2].startswith(f"- n3 keeps crashing: systemd has restarted it {count} times")
@@ -43,8 +49,8 @@ def test_a_crash_loop_is_named_with_the_command_for_its_log(restarts, ages, coun
 
 @pytest.mark.parametrize(
     "restarts, ages",
-    [("1", [1]), ("9", [3, 40, 41, 42]), ("0", [5, 6, 7]), ("1", [1, 6, 7]), ("", [])],
-    ids=["once", "long ago", "restarted since", "once since a restart", "no unit"],
+    [("1", [1]), ("9", [3, 40, 41, 42]), ("", [])],
+    ids=["once", "long ago", "never"],
 )
 def test_other_members_are_not_named(restarts, ages):
     assert printed(restarts, ages) == []
