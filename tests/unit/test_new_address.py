@@ -152,3 +152,17 @@ def test_each_hook_runs_once_and_each_member_returns_to_the_load_balancer():
         assert "after-hook" in first.unfinished_at_end and not first.is_plain
         assert not second.unfinished_at_end
     assert finish.starts_keeper
+
+
+def test_drains_are_refused_in_a_growth_that_has_begun():
+    seven = (*FIVE, "n6", "n7")
+    running = [node for node in (*FIVE, "n6") if node != "n2"]
+    views = {node: gone(node) for node in seven}
+    for node in running:
+        peers = seven if node in ("n1", "n6") else FIVE
+        views[node] = member(node, peers, peers=frozenset(running), leader="n1")
+    look = cluster(*views.values())
+    want = Want("replace", replace="n2", gone=["n2"], moved=["n2"], misled=running)
+    assert not plan_changes(look, want).refusals
+    (refusal,) = plan_changes(look, replace(want, drains=True)).refusals
+    assert "-e aether_graceful=false" in refusal.sentence

@@ -23,8 +23,15 @@ from ...cluster.situation import Situation
 CUT_OFF_AFTER = 19  # seconds
 NOT_WHILE_GROWING = (
     "{moved} cannot get a new address while the cluster grows: the members would cut it off during"
-    " their drains. Take {new} out of aether_nodes, and run the playbook again. Afterwards, put"
-    " them back and run add_node."
+    " their drains. {advice}"
+)
+GROW_LATER = (
+    "Take {new} out of aether_nodes, and run the playbook again. Afterwards, put them back and run"
+    " add_node."
+)
+WITHOUT_DRAINS = (
+    "The growth has begun, so finish both without drains: add -e aether_graceful=false"
+    " -e aether_drain=never. Some requests can fail."
 )
 
 
@@ -42,11 +49,8 @@ def before_cut_off(cluster: Situation, steps: Sequence[Step]) -> list[Step]:
     others = {*cluster.running, *(step.node for step in returns)}.difference(moved)
     quorum = needed(cluster.peers)
     keeps_ids = not want.remove and all(p == set(cluster.peers) for p in cluster.running.values())
-    new = sorted(set(cluster.staying).difference(*cluster.running.values()))
-    grows = len(cluster.peers) > max(map(len, cluster.running.values()))
-    if moved and grows and want.drains:
-        sentence = NOT_WHILE_GROWING.format(moved=", ".join(moved), new=", ".join(new))
-        raise Refused(Finding("grow", sentence))
+    if moved and want.drains:
+        _refuse_growth(cluster, moved)
     if not (moved and restarts and keeps_ids) or len(others) < quorum:
         return list(steps)
     can_spare_one = len(others) > quorum
@@ -56,6 +60,17 @@ def before_cut_off(cluster: Situation, steps: Sequence[Step]) -> list[Step]:
     stops = [_stop(cluster, node) for node in moved if node in cluster.running]
     rearrange = _restarts_first if can_spare_one else _one_restart_at_once
     return [*returns, *stops, *rearrange(cluster, restarts, moved)]
+
+
+def _refuse_growth(cluster: Situation, moved: Sequence[str]) -> None:
+    """Raise Refused if the peer list of a member has to grow."""
+    lists = cluster.running.values()
+    if min(map(len, lists)) >= len(cluster.peers):
+        return
+    new = ", ".join(sorted(set(cluster.staying).difference(*lists)))
+    has_begun = len(set(lists)) > 1
+    advice = WITHOUT_DRAINS if has_begun else GROW_LATER.format(new=new)
+    raise Refused(Finding("grow", NOT_WHILE_GROWING.format(moved=", ".join(moved), advice=advice)))
 
 
 def _stop(cluster: Situation, node: str) -> Step:
