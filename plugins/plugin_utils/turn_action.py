@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 from contextlib import AbstractContextManager, nullcontext
-from posixpath import dirname
 
 from ..module_utils.api.endpoints import parse_endpoints
 from ..module_utils.basics.errors import AetherError, Data
@@ -60,10 +59,9 @@ class TurnAction(OperationAction):
 
     def _wait_for_job(self, host: RemoteHost, job: Data) -> None:
         """Leave the job's result on the host, where the play's ``async_status`` reads it."""
-        query = {"jid": job["ansible_job_id"], "_async_dir": dirname(job["results_file"])}
 
         def has_ended() -> Polled:
-            return bool(host.run("ansible.legacy.async_status", query).get("finished")), ""
+            return host.has_finished(job), ""
 
         self._progress("Waiting for the job to end, because members take turns.")
         wait_until(has_ended, self._task.async_val + JOB_ENDS_WITHIN)

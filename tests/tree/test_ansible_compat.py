@@ -35,6 +35,7 @@ INHERITED = {"_connection", "_display", "_execute_module", "_find_needle", "_tas
 INHERITED |= {"_verbosity"}  # of AnsibleModule
 OF_PYTHON = {"_asdict", "_current_frames", "_exit", "_fields", "_replace"}
 ONLY_IN_SOME_CORES = {"_host", "_result", "_workers"}
+PRIVATE_OPTIONS = {"_async_dir"}  # of modules; only their answer shows whether they know one
 WITHOUT_UNDERSCORE = {"raw_get", "exec_command", "dump_attrs", "get_variable_manager", "get_vars"}
 
 
@@ -60,6 +61,8 @@ def private_uses(source, own=frozenset()):
                 yield node.attr
         elif isinstance(node, ast.Call) and ast.unparse(node.func) in ("getattr", "hasattr"):
             yield from filter(is_private, [ast.unparse(node.args[1]).strip("'")])
+        elif isinstance(node, ast.Constant) and node.value in PRIVATE_OPTIONS:
+            yield node.value
 
 
 def is_private(name):
@@ -82,7 +85,7 @@ def test_a_run_checks_each_private_name_before_it_is_used():
     checked = re.findall(r"\w+", sources.pop("support.py"))
     used = {name for text in sources.values() for name in private_uses(text, {*defined_in(text)})}
     attributes = {name for name in used if not name.startswith("ansible.")}
-    assert attributes.difference(checked, INHERITED) == ONLY_IN_SOME_CORES
+    assert attributes.difference(checked, INHERITED, PRIVATE_OPTIONS) == ONLY_IN_SOME_CORES
 
 
 @pytest.mark.parametrize(
@@ -95,6 +98,7 @@ def test_a_run_checks_each_private_name_before_it_is_used():
         "action._task",
         "getattr(hostvars, '_loader')",
         "hostvars.raw_get(host)",
+        "{'_async_dir': folder}",
     ],
 )
 def test_each_kind_of_use_is_found(source):

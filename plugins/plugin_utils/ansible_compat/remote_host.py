@@ -15,6 +15,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import cached_property
 from pathlib import Path
+from posixpath import dirname
 from types import SimpleNamespace
 from typing import Any
 
@@ -68,6 +69,11 @@ class RemoteHost:
             for keyword in ("check_mode", "diff", "no_log", "async_val"):
                 setattr(task, keyword, getattr(action._task, keyword))
         return self.run(module, arguments, bool(task.async_val))
+
+    def has_finished(self, job: Mapping[str, Any]) -> bool:
+        """Tell whether a job of ``async`` has ended. Its result stays on the host."""
+        query = {"jid": job["ansible_job_id"], "_async_dir": dirname(job["results_file"])}
+        return bool(self.run("ansible.legacy.async_status", query).get("finished"))
 
     @contextmanager
     def without_log(self) -> Iterator[None]:
