@@ -130,6 +130,15 @@ tests:
       - {expr: 'count(ALERTS{alertname="AetherMemberRestarting",alertstate="firing"})', eval_time: 205s, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="AetherMemberRestarting",alertstate="firing"})', eval_time: 210s, exp_samples: [{labels: '{}', value: 1}]}
 
+  - name: A member that answers one poll in four, and one that is back from an outage
+    interval: 15s
+    input_series:
+      - {series: 'aether_member_up{cluster="shop",node="n2"}', values: '1 0 0 0 1 0 0 0 1 0 0 0 1'}
+      - {series: 'aether_member_up{cluster="shop",node="n3"}', values: '1 0+0x9 1 1'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="AetherMemberFlapping",alertstate="firing"})', eval_time: 175s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="AetherMemberFlapping",alertstate="firing"})', eval_time: 180s, exp_samples: [{labels: '{}', value: 1}]}
+
   - name: A member without state
     interval: 15s
     input_series:

@@ -12,6 +12,7 @@ from math import ceil
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_dump, yaml_load
+from ansible.utils.display import Display
 
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.slice_load import SLOW
@@ -20,6 +21,7 @@ from ..inventory.variables import Variables, options, value_of
 from .units import role_templates
 
 TIME = re.compile(r"0|(?=\d)(\d+y)?(\d+w)?(\d+d)?(\d+h)?(\d+m)?(\d+s)?(\d+ms)?")
+UNITS = {"y": 365 * 86400, "w": 7 * 86400, "d": 86400, "h": 3600, "m": 60, "s": 1, "ms": 0.001}
 # A selector without a range. Prometheus gives it no sample that is older than LOOKBACK seconds.
 INSTANT = re.compile(r"\b(?:aether_\w+|up)(?:\{[^}]*\})?(?![\w\[{])")
 LOOKBACK = 300
@@ -42,20 +44,51 @@ def alert_rules(variables: Variables) -> Data:
     interval = config["aether_monitoring_interval"]
     oldest_sample = interval + ceil(config["aether_monitoring_timeout"]) + 1
     shortest_wait = max(ceil(4 * interval / 3), oldest_sample)
-    template = TEMPLATES.get_template(RULES)
-    document = yaml_load(template.render(config, slow_seconds=SLOW, shortest_wait=shortest_wait))
-    rules = [rule for group in document["groups"] for rule in group["rules"]]
-    for rule in rules:  # after parsing, so that no string of the user is read as YAML
-        rule["for"] = waits.get(rule["alert"], rule["for"])
+    config.update(_raised_limits(config, shortest_wait), shortest_wait=shortest_wait)
+    document = _rendered(config, bridges_gaps=True)
+    rules = _rules_in(document)
+    # During a gap, a single poll would outlast such a wait.
+    impatient = [name for name, wait in waits.items() if _seconds(wait) < 4 * interval]
+    unbridged = _rules_in(_rendered(config, bridges_gaps=False)) if impatient else {}
+    for name, rule in rules.items():  # after parsing, so that no string of the user is read as YAML
+        rule["for"] = waits.get(name, rule["for"])
+        if name in impatient:
+            rule["expr"] = unbridged[name]["expr"]
         if oldest_sample > LOOKBACK:
             rule["expr"] = INSTANT.sub(
                 rf"last_over_time(\g<0>[{oldest_sample - 1}s])", rule["expr"]
             )
         if url:
-            rule["annotations"]["runbook_url"] = f"{url}#{rule['alert'].lower()}"
+            rule["annotations"]["runbook_url"] = f"{url}#{name.lower()}"
     text = _yaml(document)
-    wrong = _wrong(config, waits, [rule["alert"] for rule in rules])
+    wrong = _wrong(config, waits, list(rules))
     return {"text": text, "wrong": list(wrong), "files": _files(config, text)}
+
+
+def _raised_limits(config: Variables, shortest_wait: int) -> dict[str, int]:
+    """Raise the default limits that one poll would exceed. A user may have set the same value."""
+    raised = {}
+    for name in ("aether_monitoring_leaderless", "aether_monitoring_drain"):
+        if config[name] == options()[name]["default"] and config[name] < shortest_wait:
+            raised[name] = shortest_wait
+            Display().warning(
+                f"{name} has its default of {config[name]}, and counts as {shortest_wait}: at this"
+                " interval, one poll alone would fire the alert. Any other value is used as it is."
+            )
+    return raised
+
+
+def _rendered(config: Variables, bridges_gaps: bool) -> Data:
+    template = TEMPLATES.get_template(RULES)
+    return dict(yaml_load(template.render(config, slow_seconds=SLOW, bridges_gaps=bridges_gaps)))
+
+
+def _rules_in(document: Data) -> dict[str, Data]:
+    return {rule["alert"]: rule for group in document["groups"] for rule in group["rules"]}
+
+
+def _seconds(wait: str) -> float:
+    return sum(int(count) * UNITS[unit] for count, unit in re.findall(r"(\d+)(ms|[ywdhms])", wait))
 
 
 def _yaml(data: Any) -> str:

@@ -13,6 +13,7 @@ import subprocess
 
 import pytest
 from ansible.module_utils.common.yaml import yaml_dump, yaml_load
+from ansible.utils.display import Display
 from prometheus_programs import promtool_or_skip
 from watching import rules
 
@@ -144,7 +145,7 @@ def expecting(query, seconds, alerts):
     return {"expr": query, "eval_time": f"{seconds}s", "exp_samples": samples}
 
 
-@pytest.mark.parametrize(("polls_up", "within"), [(2, 300), slow(22, 900)])
+@pytest.mark.parametrize(("polls_up", "within"), [(2, 300), slow(22, 900), slow(29, 1050)])
 def test_crash_loop_is_one_steady_alert(check, polls_up, within):
     polls = Polls()
     polls.add()
@@ -264,3 +265,69 @@ def test_application_may_fail_on_a_drained_member(check, state):
     polls.add(1, n2={"aether_application_up": 0})
     polls.add(8)
     check(polls, [])
+
+
+@pytest.mark.parametrize("missed", [slow(3), 4])
+def test_member_that_misses_most_polls_has_no_fewer_alerts(check, missed):
+    polls = Polls()
+    polls.add(4)
+    while polls.now < 780:
+        polls.add(n3={"aether_cpu_usage_ratio": 1, "aether_heap_usage_ratio": 0.97})
+        polls.add(missed, silent=["n3"])
+    polls.add(10)
+    alerts = ["AetherMemberFlapping", "AetherCpuHigh", "AetherCpuCritical", "AetherHeapHigh"]
+    check(polls, alerts, steady=(690, 765), ended=True)
+
+
+@pytest.mark.parametrize("wait", ["30s", slow("1m")])
+def test_short_wait_of_the_user_does_not_count_the_time_of_a_restart(check, wait):
+    alerts = ("AetherMemberUnsound", "AetherRoutesLost")
+    polls = Polls(**{"for": dict.fromkeys(alerts, wait)})
+    polls.add(4)
+    polls.add(n3={f"aether_slice_lost_routes {CART}": 1})
+    polls.restart("n3", polls_down=3, is_planned=True)
+    polls.add(2, n3={"aether_member_healthy": 0})
+    polls.add(2)
+    check(polls, [])
+
+
+@pytest.mark.slow
+def test_wait_of_0_fires_at_the_first_poll(check):
+    polls = Polls(**{"for": {"AetherMembersDisagree": 0, "AetherMemberUnsound": 0}})
+    polls.add(n3={"aether_member_healthy": 0, 'aether_cluster_finding code="split_views"': 1})
+    polls.add()
+    check(polls, ["AetherMembersDisagree", "AetherMemberUnsound"], ended=True)
+
+
+@pytest.mark.parametrize(
+    ("options", "seconds", "warns"),
+    [
+        ({"leaderless": 30, "interval": 15}, 30, False),
+        ({"leaderless": 30, "interval": 60}, 80, True),
+        ({"leaderless": 45, "interval": 60}, 45, False),
+        ({"leaderless": 5}, 5, False),
+        ({"drain": 10}, 10, False),
+    ],
+)
+def test_limit_in_seconds_is_never_raised_silently(monkeypatch, options, seconds, warns):
+    warnings = []
+    monkeypatch.setattr(Display(), "warning", warnings.append)
+    assert f"since_timestamp_seconds > {seconds} " in rules(**Polls(**options).options)
+    assert [f"counts as {seconds}" in warning for warning in warnings] == [True] * warns
+
+
+def test_one_poll_with_lost_messages_before_a_gap_raises_nothing(check):
+    polls = Polls()
+    polls.add(cluster={f"aether_slice_loses_messages {CART}": 1})
+    polls.add(5)
+    check(polls, [])
+
+
+@pytest.mark.parametrize(("locked", "free"), [(1, 3), slow(3, 1), slow(5, 2)])
+def test_site_from_a_timer_does_not_silence_the_latency_alert(check, locked, free):
+    polls = Polls(window=360, **{"for": {"AetherLatencyRising": "1m"}})
+    polls.add(32)
+    for _run in range(3):
+        polls.add(locked, latency=1, cluster={"aether_cluster_locked": 1})
+        polls.add(free, latency=1)
+    check(polls, ["AetherLatencyRising"])
