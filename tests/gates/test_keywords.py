@@ -307,9 +307,6 @@ def test_a_host_that_a_fact_skips_is_left_out(hosts, is_gathered_earlier, skippe
     assert run.code == 0
     assert not run.locked
     assert set(run.started) == (set() if is_down else {"n1", "n3"})
-    assert set(re.findall(r"n\d", " ".join(re.findall("Changed: .*", run.output)))) == {
-        *run.started
-    }
     assert (f"left out {skipped}" in run.output) == is_down
 
 

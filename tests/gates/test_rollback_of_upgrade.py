@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The command with which upgrade ends brings the previous build back, while the application fails."""
+"""The command with which upgrade ends restores the previous build while the application fails."""
 
 from __future__ import annotations
 

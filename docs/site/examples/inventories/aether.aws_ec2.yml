@@ -6,7 +6,7 @@
 plugin: amazon.aws.aws_ec2
 regions: [eu-central-1]
 filters:
-  tag:aether_cluster: shop
+  tag:cluster: shop
   # A stopped host is still a member.
   instance-state-name: [pending, running, stopping, stopped]
 hostnames: [instance-id]

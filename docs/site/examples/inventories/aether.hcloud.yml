@@ -4,7 +4,7 @@
 
 ---
 plugin: hetzner.hcloud.hcloud
-label_selector: aether_cluster=shop
+label_selector: cluster=shop
 group: aether_nodes
 hostvars_prefix: hcloud_
 hostname: "server-{{ hcloud_id }}"
