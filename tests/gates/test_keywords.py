@@ -307,6 +307,8 @@ def test_a_host_that_a_fact_skips_is_left_out(hosts, is_gathered_earlier, skippe
     assert run.code == 0
     assert not run.locked
     assert set(run.started) == (set() if is_down else {"n1", "n3"})
+    reported = " ".join(re.findall("Changed: .*", run.output))
+    assert set(re.findall(r"n\d", reported)) == set(run.started)
     assert (f"left out {skipped}" in run.output) == is_down
 
 

@@ -25,19 +25,22 @@ roles/aether_roll/tasks/healthy.yml:
 roles/aether_roll/tasks/last_host.yml:
   Keep the cluster's state on the hosts:
     runs:
-      aether__plan.plan.stays_stopped: false
+      aether__batch.verifies: true
       hostvars.n1.aether__plan.plan: {at: 1, everyone: [n1], steps: [{host: n1}]}
       hostvars.n1.groups: {aether_nodes: [n1]}
       hostvars.n1.group_names: [aether_nodes]
     skips:
-      - aether__plan.plan.stays_stopped: true
+      - aether__batch.verifies: false
       - hostvars.n1.aether__left: {members: [n1]}
   Verify the cluster, and release its lock:
-    runs: {aether__plan.plan.stays_stopped: false}
-    skips: {aether__plan.plan.stays_stopped: true}
-  Release the lock of a cluster that a switchover has stopped:
-    runs: {aether__plan.plan.stays_stopped: true}
-    skips: {aether__plan.plan.stays_stopped: false}
+    runs: {aether__batch.verifies: true}
+    skips: {aether__batch.verifies: false}
+  Name the members that are still down:
+    runs: {aether__batch.left_down: [n3]}
+    skips: {aether__batch.left_down: []}
+  Release the lock of a cluster that is stopped or not complete:
+    runs: {aether__batch.verifies: false}
+    skips: {aether__batch.verifies: true}
 
 roles/aether_roll/tasks/main.yml:
   Roll the member:
