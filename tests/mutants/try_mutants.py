@@ -25,7 +25,7 @@ from pathlib import Path
 from types import CodeType, FunctionType
 
 import pytest
-from hypothesis import Phase, settings
+from hypothesis import Phase, given, settings, strategies
 
 EXAMPLES = 40  # of each property
 ENDLESS = 30  # seconds of processor time after which a mutant counts as killed
@@ -136,6 +136,13 @@ def _shorten_property(test: Callable) -> None:
         test._hypothesis_internal_use_settings = short
 
 
+def _warm_up() -> None:
+    """Load what each fork would load again. Hypothesis first reads all modules for constants."""
+    import direct_reads  # noqa: F401
+
+    given(strategies.integers())(lambda _number: None)()
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--mutants", type=Path, help="the output of make_mutants.py")
     parser.addoption("--survivors", type=Path, help="where to write those that no test kills")
@@ -149,8 +156,7 @@ def pytest_runtest_makereport(call: pytest.CallInfo) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtestloop(session: pytest.Session) -> bool:
-    import direct_reads  # noqa: F401  unit_clock would import it in each fork
-
+    _warm_up()
     for item in session.items:
         _shorten_property(item.function)
     trials = Trials(session)

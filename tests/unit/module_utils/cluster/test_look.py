@@ -17,6 +17,7 @@ from builders import cluster, gone, member, stateless
 FIVE = ("n1", "n2", "n3", "n4", "n5")
 THREE = FIVE[:3]
 NO_LISTS = {"has_lists": False, "core_nodes": frozenset(), "cluster_size": 0}
+RUNBOOK = {**NO_LISTS, "has_lifecycle": False, "lifecycle": {}, "has_leader": False, "leader": None}
 
 
 def look_at(ids=THREE, **differences):
@@ -89,6 +90,8 @@ def test_the_leader_is_the_first_witness_and_one_that_is_cut_off_is_none():
     assert look_at(**dict.fromkeys(THREE, {"leader": "n2"})).reliable_ids == ("n2", "n1", "n3")
     unseen_by_half = look_at(FIVE[:4], n1=seeing(*THREE), n2=seeing(*THREE))
     assert unseen_by_half.reliable_ids == THREE
+    seen_by_three = look_at(FIVE, n1=seeing(*FIVE[:4]), n2=seeing(*FIVE[:4]))
+    assert seen_by_three.reliable_ids == FIVE
 
 
 def test_only_a_ready_and_connected_member_on_duty_takes_slices():
@@ -138,3 +141,31 @@ def test_clusters_are_separate_if_neither_a_list_nor_a_connection_joins_them():
     assert separate_clusters(cluster(member("n1", ["n1"]), *pair)) == ["n1", "n2, n3"]
     assert not separate_clusters(cluster(member("n1", ["n1"], **seeing("n1", "n2")), *pair))
     assert not separate_clusters(cluster(member("n1", THREE, **seeing("n1")), *pair))
+
+
+def test_an_endpoint_without_a_name_counts_for_the_id_that_it_answers():
+    assert look_at(n3={"name": None}).healthy == THREE
+
+
+def test_members_that_show_nothing_never_outvote_one_with_the_state():
+    assert look_at(n1={"evidence": ()}, n2={"evidence": ()}).with_state == ("n3",)
+    empty = look_at(n1=stateless("n1", THREE), n2={"evidence": ()}, n3=gone("n3"))
+    assert empty.with_state == ("n2",)
+
+
+def test_without_peer_lists_the_baseline_or_the_inventory_sets_the_quorum():
+    look = look_at(FIVE, **dict.fromkeys(FIVE, RUNBOOK))
+    assert (look.healthy, look.peer_lists["n1"]) == (FIVE, set(FIVE))
+    assert look.standings["n1"].needed == 3
+    assert replace(look, baseline=THREE).standings["n1"].needed == 2
+
+
+def test_a_member_that_should_show_its_list_and_does_not_has_no_quorum():
+    assert not look_at(n3={"cluster_size": 0}).members["n3"].has_quorum
+
+
+@pytest.mark.parametrize(("listed", "missing"), [((), ["n2", "n4"]), (THREE, ["n2"])])
+def test_without_a_lifecycle_a_member_must_see_its_ready_peers(listed, missing):
+    alone = {**RUNBOOK, **seeing(), "core_nodes": frozenset(listed)}
+    look = look_at(FIVE[:4], n1=alone, n2=RUNBOOK, n3={**RUNBOOK, "ready": False}, n4=RUNBOOK)
+    assert look.differences(look.view("n1")) == missing
