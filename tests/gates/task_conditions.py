@@ -23,6 +23,9 @@ OUTCOMES = {
     "that": ("accepts", "refuses"),
     "until": ("ends", "repeats"),
     "ignore_errors": ("ignores_errors", "heeds_errors"),
+    # Options that protect a state
+    "keep_newer": ("keeps_newer", "compares_newer"),
+    "refuse_newer": ("refuses_newer", "accepts_newer"),
 }
 TASK_LISTS = ("pre_tasks", "tasks", "post_tasks", "handlers", "block", "rescue", "always")
 EXPRESSION = re.compile(r"\{\{ ((?:(?!\}\}).)*) \}\}", re.S)
@@ -118,10 +121,11 @@ def _tasks(entries: list, inherited: Mapping, folder: Path) -> Iterator[tuple[di
 
 
 def _keywords(task: dict) -> dict[str, list]:
-    """Collect those of the task itself, of an assertion, and those that an include applies."""
-    applied = [value.get("apply", {}) for value in task.values() if isinstance(value, dict)]
+    """Collect those of the task itself, of its module, and those that an include applies."""
+    options = [value for value in task.values() if isinstance(value, dict)]
+    applied = [each.get("apply", {}) for each in options]
     keywords: dict[str, list] = {}
-    for place in (task, task.get("ansible.builtin.assert", {}), *applied):
+    for place in (task, *options, *applied):
         for keyword in filter(place.__contains__, OUTCOMES):
             keywords.setdefault(keyword, []).extend(as_list(place[keyword]))
     return keywords

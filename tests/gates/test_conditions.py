@@ -7,11 +7,13 @@
 from __future__ import annotations
 
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from task_conditions import task_files
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -52,6 +54,21 @@ def test_each_condition_is_seen_both_ways():
     if done.returncode:
         pytest.fail(f"See 'Conditions' in tests/README.md.\n{done.stderr}", pytrace=False)
     assert "roles/aether_roll/" in done.stdout
+
+
+def test_each_task_chooses_a_saved_state_by_the_rule_for_its_moment():
+    """With the rule for a request, one host's copy would fill a new cluster unasked."""
+    moments = {
+        (path.name, moment)
+        for path in task_files(ROOT)
+        for moment in re.findall(r"^ +moment: (.+)", path.read_text(encoding="utf-8"), re.M)
+    }
+    assert moments == {
+        ("after_start.yml", "after_start"),
+        ("state.yml", "before_full_restart"),
+        ("restore_state.yml", "on_request"),
+        ("save_state.yml", "before_backup"),
+    }
 
 
 @pytest.mark.processes

@@ -143,6 +143,13 @@ roles/aether_plan/tasks/later_host.yml:
     runs: {aether__host_plan.finishes_step: true}
     skips: {aether__host_plan.finishes_step: false}
 
+roles/aether_plan/tasks/lower_counts.yml:
+  Order the steps again, because a member that leaves was drained:
+    runs: {aether__room: {needs_new_plan: true}}
+    skips:
+      - aether__room: {needs_new_plan: false}
+      - aether__room: {}
+
 roles/aether_plan/tasks/main.yml:
   Check the hosts of the play:
     heeds_errors: always
@@ -151,18 +158,6 @@ roles/aether_plan/tasks/main.yml:
   Release the cluster's lock after a failure:
     runs: {aether__due.is_prepared: null}
     skips: {aether__due.is_prepared: true}
-
-roles/aether_plan/tasks/lower_counts.yml:
-  Order the steps again, because a member that leaves was drained:
-    runs: {aether__room: {needs_new_plan: true}}
-    skips:
-      - aether__room: {needs_new_plan: false}
-      - aether__room: {}
-
-roles/aether_plan/tasks/plan_again.yml:
-  Restore the instance counts if the new plan is refused:
-    runs: {aether__second_plan_at: 0}
-    skips: {aether__second_plan_at: 1769860800.5}
 
 roles/aether_plan/tasks/plan.yml:
   Check adopted nodes, hooks and exporters:
@@ -192,6 +187,11 @@ roles/aether_plan/tasks/plan.yml:
     refuses:
       - aether__plan.plan.refusals: [no_majority]
       - aether__ready.ready: false
+
+roles/aether_plan/tasks/plan_again.yml:
+  Restore the instance counts if the new plan is refused:
+    runs: {aether__second_plan_at: 0}
+    skips: {aether__second_plan_at: 1769860800.5}
 
 roles/aether_plan/tasks/prepare_cluster.yml:
   Prepare the downtime, or confirm the change:
@@ -259,6 +259,27 @@ roles/aether_plan/tasks/replace.yml:
   Stop an old node that gets no step:
     runs: {aether__host_plan.hands_over: false}
     skips: {aether__host_plan.hands_over: true}
+
+roles/aether_plan/tasks/state.yml:
+  Refuse a downtime outside of aether_window:
+    runs:
+      aether__plan.plan.save: true
+      hostvars.n1.aether_window: '{{ ''02:00-03:00'' if now().hour > 12 else ''20:00-21:00'' }}'
+    skips:
+      - aether__plan.plan.save: null
+      - ansible_check_mode: true
+      - hostvars.n1.aether_window: null
+  Show the state:
+    runs: {aether_change: add}
+    skips: {aether_change: start}
+  Fetch the state of the interrupted restart:
+    runs: {aether__seen.fetch_from: n1}
+    skips: {aether__seen.fetch_from: n2}
+  Refuse to overwrite changes since the interrupted restart:
+    runs: {aether__choice.compares_cluster: true}
+    skips: {aether__choice.compares_cluster: false}
+    refuses_newer: {aether_state_overwrite: null}
+    accepts_newer: {aether_state_overwrite: true}
 
 roles/aether_plan/tasks/stop_old_member.yml:
   Gather facts for the hooks:

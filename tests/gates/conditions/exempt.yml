@@ -19,9 +19,3 @@ exempt:
   - playbooks/rehearse.yml
   - playbooks/status.yml
   - playbooks/support_bundle.yml
-  # These choose and restore a saved state, and still need cases.
-  - roles/aether_keeper/*
-  - roles/aether_plan/tasks/state.yml
-  - playbooks/form_anew.yml
-  - playbooks/*_state.yml
-  - playbooks/tasks/restore_after_restart.yml
