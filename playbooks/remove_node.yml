@@ -15,7 +15,7 @@
 # 2. Lock the cluster, ask every member, and plan the order of the steps, or refuse.
 #      roles/aether_plan/tasks/for_playbook.yml
 #      roles/aether_plan/tasks/plan.yml
-# 3. Ask for a confirmation, and lower the instance counts for the smaller cluster.
+# 3. Ask for a confirmation, and lower the instance counts for the smaller cluster and its drains.
 #      roles/aether_plan/tasks/confirm.yml
 # 4. Stop the members that leave, and restart the others with the shorter peer list. This play has
 #    serial: 1, and stops at the first host that fails.

@@ -45,7 +45,7 @@ def test_the_roles_raise_the_counts_and_a_removal_lowers_them(tmp_path):
         lab.play(str(tmp_path / "own"))
         assert counts(lab.get("n1", "/api/slices")) == [5, 5]
         given = {"aether_remove": "n5,n4"}
-        assert lab.play_until("remove_node", FIVE, "Scaling down", lab.interrupt, given=given).code
+        assert lab.play_until("remove_node", FIVE, "Making room", lab.interrupt, given=given).code
         lab.play("remove_node", FIVE, *REMOVE)
         assert counts(lab.get("n1", "/api/slices")) == [3, 3]
 

@@ -24,7 +24,7 @@ from .route_guard import RouteGuard
 
 MOVES_WITHIN = 1800.0  # seconds; half of the time for which a change holds the lock
 ADVICE = (
-    "Run the playbook rolling_restart, which announces all routes, and then this one again. To"
+    "Lower the counts first with the playbook scale_slices, which may restart a member for it. To"
     " accept that members may stop without a drain, add -e aether_allow_lost_routes=true."
 )
 

@@ -68,9 +68,11 @@ def run(params: Options, session: Session) -> Data:
 
 def _make_room(params: Options, session: Session, plan: CountPlan) -> Data:
     """Lower the counts for all drains of a graceful removal."""
-    before = session.last.layout.targets
-    # A removal that has begun, or that takes a dead member out, must get to its end.
-    is_required = session.last.holds("complete") and not params["allow_lost_routes"]
+    look = session.last
+    before = look.layout.targets
+    # A removal that has begun, also with drains by hand, or that takes a dead member out, must end.
+    is_untouched = look.holds("complete") and look.layout.on_duty >= set(params["leaving"])
+    is_required = is_untouched and not params["allow_lost_routes"]
     room = Room(params["most_instances"], plan.to_lower(), params["leaving"], is_required)
     drained: set[str] = set()
     after = {**before, **room.counts(before)}

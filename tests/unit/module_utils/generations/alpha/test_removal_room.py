@@ -13,7 +13,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     counts,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
+    plan_info,
+)
 from routed import artifact
 from simulated_plays import April
 
@@ -152,3 +155,13 @@ def test_without_room_no_member_stops_unless_that_is_allowed(five):
     plays.assert_whole(5)
     room = {"leaving": ["n5", "n4"], "most_instances": 2, **plays.counts}
     assert max(plays.task(counts, allow_lost_routes=True, **room)["diff"]["after"].values()) > 2
+
+
+@slow
+def test_a_removal_that_has_begun_by_hand_does_not_require_the_room(five):
+    names = ("cart", "mail", "news", "tax")
+    plays = five(names=names, instances=3, unloads="cart=n1 mail=n2 news=n3")
+    for member in ("n5", "n4"):
+        plays.task(drain, name=member)
+    result = plays.task(counts, leaving=["n5", "n4"], most_instances=2)
+    assert max(result["diff"]["after"].values()) == 3
