@@ -14,7 +14,7 @@ from .difference import DEPLOYMENT_NOTE, difference
 from .lineage import Copy, Lineage, Version, merged
 from .saved import Saved
 from .state import State, dormant
-from .versions import Keepers
+from .versions import REACH, Keepers
 
 SETTINGS = ("threshold", "level", "override")
 
@@ -48,7 +48,9 @@ def lineage_of(
         if head.is_discarded or is_back or is_stale:
             included.append(head)
 
-    history = merged(copy.history for copy in included)
+    limit = present.version.number + REACH  # so that no keeper's answer can use up the numbers
+    credible = [copy for copy in included if max(copy.history.values()).number <= limit]
+    history = merged(copy.history for copy in credible)
     if epoch in history and history[epoch].number <= present.version.number:
         del history[epoch]  # its own version says as much
     members = {member: keepers.addresses.get(member, "") for member in keepers.members}
