@@ -77,7 +77,15 @@ def functions(parent: ast.Module | ast.ClassDef, prefix: str = "") -> Iterator[t
 def variants(body: str) -> Iterator[str]:
     for operator in (DropOperand, *(get_operator(f"core/{name}") for name in OPERATORS)):
         mutated = (mutate_code(body, operator(), number) for number in itertools.count())
-        yield from itertools.takewhile(bool, mutated)
+        yield from filter(is_python, itertools.takewhile(bool, mutated))
+
+
+def is_python(body: str) -> bool:
+    try:
+        ast.parse(body)
+    except SyntaxError:  # such as "not" before an assignment
+        return False
+    return True
 
 
 def mutants_of(path: str) -> Iterator[dict]:

@@ -44,11 +44,22 @@ DECISIONS = {
     ),
     "run_end": Decision(
         sources=("run/run_end.py",),
-        tests=("test_run_end.py", "test_run_verdict.py"),
+        tests=("test_run_end.py", "test_run_verdict.py", "test_state_choice.py"),
     ),
     "saved_state": Decision(
-        sources=("saving/versions.py",),
-        tests=("test_keeping.py", "test_version_numbers.py"),
+        sources=(
+            "saving/choice.py",
+            "saving/lineage.py",
+            "saving/restoring.py",
+            "saving/versions.py",
+            "run/state_choice.py",
+        ),
+        tests=(
+            "test_choice.py",
+            "test_choice_limits.py",
+            "test_state_choice.py",
+            "test_version_numbers.py",
+        ),
     ),
 }
 

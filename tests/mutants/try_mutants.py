@@ -19,7 +19,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from functools import cache
 from pathlib import Path
 from types import CodeType, FunctionType
@@ -45,6 +45,10 @@ class Mutant:
     @property
     def place(self) -> tuple[str, str]:
         return real_path(self.path), self.function
+
+    def without_fault(self) -> Mutant:
+        lines = Path(self.path).read_text(encoding="utf-8").splitlines(keepends=True)
+        return replace(self, body="".join(lines[self.first_line - 1 : self.last_line]))
 
     def compiled(self) -> CodeType:
         lines = Path(self.path).read_text(encoding="utf-8").splitlines(keepends=True)
@@ -162,6 +166,8 @@ def pytest_runtestloop(session: pytest.Session) -> bool:
     trials = Trials(session)
     options = session.config.option
     mutants = [Mutant(**fields) for fields in json.loads(options.mutants.read_text())]
+    if not trials.survives(mutants[0].without_fault()):
+        pytest.exit("The tests also fail without a fault, so no kill would prove anything.")
     survivors = [asdict(mutant) for mutant in mutants if trials.survives(mutant)]
     options.survivors.write_text(json.dumps(survivors))
     return True

@@ -202,3 +202,60 @@ def test_a_state_is_discarded_with_its_predecessors_unless_the_cluster_has_it(wa
     named = {"aether_state_host": "n3", "aether_state_path": NEW.path}
     chosen = state_choice.on_request(states, None, {**named, "aether_state_discard": True})
     assert (chosen["path"], chosen["discards"]) == ("", discards)
+
+
+def run_with(states, **results):
+    hostvars = run_of(states).hostvars
+    return RunState({**hostvars, "n1": {**hostvars["n1"], **results}}, "n1")
+
+
+@pytest.mark.parametrize(
+    ("run", "variables"),
+    [
+        ({}, {}),
+        ({"phase": "stopping", "shown": OLD.slices}, {}),
+        ({"phase": "stopping"}, {"aether_keeper": False}),
+    ],
+)
+def test_only_a_resumed_restart_of_an_empty_cluster_asks_the_keepers(run, variables):
+    states = hosts_with(**ALL_COPIES)
+    assert not state_choice.before_full_restart(states, run_of(states, **run), variables)["host"]
+
+
+def test_restore_state_takes_the_state_that_is_named():
+    named = {"aether_state_host": "n3", "aether_state_path": OLD.path}
+    chosen = state_choice.on_request(hosts_with(**ONE_COPY), None, named)
+    assert (chosen["host"], chosen["path"]) == ("n3", OLD.path)
+
+
+def test_a_backup_reports_no_loss_without_keepers_or_without_members():
+    states = hosts_with(**ONE_COPY)
+    assert state_choice.before_backup(states, run_of(states), {"aether_keeper": False})
+    assert state_choice.before_backup(states, run_with(states, aether__seen={}), {})
+
+
+@pytest.mark.parametrize(
+    "results", [{"aether__plan": {}}, {"aether__verified_plan": 1}, {"aether__status": {}}]
+)
+def test_a_loss_is_judged_only_at_the_end_of_a_change_with_a_majority(results):
+    states = hosts_with(**ONE_COPY)
+    assert state_choice.lost_states(states, run_with(states, **results), {}) == state_choice.NO_LOSS
+
+
+def test_a_later_playbook_of_the_run_restores_nothing():
+    states = hosts_with(**ALL_COPIES)
+    assert not state_choice.may_lack_state(run_with(states, aether__verified_plan=1))
+
+
+def test_an_upgrade_that_forms_the_cluster_fails_and_a_dry_restart_warns():
+    states = hosts_with(**ONE_COPY)
+    assert state_choice.lost_states(states, run_of(states, change="upgrade"), {}).fail_the_run
+    restart = run_of(states, change="restart", steps=[])
+    assert state_choice.lost_states(states, restart, {"ansible_check_mode": True}).lines
+
+
+def test_the_note_keeps_a_false_option_only_where_that_is_no_default():
+    states = hosts_with(**ONE_COPY)
+    variables = {"aether_tls_before": False, "aether_remove_dead": False}
+    chosen = state_choice.before_full_restart(states, run_with(states, aether__seen={}), variables)
+    assert chosen["note"]["options"] == {"aether_tls_before": "false"}
