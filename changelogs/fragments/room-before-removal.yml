@@ -4,6 +4,7 @@ minor_changes:
     with ``routes_at_risk`` before any member stops. Set ``aether_allow_lost_routes=true`` to remove the members all the same.
   - The last lines of a change name each member that stopped without a complete drain, and each subscription that was repaired.
 bugfixes:
-  - remove_node - a removal that would leave only one member in a load balancer is refused before the first step instead of at the last one. The message names the members to add.
+  - remove_node - a removal that would leave only one member in a load balancer is refused before the first step instead of at the last one.
+    The message names the members to add.
   - The line ``Changed`` at the end of a run names only the steps that were done.
   - Progress lines name the instance counts that were reached, and the member that a task waits for to go on duty.

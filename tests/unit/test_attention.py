@@ -187,7 +187,7 @@ def test_worker_is_named_with_the_way_to_make_it_a_member():
 def test_keepers_that_are_about_to_restore_the_state():
     late = {i: report_from(dict(SAVED, confirmed_seconds_ago=900)) for i in THREE}
     (found,) = to_fix(of(THREE, **{i: {"evidence": ()} for i in THREE}), keepers=late)
-    assert found.play == "" and "restore it" in found.sentence
+    assert found.play == "restore_state" and "restore it" in found.sentence
 
 
 def test_summary_of_fifteen_members_has_a_line_for_each():

@@ -101,8 +101,8 @@ REFUSALS = {
     ),
     "interrupted": (
         "A playbook was interrupted after it had stopped all nodes, and the cluster does not have"
-        " its state. Run %s again, with the same options as before. To start over with an empty"
-        " cluster instead, move aether_keeper_dir away on every host."
+        " its state. Run %s with the same options as before. To start over with an empty cluster"
+        " instead, move aether_keeper_dir away on every host."
     ),
     # The cluster as it runs now
     "no_cluster": "No node of the inventory answers. Start the cluster with site.",

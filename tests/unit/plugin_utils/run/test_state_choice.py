@@ -170,7 +170,7 @@ def test_status_and_save_state_name_the_interrupted_playbook(note, command):
     down = cluster(*map(gone, THREE), ids=THREE)
     (finding,) = lost_states.with_lost_states([ToFix("down", "")], down, states.hosts)
     assert (finding.code, finding.values) == ("interrupted", {"command": command})
-    assert f"Run {command} again" in refusal(state_choice.before_backup, states, {}).message
+    assert f"Run {command} with" in refusal(state_choice.before_backup, states, {}).message
 
 
 def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():
