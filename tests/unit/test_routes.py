@@ -6,6 +6,7 @@
 
 import contextlib
 import threading
+import time
 from functools import partial
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -485,6 +486,40 @@ def test_a_slice_that_loses_its_routes_in_a_drain_does_not_wait_for_its_turn(mon
             writing.observe()
             route_guard.RouteGuard(writing).empty(cluster.hosts("cart")[0])
         assert counts(cluster, "cart") == [3]
+
+
+def drain_for_routes(guard, member):
+    planned = iter([route_guard.Move("drain", member)] * 2)
+    guard._follow(lambda _planner: None if guard.drained else next(planned))
+
+
+def test_a_member_stays_free_although_its_stale_entry_has_raised_a_count(monkeypatch):
+    follow = route_guard.follow_drain
+
+    def move_twice(*given):
+        is_empty = follow(*given)
+        guard._repair.raise_counts({artifact("cart"): 3})
+        return is_empty
+
+    monkeypatch.setattr(route_guard, "follow_drain", move_twice)
+    with routed_cluster(3, {"cart": 2}) as cluster:
+        member = cluster.hosts("cart")[-1]
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            drain_for_routes(guard, member)
+        cluster.wait_for_quiet()
+        assert member not in cluster.hosts("cart")
+
+
+def test_a_drain_for_routes_waits_while_an_unload_may_be_repeated():
+    with routed_cluster(3, {"cart": 2}) as cluster:
+        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
+            writing.observe()
+            guard = route_guard.RouteGuard(writing)
+            safe_from = guard.moves.may_repeat_until = time.monotonic() + 5
+            drain_for_routes(guard, cluster.hosts("cart")[-1])
+        assert guard.drained and time.monotonic() > safe_from
 
 
 def test_undoing_the_autoscaler_costs_no_route():

@@ -232,6 +232,7 @@ class RouteGuard:
         seconds = self.moves.may_repeat_until - time.monotonic()
         if seconds > 0:
             self.session.wait(poll, seconds)
+            self.moves.may_repeat_until = NEVER
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
@@ -425,6 +426,9 @@ class RouteGuard:
             move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
+            if move.kind == "drain" and time.monotonic() < self.moves.may_repeat_until:
+                self._outlast_repeated_unloads()
+                continue
             situation = (move, str(sorted(planner.layout.targets.items())))
             tries[situation] += 1
             if tries[situation] > MOST_TRIES:
@@ -497,11 +501,28 @@ class RouteGuard:
         if not is_empty:
             self._failed_drains[member] += 1
         self.session.observe()
+        if is_empty:
+            with best_effort(self.session, f"keep {member} free"):
+                self._drop_unplaced_extras()
         self.moves.activate(member)
         if not is_noted:
             self.intents.drop(member)
         if not is_empty:  # the leader now unloads what the drain has started too many
             self.moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
+
+    def _drop_unplaced_extras(self) -> None:
+        """Give up the extra instances that found no member during a drain. That unloads nothing.
+
+        ``_keep_surplus`` has to count the drained member's stale entry. Once that member is back on
+        duty, the leader would start an instance for it, and no member would be free any more.
+        """
+        planner = self._planner()
+        counts = {}
+        for artifact, extra in self.extras().items():
+            fitting = max(extra.wanted, planner.counted(artifact), len(planner.layout.on_duty))
+            if fitting < extra.running:
+                counts[artifact] = fitting
+        self._repair.raise_counts(counts)
 
     def _wait_until_announced(self, before: Routing) -> None:
         """Wait until the tables have the instances that have started since ``before``."""
