@@ -1,6 +1,7 @@
 minor_changes:
   - remove_node - with ``aether_graceful``, the playbook lowers the instance counts for all its drains before the first step, and the plan shows these counts.
-    It used to postpone that, so the last member could stop without a drain. If routes forbid the lower counts, the playbook restores the counts and ends
+    It used to postpone that, so the last member could stop without a drain. If routes forbid the lower counts and no instance can move,
+    the playbook restores the counts and ends
     with ``routes_at_risk`` before any member stops. Set ``aether_allow_lost_routes=true`` to remove the members all the same.
   - The last lines of a change name each member that stopped without a complete drain, and each subscription that was repaired.
 bugfixes:

@@ -385,7 +385,7 @@ def measured(
             if silent := silent_members(cluster):
                 run.faults.append(f"no messages flow through {', '.join(silent)}")
         except (AssertionError, OSError) as failure:
-            run.faults.append(str(failure))
+            run.faults.append(str(failure).partition("\n")[0])  # it becomes a cell of the table
     log = Path(lab.more.pop("ANSIBLE_LOG_PATH"))
     steps = [*run.plays, *steps_in(log.read_text(encoding="utf-8") if log.exists() else "")]
     lost_messages = settled_losses(messages)

@@ -48,8 +48,10 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
         guard.align_blueprints()
     except (AetherError, EndpointTrouble) as error:
         reason = f"No room could be made for the drains. {error}"
-        if room.is_required:
-            kind = error.kind if isinstance(error, AetherError) else "no_member_answers"
+        kind = error.kind if isinstance(error, AetherError) else "no_member_answers"
+        # Drains often leave stale entries on the free members. Only the steps' restarts end that.
+        is_stuck_half_way = kind == "routes_at_risk" and bool(guard.drained)
+        if room.is_required and not is_stuck_half_way:
             outcome = _restore(session, notes, counts, before)
             advice = ADVICE if kind == "routes_at_risk" else "Run the playbook again."
             raise AetherError(

@@ -9,6 +9,9 @@ import json
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    removal_room,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.moves import Moves
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     counts,
@@ -165,3 +168,19 @@ def test_a_removal_that_has_begun_by_hand_does_not_require_the_room(five):
         plays.task(drain, name=member)
     result = plays.task(counts, leaving=["n5", "n4"], most_instances=2)
     assert max(result["diff"]["after"].values()) == 3
+
+
+@slow
+def test_a_removal_that_is_stuck_after_a_drain_leaves_the_rest_to_its_steps(five, monkeypatch):
+    def get_stuck(guard, counts, note):
+        make_room(guard, {artifact("mail"): 2}, lambda _lowered: note(counts))
+        guard._drain("n2")
+        raise AetherError("routes_at_risk", "cart stays at 4 instances.")
+
+    make_room = removal_room.make_room
+    monkeypatch.setattr(removal_room, "make_room", get_stuck)
+    plays = five()
+    plays.run(REMOVE)
+    assert plays.seen[0] == {2, 4}
+    assert plays.undrained == []
+    plays.assert_whole(3)
