@@ -32,8 +32,8 @@ Not every row is measured again for a release, so compare its date with that of 
 * *lost messages*: of those whose request succeeded. Each is looked up in the subscriber's table.
 * *repeated*: messages that arrived twice, because [a request ran twice](site/known-problems.md).
 * *starts, unloads*: of instances in one run, the median. A dash for a figure: not measured.
-* *--processors 5*: each node counts five processors. A node takes the load of the whole machine
-  for its own. With two processors that looks like an overload, and the autoscaler adds instances.
+* *--processors*: how many each node counts, else two. A node takes the load of the whole machine
+  for its own. With two, the autoscaler adds instances. With eight, it can also scale down.
 * `shop` has three slices of 3 instances, and two topics. Each order causes three messages.
   `ecommerce`, `pricing-engine` and `url-shortener` are Aether's examples, with several slices.
 """
@@ -86,7 +86,7 @@ QUESTIONS = (
         "messages may be lost. Every member must be drained before it stops, and each slice must\n"
         "end with 3 instances. The client continues for three minutes after a removal. In the\n"
         "quiet minutes, no message may be lost. The autoscaler must then lower a control slice,\n"
-        "whose `minAvailable` allows that, and no other.",
+        "whose `minAvailable` allows that, and no other. What has no row here is not measured yet.",
     ),
     Question(
         "Do other changes keep the capacity?",
