@@ -96,6 +96,15 @@ def test_a_removal_saves_only_its_result(lab):
         assert not lab.has_saved('"org.example:cart:1.0.0": 2', host)
 
 
+def test_a_graceful_restart_saves_nothing(lab):
+    if not lab.is_april:
+        pytest.skip("rc4 replaces a member instead")
+    before = [lab.saved_versions(host)[-1] for host in THREE]
+    assert "Lowered until the drains are over" in lab.play("rolling_restart", THREE).text
+    assert "Needs attention" not in lab.play("status", THREE).text
+    assert [lab.saved_versions(host)[-1] for host in THREE] == before
+
+
 def test_removed_hosts_do_not_outvote_the_survivor(lab):
     deploy(lab, THREE, NEWEST)
     lab.pool.kill("n2")

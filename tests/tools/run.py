@@ -53,6 +53,7 @@ def in_order(folder: str, *names: str) -> list[str]:
 # The longest files begin first. The part again runs recover.
 PLAYS = in_order(
     "tests/plays",
+    "disasters",
     "plays_of_applications",
     "plays_of_members",
     "plays_on_rc4",
@@ -150,7 +151,7 @@ PARTS = (
     ),
     Part(
         "plays",
-        "the roles, and each playbook except the runbook's, recover and switchover",
+        "the roles, disasters, and each playbook except the runbook's and switchover",
         (ROLES, *PLAYS, "-m", "not slow and not in_molecule", *THREE_AT_A_TIME),
         always=False,
         settings=(RETRY_MARKED,),
