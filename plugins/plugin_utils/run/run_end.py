@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from ansible import constants as C
 
 from ...module_utils.basics.causes import once_each
+from ...module_utils.basics.errors import with_code
 from ...module_utils.cluster.placement import vanished
 from ...module_utils.cluster.refusals import found
 from ...module_utils.cluster.report import short
@@ -57,8 +58,7 @@ class RunEnd:
 
     # Once the status is read
     repairs_routes: bool
-    lost_routes: Sequence[str]  # they fail the run
-    lost_state: Sequence[str]  # so do these lines
+    msg: str  # about a lost state or lost routes, with its code. Then the run fails
     has_enough_instances: bool
     unsettled: Sequence[str]
     repairs: Sequence[str]
@@ -77,6 +77,7 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
     restarts_gracefully = is_graceful and "failure" not in health
     routes = status.get("routes") or {}
     problems = routes.get("problems") or []
+    lost_routes = [] if is_dry_run and run.is_planned else problems
     is_settled = is_dry_run or bool(status.get("settled"))
     asks_keepers = value_of("aether_keeper", variables) and not is_dry_run
     table = closing_table(run, variables, is_paused=bool(run.steps_left))
@@ -104,13 +105,30 @@ def build_run_end(run: RunState, variables: Variables, lost: LostStates = NO_LOS
         restart_rounds=[4, 3, 2, 1, 0] if stuck else [0],
         status_timeout=0 if is_dry_run or health.get("settled") else patience,
         repairs_routes=run.is_planned and bool(problems or routes.get("extra_instances")),
-        lost_routes=[] if is_dry_run and run.is_planned else problems,
-        lost_state=lost.lines if lost.fail_the_run else [],
+        msg=_loss(run, lost, lost_routes),
         has_enough_instances=has_minimum and not gone,
         unsettled=[*gone, *unsettled(run)],
         repairs=repairs(run),
         closing_lines=[*table, *last_notes(run, variables), *lost.lines, *warning],
     )
+
+
+def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
+    """Say what the cluster has lost. Empty if that does not fail the run."""
+    lines = []
+    if lost.fail_the_run:
+        lines = [
+            "The members are healthy, but a saved state was not restored.",
+            *lost.lines,
+            with_code("The hosts keep that state until you run either command.", "lost_state"),
+        ]
+    elif lost_routes:
+        lines = [
+            "Requests or messages do not reach every slice:",
+            *(f"- {sentence}" for sentence in (*lost_routes, *repairs(run))),
+            with_code("Run status, which prints the command that helps.", "lost_routes"),
+        ]
+    return "\n".join(lines)
 
 
 def members_at_end(run: RunState) -> list[str]:

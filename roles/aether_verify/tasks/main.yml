@@ -60,27 +60,11 @@
     name: pragmatica.aether.aether_lock
     tasks_from: free.yml
 
-- name: Check that the cluster has its saved state
+- name: Check that no saved state, route or subscription is lost
   ansible.builtin.fail:
-    msg: |-
-      The members are healthy, but a saved state was not restored.
-      {% for line in aether__run_end.lost_state %}
-      {{ line }}
-      {% endfor %}
-      The hosts keep that state until you run one of these commands. [lost_state]
+    msg: "{{ aether__run_end.msg }}"
   run_once: true
-  when: aether__run_end.lost_state is truthy
-
-- name: Check that requests and messages reach every slice
-  ansible.builtin.fail:
-    msg: |-
-      Requests or messages do not reach every slice:
-      {% for sentence in aether__run_end.lost_routes + aether__run_end.repairs %}
-      - {{ sentence }}
-      {% endfor %}
-      Run status, which prints the command that helps. [lost_routes]
-  run_once: true
-  when: aether__run_end.lost_routes is truthy
+  when: aether__run_end.msg is truthy
 
 - name: Check that every slice is active
   ansible.builtin.assert:

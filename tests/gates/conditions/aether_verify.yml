@@ -34,12 +34,9 @@ roles/aether_verify/tasks/main.yml:
   Repair the routes after a change:
     runs: {aether__run_end.repairs_routes: true}
     skips: {aether__run_end.repairs_routes: false}
-  Check that the cluster has its saved state:
-    runs: {aether__run_end.lost_state: [The cluster does not have it.]}
-    skips: {aether__run_end.lost_state: []}
-  Check that requests and messages reach every slice:
-    runs: {aether__run_end.lost_routes: [GET /cart]}
-    skips: {aether__run_end.lost_routes: []}
+  Check that no saved state, route or subscription is lost:
+    runs: {aether__run_end.msg: A saved state was not restored.}
+    skips: {aether__run_end.msg: ''}
   Check that every slice is active:
     accepts: {aether__run_end.has_enough_instances: true}
     refuses: {aether__run_end.has_enough_instances: false}

@@ -103,7 +103,9 @@ def test_a_member_that_is_stuck_after_the_last_round_fails_the_run():
 def test_lost_routes_fail_unless_a_dry_run_would_repair(plan, variables, routes, repairs, fails):
     end = end_of(plan, variables, status={"routes": routes})
     assert end.repairs_routes is repairs
-    assert end.lost_routes == (LOST["problems"] if fails else [])
+    named = [line.removeprefix("- ") for line in end.msg.splitlines()[1:-1]]
+    assert named == (LOST["problems"] if fails else [])
+    assert end.msg.endswith("[lost_routes]") if fails else end.msg == ""
 
 
 @pytest.mark.parametrize(

@@ -89,7 +89,7 @@ def test_how_a_run_ends_beside_a_lost_state(variables, run, outcome):
     states = hosts_with(**ONE_COPY)
     ended = run_of(states, **run)
     end = build_run_end(ended, {}, state_choice.lost_states(states, ended, variables))
-    assert bool(end.lost_state) == (outcome == "fails")
+    assert bool(end.msg) == (NEW.path in end.msg) == (outcome == "fails")
     assert any(NEW.path in line for line in end.closing_lines) == bool(outcome)
 
 
