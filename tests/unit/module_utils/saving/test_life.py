@@ -293,14 +293,19 @@ def by_majority(keepers, candidates):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("place", "name", "rule_of_0_11_0"),
-    [(Copy, "includes", replaces_by_number), (choice, "_on_request", by_majority)],
-)
-def test_the_model_finds_the_faults_of_previous_rules(monkeypatch, place, name, rule_of_0_11_0):
-    monkeypatch.setattr(place, name, rule_of_0_11_0)
+def test_the_model_fails_if_numbers_order_the_states(monkeypatch):
+    monkeypatch.setattr(Copy, "includes", replaces_by_number)
     with pytest.raises(AssertionError):
         test_the_newest_wanted_state_survives(1000)
+
+
+def test_the_oracle_fails_if_all_hosts_vote_in_a_recovery(operator, monkeypatch):
+    monkeypatch.setattr(choice, "_on_request", by_majority)
+    operator.resize()
+    operator.resize()
+    operator.deploy("cart")
+    with pytest.raises(AssertionError):
+        operator.lose_most_hosts()
 
 
 @pytest.fixture
