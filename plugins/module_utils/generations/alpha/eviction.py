@@ -48,8 +48,8 @@ class Eviction:
         self.node = node
         self.timeout = timeout
         self.moves = Moves(session, node)
-        leaving = set(session.members).difference(staying) if staying else ()
-        self.guard = RouteGuard(session, self.moves, spared=leaving)  # see leaving.py
+        leaving = set(session.members).difference(staying) if staying else ()  # see leaving.py
+        self.guard = RouteGuard(session, self.moves, spared=leaving, predicts_unloads=True)
         self.notes = RoomNotes(self.guard, node, len(staying))
         self.lowered = self.notes.lowered
 

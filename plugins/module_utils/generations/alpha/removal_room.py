@@ -35,7 +35,7 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
     Such a member has lost its address, so the steps need another order (leaving.py).
     Raises AetherError if the room is required and cannot be made, after restoring the counts.
     """
-    guard = RouteGuard(session, reserve=room.leaving, seconds=MOVES_WITHIN)
+    guard = RouteGuard(session, reserve=room.leaving, seconds=MOVES_WITHIN, predicts_unloads=True)
     before = {**session.last.layout.targets, **wanted_counts(guard.extras())}
     staying = sorted(set(session.last.ids).difference(room.leaving))
     afterwards = {a: min(room.wanted.get(a, count), len(staying)) for a, count in before.items()}

@@ -37,6 +37,7 @@ from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
+from .unload_order import UnloadOrder
 from .unloading import keeping_subscriptions
 
 # All in seconds.
@@ -55,6 +56,7 @@ class RouteGuard:
 
     ``spared``: members that it never drains on its own account. ``reserve``: those that it
     drains only if no other move lowers a count. ``drained``: those that it has drained.
+    ``predicts_unloads``: it may rely on unload_order.py, which saves drains but can be wrong.
     """
 
     def __init__(
@@ -65,6 +67,7 @@ class RouteGuard:
         spared: Collection[str] = (),
         reserve: Collection[str] = (),
         seconds: float = MOVES_WITHIN,
+        predicts_unloads: bool = False,
     ):
         self.session = session
         self.moves = moves or Moves(session)
@@ -73,7 +76,10 @@ class RouteGuard:
         self._reserve = set(reserve)
         self.drained: set[str] = set()
         self._failed_drains: Counter[str] = Counter()
-        self._moved_at = NEVER
+        self._predicts_unloads = predicts_unloads
+        self._order = UnloadOrder()
+        self._has_moved = False
+        self._drained_at = NEVER
         self._seconds_left = seconds
         self._tables = RouteTables(session)
         self._repair = RouteRepair(session, self._tables, self.moves)
@@ -197,7 +203,13 @@ class RouteGuard:
 
         def next_move(planner: RoutePlanner) -> Move | None:
             with_reserve = replace(planner, drainable=self._drainable())
-            return planner.lowering(counts, keep_room) or with_reserve.toward(counts)
+            predicting = replace(planner, knows_order=self._knows_order())
+            return (
+                planner.unloading(counts)
+                or predicting.toward(counts)
+                or planner.lowering(counts, keep_room)
+                or with_reserve.toward(counts)
+            )
 
         planner = self._follow(next_move)
         for artifact in planner.above(counts):
@@ -361,7 +373,7 @@ class RouteGuard:
             start_missing(self.session, self.session.last)  # no count is left to raise
             check_routes(self.session)
         remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
-        lacking = planner.lacking() if self._moved_at > NEVER else ()
+        lacking = planner.lacking() if self._has_moved else ()
         if lacking:
             remarks.append(f"Warning: an instance of {names(lacking)} is missing. Run status.")
         return remarks
@@ -404,6 +416,12 @@ class RouteGuard:
         untouched = self._reserve - self.drained
         return self._tables.planner(self._drainable() - untouched, leaving)
 
+    def _knows_order(self) -> bool:
+        look = self.session.last
+        is_leaders_list = look.layout.witness == look.leader
+        is_confirmed = self._order.is_confirmed(look.layout.witness)
+        return self._predicts_unloads and is_leaders_list and is_confirmed
+
     def _drainable(self) -> frozenset[str]:
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
@@ -422,7 +440,7 @@ class RouteGuard:
             if planner.routing.problems():
                 self.repair(leaving)
                 planner = self._planner(leaving)
-            clearing = planner.clearing() if self._moved_at > NEVER else None
+            clearing = planner.clearing() if self._has_moved else None
             move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
@@ -440,6 +458,7 @@ class RouteGuard:
         began = time.monotonic()
         if move.kind == "drain":
             self._drain(move.subject)
+            self._drained_at = time.monotonic()
         elif move.kind == "unload":
             self._unload(move.subject)
         else:
@@ -449,7 +468,7 @@ class RouteGuard:
             self.moves.until(
                 lambda: waiting if self._repair.is_short(move.subject) else [], STARTS_WITHIN
             )
-        self._moved_at = time.monotonic()
+        self._has_moved = True
         self._wait_until_announced(before)
         self._seconds_left -= time.monotonic() - began
 
@@ -471,15 +490,17 @@ class RouteGuard:
                 self.moves.scale(artifact, layout.targets[artifact])
 
     def _unload(self, artifact: str) -> None:
-        count = self.session.last.layout.targets[artifact] - 1
+        before = self._planner().layout
+        count = before.targets[artifact] - 1
         self.moves.allow({artifact: count})
-        # A count that is set during the recount is carried out twice.
-        time.sleep(max(0.0, self._moved_at + RECOUNTS_AFTER - time.monotonic()))
+        # A count that is set during the recount is carried out twice. An unload waits for its own.
+        time.sleep(max(0.0, self._drained_at + RECOUNTS_AFTER - time.monotonic()))
         try:
             self.moves.scale(artifact, count)
         except WriteFailed as error:
             if not error.is_below_minimum:  # the autoscaler has just raised it
                 raise
+        self._order.compare(artifact, before, self.session.last.layout)
 
     def _drain(self, member: str) -> None:
         """Move the member's instances, and put it back on duty."""

@@ -6,7 +6,7 @@
 
 When an instance with routes leaves a member, every table forgets that member for all slices. Only
 an instance that starts is announced. The leader chooses which instance a lower count unloads, so
-that is safe only if it is safe for each of them.
+that is safe only if it is safe for each of them, or if the choice is known (unload_order.py).
 """
 
 from __future__ import annotations
@@ -16,10 +16,10 @@ from dataclasses import dataclass, replace
 from itertools import cycle, islice, permutations
 from typing import Literal
 
-from ...cluster.drain_plan import GONE
 from ...cluster.look import Layout
 from ...cluster.model import DRAINING
 from ...cluster.routes import Routing
+from .unload_order import listed_hosts
 
 MOST_ORDERS = 120  # that are compared
 
@@ -39,13 +39,14 @@ class RoutePlanner:
     drainable: Collection[str] = ()  # members that may be drained
     leaving: Collection[str] = ()  # slices that are being removed, and need no protection
     unlisted: Collection[str] = ()  # slices without a blueprint, which cannot be scaled
+    knows_order: bool = False  # a lower count unloads the instance that the layout lists last
 
     # --- which slices would lose routes?
 
     def exposed_by_unload(self, artifact: str) -> set[str]:
         hosts = self._routed_hosts(artifact)
         exposed: set[str] = set()
-        for member in hosts:
+        for member in self._may_unload(artifact):
             remaining = {**self.routing.hosts, artifact: hosts - {member}}
             after = replace(self.routing, hosts=remaining).forgetting([member])
             exposed |= self._newly_lost(after)
@@ -230,7 +231,7 @@ class RoutePlanner:
 
     def counted(self, artifact: str) -> int:
         """Count the instances as the leader does."""
-        return sum(entry.state not in GONE for entry in self.layout.hosts[artifact].values())
+        return len(listed_hosts(self.layout, artifact))
 
     def with_surplus(self) -> list[str]:
         """List the guarded slices of which the leader counts more instances than it wants."""
@@ -270,6 +271,13 @@ class RoutePlanner:
 
     def _hosts_of_leaving(self) -> set[str]:
         return {m for artifact in self.leaving for m in self._routed_hosts(artifact)}
+
+    def _may_unload(self, artifact: str) -> Collection[str]:
+        """Find the members that the tables may forget when the count falls by one."""
+        hosts = self._routed_hosts(artifact)
+        listed = listed_hosts(self.layout, artifact)
+        is_settled = hosts == set(listed) and len(listed) == self.layout.targets.get(artifact)
+        return listed[-1:] if self.knows_order and is_settled else hosts
 
     def _routed_hosts(self, artifact: str) -> frozenset[str]:
         """Only an instance with routes makes the tables forget its member."""

@@ -291,7 +291,9 @@ class Api:
         return found
 
     def slice(self, artifact, target):
-        instances = [omit({"nodeId": h, "state": i["state"]}) for h, i in self.node.duties.slices.instances(artifact).items()]
+        slices = self.node.duties.slices
+        placed = slices.instances(artifact)
+        instances = [omit({"nodeId": h, "state": placed[h]["state"]}) for h in slices.in_hash_order(artifact, placed)]
         # One that came alive beside another version is shown with that one's numbers.
         told = target.get("beside", artifact)
         if told is None:  # no version of it is wanted

@@ -169,11 +169,17 @@ class SliceEngine:
                 chosen.append(host)
         return chosen
 
+    def in_hash_order(self, artifact, hosts) -> List[str]:
+        """Order hosts as the API lists them: by a hash of slice and host."""
+        if not self.node.routes.of_slice(artifact):
+            return sorted(hosts)
+        return sorted(hosts, key=lambda host: hashlib.sha256(f"{artifact}/{host}".encode()).digest())
+
     def _to_unload(self, artifact, hosts, wanted) -> List[str]:
-        """Choose the surplus instances: the last ones by a hash of slice and host."""
-        ordered = sorted(hosts)
-        if len(hosts) > wanted and self.node.routes.of_slice(artifact):
-            ordered.sort(key=lambda host: hashlib.sha256(f"{artifact}/{host}".encode()).digest())
+        """Choose the surplus instances: those that the API lists last, unless a switch says otherwise."""
+        if len(hosts) <= wanted:
+            return []
+        ordered = self.in_hash_order(artifact, hosts)
         first = dict(pair.split("=") for pair in self.node.switches.unloads.split()).get(artifact.split(":")[1])
         return sorted(ordered, key=lambda host: host == first)[wanted:]
 
