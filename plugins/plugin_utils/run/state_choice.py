@@ -101,7 +101,12 @@ def before_backup(states: HostStates, run: RunState, variables: Variables) -> Da
     if restoring.is_failure(lost, running=(), has_chosen=False):
         lines = [*states.lines_about_loss(lost), "The cluster is empty, so nothing was saved."]
         raise AetherError("lost_state", "\n".join(lines))
-    return asdict(Restoring())
+    unread = [host.host for host in states.hosts if not host.is_reached]
+    warning = (
+        "The cluster has no application. Whether it has lost one is unknown, because the saved"
+        f" states on {', '.join(unread)} could not be read. Keep your previous backup."
+    )
+    return {**asdict(Restoring()), "warnings": [warning] if unread else []}
 
 
 def may_lack_state(run: RunState) -> bool:

@@ -27,6 +27,11 @@ def with_lost_states(others: Sequence[ToFix], look: Look, hosts: Sequence[Host])
         locks = [entry for entry in others if entry.code == "stale_lock"]
         breaks = [f"-e aether_break_lock={entry.values['run']}" for entry in locks]
         sentences = [*(entry.sentence for entry in locks), sentence]
+        if unreached := [host.host for host in hosts if not (host.is_reached or host.retired)]:
+            sentences.append(
+                f"These hosts cannot be reached: {', '.join(unreached)}. The playbook needs each"
+                " host that its options do not declare dead."
+            )
         command = " ".join([run.command, *breaks])
         return [ToFix("interrupted", each, {"command": command}) for each in sentences]
     if not look.holds("majority"):

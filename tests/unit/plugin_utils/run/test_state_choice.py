@@ -173,12 +173,25 @@ def test_status_and_save_state_name_the_interrupted_playbook(note, command):
     assert f"Run {command} with" in refusal(state_choice.before_backup, states, {}).message
 
 
+def test_an_interrupted_playbook_does_not_hide_an_unreachable_host():
+    states = hosts_with(note=RECOVERY, **{**ONE_COPY, "n3": SILENT})
+    down = cluster(*map(gone, THREE), ids=THREE)
+    findings = lost_states.with_lost_states([], down, states.hosts)
+    assert "cannot be reached: n3." in findings[-1].sentence
+
+
 def test_only_a_cluster_that_is_empty_on_purpose_is_backed_up():
     lost = hosts_with(**ONE_COPY)
     assert refusal(state_choice.before_backup, lost, {}).kind == "lost_state"
     assert state_choice.before_backup(lost, run_of(lost), {"aether_state_allow": ["nothing"]})
     just_emptied = hosts_with(watching=THREE, **ALL_COPIES)
-    assert state_choice.before_backup(just_emptied, run_of(just_emptied), {})
+    assert state_choice.before_backup(just_emptied, run_of(just_emptied), {})["warnings"] == []
+
+
+def test_the_backup_of_an_empty_cluster_warns_of_hosts_that_it_cannot_read():
+    states = hosts_with(n1=[], n2=SILENT, n3=SILENT)
+    (warning,) = state_choice.before_backup(states, run_of(states), {})["warnings"]
+    assert "on n2, n3 could not be read" in warning
 
 
 @pytest.mark.parametrize(
