@@ -29,12 +29,12 @@ MAVENS_MINIMUM = 2  # Aether's Maven plugin writes three instances
 
 
 def normalized(text: str) -> str:
-    """With the id and the artifacts as a node writes them."""
+    """Write the id and the artifacts as a node does."""
     return COORDINATES.sub(lambda found: found[1] + as_node_writes(found[2]), text)
 
 
 def renamed_in(text: str, name: str, new: str, count: int = 0) -> str:
-    """The text of a blueprint with another id or artifact. ``count``: by default everywhere."""
+    """Replace an id or artifact in a blueprint's text. ``count``: by default everywhere."""
     return re.sub(r"""(["'])%s\1""" % re.escape(name), r"\g<1>%s\g<1>" % new, text, count=count)
 
 

@@ -58,8 +58,9 @@ class Slice:
 
 @dataclass(frozen=True)
 class Blueprint:
-    """``text``: the TOML to send, from the user or made from the data.
+    """A blueprint that the user wants to apply.
 
+    ``text``: the TOML to send, from the user or made from the data.
     ``more``: it has more than slices, which the API never shows.
     """
 
@@ -109,7 +110,7 @@ class Floor:
 
 
 def coordinate_findings(text: Any, where: str) -> list[str]:
-    """Whether it is no ``group:artifact:version``."""
+    """Refuse a value that is no ``group:artifact:version``."""
     if isinstance(text, str) and is_artifact(text):
         return []
     if text is None:
@@ -196,7 +197,7 @@ def _read(
 
 
 def count_findings(number: Any, where: str, most: int = 0) -> list[str]:
-    """``most``: 0 for any."""
+    """Check a number of instances. ``most``: 0 for any."""
     is_whole = isinstance(number, int) and not isinstance(number, bool)
     if is_whole and 1 <= number <= (most or number):
         return []
@@ -205,7 +206,7 @@ def count_findings(number: Any, where: str, most: int = 0) -> list[str]:
 
 
 def made_of(identity: str, slices: Sequence[Slice]) -> Blueprint:
-    """A blueprint that has only slices."""
+    """Build a blueprint that has only slices."""
     blueprint = Blueprint(identity, tuple(slices))
     return replace(blueprint, text=to_toml(blueprint))
 
@@ -245,6 +246,6 @@ def to_toml(blueprint: Blueprint) -> str:
 def read_for(
     text: str, floor: Callable[[], Floor]
 ) -> tuple[Blueprint | None, list[str], list[str]]:
-    """As ``from_toml``. The cluster is asked for its ``floor`` only if the result depends on it."""
+    """Parse a blueprint. Ask the cluster for its ``floor`` only if the result depends on it."""
     is_complete = toml is None or _with_instances(plain(text), 1) == plain(text)
     return from_toml(text, 1 if is_complete else floor().instances)

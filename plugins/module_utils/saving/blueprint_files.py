@@ -24,7 +24,7 @@ NOTE = "aether-blueprint."
 
 
 def note_of(identity: str) -> str:
-    """The configuration override in which aether_blueprint keeps a file that has more than slices.
+    """Name the configuration override in which the cluster keeps a blueprint's file.
 
     Its name has a hash, because the API hides the values of overrides with certain words in their
     names.
@@ -33,12 +33,12 @@ def note_of(identity: str) -> str:
 
 
 def as_note(text: str) -> str:
-    """The text on one line, because the client removes line breaks from answers."""
+    """Put the text on one line, because the client removes line breaks from answers."""
     return json.dumps(text) if text else ""
 
 
 def from_note(note: str | None) -> Blueprint | None:
-    """The file in a note. None if somebody has written something else there."""
+    """Read the file in a note. None if somebody has written something else there."""
     try:
         text = json.loads(note or '""')
     except (ValueError, RecursionError):
@@ -47,7 +47,7 @@ def from_note(note: str | None) -> Blueprint | None:
 
 
 def noted_ids(overrides: Mapping[str, str | None]) -> list[str]:
-    """The blueprints whose files the cluster keeps."""
+    """List the blueprints whose files the cluster keeps."""
     files = (from_note(note) for key, note in overrides.items() if key.startswith(NOTE))
     return [file.id for file in files if file]
 
@@ -99,7 +99,7 @@ def with_held_up_to(state: State, most: int, holds_counts: bool = True) -> State
 def after_rollbacks(
     overrides: Mapping[str, str | None], documents: Iterable[Document]
 ) -> dict[str, str | None]:
-    """The overrides, with the files as they run after the product has rolled slices back."""
+    """Update the files in the overrides to what runs after Aether has rolled slices back."""
     found = dict(overrides)
     for document in documents:
         key = note_of(document.id)
@@ -121,7 +121,7 @@ def fits(file: Blueprint, blueprint: Kept) -> bool:
 
 
 def whole_file(state: State, blueprint: Kept) -> str:
-    """The file that was applied. Empty if it is unknown, or of an earlier version.
+    """Find the file that was applied. Empty if it is unknown, or of an earlier version.
 
     It gets the numbers that the cluster has by now: a repair applies a blueprint again with the
     wanted instances, and the autoscaler may lower a minimum (docs/product.md 6).
@@ -140,7 +140,7 @@ def whole_file(state: State, blueprint: Kept) -> str:
 
 
 def as_released(file: Blueprint, state: State) -> Blueprint:
-    """A file of the user as the cluster has it: deploy gives it the id of the version before."""
+    """Convert the user's file to the cluster's: deploy gives it the id of the version before."""
     if any(kept.id == file.id for kept in state.blueprints):
         return _as_kept(file, state)
     slices = {s.artifact for s in file.slices}
@@ -152,7 +152,7 @@ def as_released(file: Blueprint, state: State) -> Blueprint:
 
 
 def _as_kept(file: Blueprint, state: State) -> Blueprint:
-    """If the cluster keeps just this file, it has the numbers of now."""
+    """Prefer the cluster's copy of this file, which has the present numbers."""
     kept = next(b for b in state.blueprints if b.id == file.id)
     noted = from_note(state.overrides.get(note_of(file.id)))
     if noted is None or _without_counts(noted) != _without_counts(file):
@@ -168,7 +168,7 @@ def _without_counts(file: Blueprint) -> object:
 
 
 def text_of(blueprint: Kept) -> str:
-    """A TOML text with the slices of the blueprint. An unknown minimum gets the usual one."""
+    """Write the blueprint's slices as TOML. An unknown minimum gets the usual one."""
     parts = [
         Slice(p.artifact, p.instances, p.own_minimum or math.ceil(p.instances / 2) or 1)
         for p in blueprint.slices

@@ -44,7 +44,10 @@ class Candidate(NamedTuple):
 
 @dataclass(frozen=True)
 class Choice:
-    """``version``: the state to restore. Without it, a person must choose among any candidates."""
+    """The saved state that counts, or the candidates for it.
+
+    ``version``: the state to restore. Without it, a person must choose among any candidates.
+    """
 
     reason: str
     candidates: tuple[Candidate, ...] = ()

@@ -24,7 +24,10 @@ TO_DISCARD = "If you do not want it back, discard it."
 
 @dataclass(frozen=True)
 class HostStates:
-    """``hosts``: as they were inspected. ``command``: the words before the name of a playbook."""
+    """Judges and describes the saved states of a cluster's hosts.
+
+    ``hosts``: as they were inspected. ``command``: the words before the name of a playbook.
+    """
 
     hosts: Sequence[Host]
     command: str = "ansible-playbook"

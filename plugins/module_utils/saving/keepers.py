@@ -45,7 +45,7 @@ def ask_keepers(members: Sequence[Endpoint], port: int) -> dict[str, Report]:
 
 
 def ask_for_balancers(members: Sequence[Endpoint], port: int) -> Records:
-    """The load balancers that each keeper has seen. Keepers before 0.7.0 do not tell."""
+    """Ask each keeper for the load balancers that it has seen. Those before 0.7.0 do not tell."""
     return {
         member: {entry["name"]: _balancer_from(entry) for entry in data["balancers"][:MOST]}
         for member, data in _read(members, port, "/balancers").items()
@@ -90,7 +90,7 @@ def may_stop_hung_nodes(reports: Mapping[str, Report], look: Look) -> bool:
 
 
 def sentence(reports: Mapping[str, Report]) -> str:
-    """Which state is saved, and where; empty without any."""
+    """Say which state is saved, and where; empty without any."""
     keepers = Keepers("", tuple(reports), reports)
     newest = choose(keepers).version or choose(keepers, is_asked=True).version
     if newest is None:

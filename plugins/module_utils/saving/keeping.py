@@ -43,7 +43,10 @@ COUNTS_REST = 90.0
 
 
 class Decision(NamedTuple):
-    """``action``: SAVE, RESTORE, WAIT or NOTHING; ``why``: a sentence for the journal."""
+    """What a keeper does in one round.
+
+    ``action``: SAVE, RESTORE, WAIT or NOTHING; ``why``: a sentence for the journal.
+    """
 
     action: str
     why: str
@@ -103,7 +106,7 @@ def ran_on(
     runs: Mapping[str, str] | None = None,
     me: str = "",
 ) -> list[str]:
-    """Members that showed the saved state when it was confirmed, and have not restarted since.
+    """Find the members that have not restarted since they last showed the saved state.
 
     Their keepers know it. Uptimes tell it of the others, but they are wrong when a clock is set, as
     after a power cut. So they only count if the own node, that of ``me``, has run on.
@@ -301,7 +304,7 @@ def healthy_uptimes(look: Look) -> dict[str, float]:
 
 
 def outdated(versions: Iterable[Version], keep: int) -> list[Version]:
-    """Versions to remove.
+    """Choose the versions to remove.
 
     The newest ``keep`` stay, and the last one of each day, for the last ``keep`` days with changes.
     A state that only got a new number is there once.

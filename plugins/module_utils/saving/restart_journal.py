@@ -69,7 +69,7 @@ def interrupted_run(hosts: Sequence[Host]) -> RestartRun | None:
 
 
 def phase_of(path: str) -> str:
-    """How far the full restart came that an earlier release saved this state for."""
+    """Read how far the full restart came that an earlier release saved this state for."""
     try:
         entries = stored.load(Path(path, "journal.json"), [{"phase": str}], 1)
         return str(entries[-1]["phase"])
@@ -96,7 +96,7 @@ def interrupted(hosts: Sequence[Host]) -> tuple[str, str] | None:
 def interrupted_here(
     states: Sequence[Mapping[str, Any]], endpoints: Sequence[str]
 ) -> Mapping[str, Any] | None:
-    """The state of a full restart that the first release began. It told the hosts nothing.
+    """Find the state of a full restart that the first release began. It told the hosts nothing.
 
     ``states``: from saved.listing, the newest first; ``endpoints``: URLs of the members.
     """

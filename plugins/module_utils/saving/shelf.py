@@ -48,8 +48,9 @@ def clock() -> float:
 
 
 class Shelf:
-    """``copy``: the newest state that can be read. ``say`` logs a sentence.
+    """Stores the saved states of one host.
 
+    ``copy``: the newest state that can be read. ``say`` logs a sentence.
     ``removals``: who has removed blueprints that the cluster lacks.
     """
 
@@ -80,7 +81,7 @@ class Shelf:
         return os.path.join(self.folder, self.name + folder_ending(version))
 
     def report(self, run: str) -> Report:
-        """What the keeper tells the others. Another thread asks for it, at any time."""
+        """Describe the states for other keepers. Another thread may call it at any time."""
         opened = self._read.copy()
         readable = {v.digest for v, files in opened.items() if files}
         damaged = frozenset(v.digest for v in opened if v not in self._too_new) - readable
@@ -98,7 +99,7 @@ class Shelf:
         )
 
     def copy_of(self, version: Version) -> Saved | None:
-        """What this host has of the state of a version."""
+        """Find this host's copy of the state of a version."""
         same = (self._open(known) for known in self.versions if known.digest == version.digest)
         return next(filter(None, same), None)
 
@@ -188,7 +189,7 @@ class Shelf:
         return os.path.isdir(os.path.join(self.path_of(copy.version), DISCARDED))
 
     def _open(self, version: Version) -> Saved | None:
-        """The saved state, None if it is damaged."""
+        """Read a saved state. None if it is damaged."""
         if version not in self._read:
             try:
                 found = read(self.path_of(version))
@@ -204,7 +205,7 @@ class Shelf:
         return self._read[version]
 
     def _in_manifests(self) -> Iterator[Version]:
-        """The versions in manifests, if the names of their folders have the same ones."""
+        """Read the versions in manifests, if the names of their folders have the same ones."""
         for manifest in list(Path(self.folder).rglob(MANIFEST)):
             if manifest.is_relative_to(Path(self.folder, SET_ASIDE)):
                 continue
@@ -223,7 +224,7 @@ class Shelf:
                 yield version
 
     def _memory(self) -> Data:
-        """Empty if the file is missing or damaged."""
+        """Read what the keeper has noted. Empty if the file is missing or damaged."""
         try:
             return dict(stored.load(Path(self.folder, CONFIRMED), FORM, FORMAT))
         except (OSError, ValueError, AetherError):

@@ -210,23 +210,23 @@ class Keepers:
 
     @cached_property
     def believed(self) -> dict[str, Report]:
-        """Those that have saved something, without a host whose number cannot be."""
+        """The reports of hosts that have saved something, unless their number is impossible."""
         numbers = {m: report.version.number for m, report in self.told.items() if report.version}
         limit = sorted([0, 0, *numbers.values()])[-2] + REACH  # a single host may claim any number
         return {m: self.told[m] for m in numbers if numbers[m] <= limit or m == self.me}
 
     @cached_property
     def newest(self) -> list[Version]:
-        """Of each host."""
+        """The newest version of each host."""
         return [report.versions[0] for report in self.believed.values()]
 
     @property
     def own(self) -> Version:
-        """The newest one on the own host."""
+        """The newest version on the own host."""
         return self.told[self.me].version or Version(0, "", "")
 
     def winner(self) -> Version | None:
-        """The newest version that a majority of hosts may have had.
+        """Find the newest version that a majority of hosts may have had.
 
         If all hosts answer and nobody can read it any more, an older one counts.
         """
@@ -242,7 +242,7 @@ class Keepers:
         return max(possible, key=lambda v: (v.number, mark(v) in agreed, v.at), default=None)
 
     def restorers(self, version: Version) -> list[str]:
-        """The members whose keepers can restore the state of this version, the leader first.
+        """List the members whose keepers can restore this version, the leader first.
 
         Old keepers come last.
         """
@@ -259,7 +259,7 @@ class Keepers:
         return sum(version.digest == digest for version in self.newest) >= self.majority
 
     def next_number(self, digest: str, anew: bool = False) -> int:
-        """The number for a state with this checksum. Another host may have saved it already.
+        """Choose the number for a state with this checksum. Another host may have saved it.
 
         ``anew``: the state is that of a cluster that has formed anew. It gets a number above all
         that a host may have saved alone before that, and that is away now.

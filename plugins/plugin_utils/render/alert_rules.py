@@ -31,8 +31,9 @@ TEMPLATES.filters["one_line"] = lambda text: " ".join(text.split())
 
 
 def alert_rules(variables: Variables) -> Data:
-    """``text``: the file for Prometheus. ``wrong``: what is wrong with the options, in sentences.
+    """Render the alert rules, and check their options.
 
+    ``text``: the file for Prometheus. ``wrong``: what is wrong with the options, in sentences.
     ``files``: that file and the configuration, each with ``dest``, ``content`` and ``check``, the
     arguments of promtool. ``variables``: those of aether_monitoring.
     """

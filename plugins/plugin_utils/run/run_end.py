@@ -132,7 +132,10 @@ def _loss(run: RunState, lost: LostStates, lost_routes: Sequence[str]) -> str:
 
 
 def members_at_end(run: RunState) -> list[str]:
-    """If aether_window has left steps for later, new nodes may be no members yet."""
+    """List the members with which the run ends.
+
+    If aether_window has left steps for later, new nodes may be no members yet.
+    """
     return list(run.steps_left["members"] if run.steps_left else run.plan.members)
 
 
@@ -148,7 +151,7 @@ def scaled_slices(run: RunState) -> list[str]:
 
 
 def requirement(run: RunState) -> str:
-    """What the last quorum check requires. A cluster with steps left is not complete."""
+    """Choose what the last quorum check requires. A cluster with steps left is not complete."""
     return "majority" if run.steps_left or left_down(run) else "complete"
 
 
@@ -215,7 +218,7 @@ def repairs(run: RunState) -> list[str]:
 
 
 def last_notes(run: RunState, variables: Variables) -> list[str]:
-    """The lines below the last table."""
+    """Write the lines below the last table."""
     return [
         *scaled_slices(run),
         *run.plan.remaining,

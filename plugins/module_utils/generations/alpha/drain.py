@@ -56,7 +56,9 @@ CANNOT = (
 
 
 def run(params: Options, session: Session) -> Data:
-    """Raises AetherError: ``refused``, ``not_drained``, ``called_off``, ``not_active``,
+    """Drain a node, put it back on duty, or only end the interrupted drains.
+
+    Raises AetherError: ``refused``, ``not_drained``, ``called_off``, ``not_active``,
     ``not_settled``, ``write_failed``, ``no_member_answers``, ``cannot``, ``intent``, ``busy``,
     ``bad_input``, ``unexpected``, ``routes_at_risk``, ``lost_routes``.
     """
@@ -208,7 +210,7 @@ class Drain:
         raise AetherError("called_off", text % node)
 
     def _plan(self) -> Counts:
-        """The slices to scale first. Raises AetherError with all reasons against the drain."""
+        """Find the slices to scale first. Raises AetherError with all reasons against the drain."""
         if self.interrupted or self.started_again:  # refusals may pass, as after a restart
             self.moves.until(lambda: [r.sentence for r in self._planned().refusals], PATIENCE)
         self.session.look()
@@ -301,7 +303,7 @@ class Drain:
     # --- undo
 
     def _undone(self, error: Exception) -> AetherError:
-        """The error after the drain is undone."""
+        """Undo the drain, and return the error with the outcome."""
         if not isinstance(error, AetherError):
             text = "The drain of %s ended with an error: %r." % (self.node, error)
             error = AetherError("unexpected", text)
@@ -351,7 +353,10 @@ class Drain:
         return text
 
     def _raise_each(self, counts: Mapping[str, int]) -> None:
-        """One at a time, as many starts at once leave stale entries. None holds back the others."""
+        """Restore these counts.
+
+        One at a time, as many starts at once leave stale entries. None holds back the others.
+        """
         failures = {}
         for artifact, count in counts.items():
             try:
@@ -377,7 +382,7 @@ class Drain:
         return [note["restore"][artifact] for note in notes if artifact in note["restore"]]
 
     def _wait_for_starts(self, node: str, restore: Counts) -> None:
-        """The member's step may have raised the first count already."""
+        """Wait for instances that load, because the member's step may have raised a count."""
         seen = self.look.layout
         loading = [a for a in seen.on(node) if a in restore and seen.hosts[a][node].state in LOADS]
         if loading:
@@ -464,7 +469,7 @@ class Drain:
     # --- the result
 
     def picture(self) -> Data:
-        """The node's state, its slices and the wanted number of each slice, for the diff."""
+        """Describe the node's state, its slices and the wanted counts, for the diff."""
         seen, node = self.look.layout, self.node
         if not (node and self.look.reliable):
             return {}

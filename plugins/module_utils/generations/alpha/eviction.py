@@ -84,7 +84,10 @@ class Eviction:
                 make_room(self.guard, counts, self.notes.write)
 
     def before_leader_changes(self) -> None:
-        """A new leader activates each LOADED entry, and may go by the blueprints' counts."""
+        """Prepare the slices for another leader.
+
+        A new leader activates each LOADED entry, and may go by the blueprints' counts.
+        """
         with best_effort(self.session, "wait for loaded instances before the leader changes"):
             self._wait_while_shown(lambda entry: entry.state == LOADED and entry.node != self.node)
         with best_effort(self.session, "update the blueprints' counts before the leader changes"):
@@ -104,7 +107,7 @@ class Eviction:
                 return
 
     def keep_free(self) -> None:
-        """While the member is stopped, lower counts unload nothing, and make room for the next."""
+        """Make room for the next drain while the member is stopped, when that unloads nothing."""
         with best_effort(self.session, LOWER_COUNT):
             self._wait_while_shown(lambda entry: entry.node == self.node)
             if not self.session.observe().layout.on(self.node):

@@ -37,7 +37,7 @@ REPEATED_WITHIN = 33.0  # a node sends an unacknowledged write again after 30 s
 
 
 def without_room(view: View, node: str) -> dict[str, int]:
-    """Slices that no other member can take from ``node`` -> the instance count that makes room.
+    """Find the slices that no member can take from ``node``, with the counts that make room.
 
     ``view``: the leader's, uncorrected. Even a stale entry keeps it from using that member.
     """
@@ -65,8 +65,9 @@ def surplus_after_move(view: View, node: str) -> list[str]:
 
 
 class Moves:
-    """``node``: a member that may be about to go, and gets writes last.
+    """Changes counts and lifecycle states, and waits for the outcome.
 
+    ``node``: a member that may be about to go, and gets writes last.
     ``waited``: the sum of all waits. In check mode, writes are only listed.
     ``may_repeat_until``: the moment until which a member may carry out an unload once more.
     """
@@ -89,7 +90,10 @@ class Moves:
             self.until(lacks, timeout or INSTANCE_TIMEOUT)
 
     def set_count(self, artifact: str, count: int, waits: bool = False) -> None:
-        """``waits``: for instances that unload. Those of a subscriber are always waited for."""
+        """Set the wanted number of instances, and keep the slice's subscriptions.
+
+        ``waits``: for instances that unload. Those of a subscriber are always waited for.
+        """
         request = self.session.dialect.scale(artifact, count)
         hosts = self._counted_hosts(artifact)
         unloading = hosts if len(hosts) > count else set()
@@ -166,7 +170,7 @@ class Moves:
         write_through(self.session, request, why, look_again, only=only, last=self.node)
 
     def states(self, member: str) -> set[str | None]:
-        """The lifecycle states of the member in all reliable views."""
+        """Collect the lifecycle states of the member from all reliable views."""
         return {view.lifecycle.get(member) for view in self.session.last.reliable}
 
     def leaders_view(self) -> View:

@@ -231,7 +231,7 @@ class RouteGuard:
         self._outlast_repeated_unloads()
 
     def _outlast_repeated_unloads(self) -> None:
-        """A drain starts instances where others have just unloaded, and a repeat would hit them.
+        """Wait until no repeated unload can hit an instance that a drain starts.
 
         It follows the second unload of an entry that has come back (docs/product.md 5).
         """
@@ -338,7 +338,10 @@ class RouteGuard:
     # --- afterwards
 
     def start_repair(self, starting: Collection[str] = ()) -> list[str]:
-        """``starting``: slices whose routes may not be announced yet."""
+        """Start an instance of each slice with lost routes, and return those slices.
+
+        ``starting``: slices whose routes may not be announced yet.
+        """
         return self._repair.start(starting)
 
     def repairable(self) -> set[str]:
@@ -506,7 +509,7 @@ class RouteGuard:
         """Move the member's instances, and put it back on duty."""
 
         def is_over() -> bool:
-            """The leader moves stale entries, too, which removes them."""
+            """Tell whether the leader has also moved the stale entries, which removes them."""
             view = self.moves.leaders_view()
             return view.lifecycle.get(member) != DRAINING
 
