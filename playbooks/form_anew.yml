@@ -56,7 +56,7 @@
         remove: "{{ lookup('pragmatica.aether._variable', 'aether_remove') }}"
         remove_dead: "{{ lookup('pragmatica.aether._variable', 'aether_remove_dead') }}"
       run_once: true
-      when: aether__plan.plan.save and not ansible_check_mode
+      when: lookup('pragmatica.aether._gate', 'stops_running_cluster')
 
     - name: Renew the cluster's lock
       ansible.builtin.include_role:
@@ -80,7 +80,7 @@
         source: "{{ lookup('pragmatica.aether._variable', 'aether_state_source') }}"
       run_once: true
       register: aether__noted
-      when: aether__plan.plan.save and not ansible_check_mode
+      when: lookup('pragmatica.aether._gate', 'stops_running_cluster')
 
     - name: Stop the nodes
       when: not aether__failed
@@ -119,7 +119,7 @@
     # Each task adds to the downtime.
     - name: End this play after a failure, or if no work is left
       ansible.builtin.meta: end_play
-      when: not (aether__has_work and aether__plan.plan.steps) or aether__failed | length > 0
+      when: not lookup('pragmatica.aether._gate', 'works_during_downtime')
 
     - name: Do what needs all nodes stopped
       block:
@@ -191,7 +191,7 @@
   vars_files: [vars/saving.yml, vars/full_restart.yml]
   tasks:
     - name: Bring the state into the new cluster
-      when: aether__has_state and not (aether__failed or ansible_check_mode or aether__plan.plan.done)
+      when: lookup('pragmatica.aether._gate', 'restores_state')
       block:
         - name: Restore the state in the new cluster
           ansible.builtin.import_tasks: tasks/restore_after_restart.yml
@@ -226,6 +226,4 @@
         state: stopped
         step: {action: stop, node: "{{ aether_node_id | default(inventory_hostname) }}", count: 1, entries: [], repositories: []}
       become: true
-      when:
-        - aether_change == 'remove' and aether_purge | default(false) | bool
-        - aether_node_id | default(inventory_hostname) not in aether__plan.plan.members
+      when: lookup('pragmatica.aether._gate', 'purges_host')

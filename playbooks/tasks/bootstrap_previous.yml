@@ -3,9 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 ---
 - name: Form the former cluster, unless an earlier try has
-  when:
-    - aether__try == 1 or aether__has_majority is failed
-    - aether__back.obstacle | length == 0
+  when: lookup('pragmatica.aether._gate', 'forms_previous_cluster')
   block:
     - name: Stop the node for another try
       pragmatica.aether.aether_service:

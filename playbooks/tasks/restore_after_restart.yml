@@ -25,9 +25,7 @@
     apply: {ignore_errors: true}
   vars:
     aether__down_since: "{{ 0 if aether__choice.from_members else aether__since }}"
-  when:
-    - aether__formed is not failed
-    - aether__choice.host is truthy
+  when: lookup('pragmatica.aether._gate', 'restores_from_hosts')
 
 - name: Restore the state and wait until every slice is active
   pragmatica.aether.aether_state:
@@ -45,10 +43,7 @@
   run_once: true
   ignore_errors: true
   register: aether__served
-  when:
-    - aether__formed is not failed
-    - aether__restored | default({}) is not failed
-    - aether__choice.from_members
+  when: lookup('pragmatica.aether._gate', 'restores_from_members')
 
 - name: Note what has failed
   ansible.builtin.set_fact:

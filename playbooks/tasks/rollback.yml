@@ -9,9 +9,7 @@
       {{ aether__failed }} The nodes stay as they are, and the cluster may be down. Fix that, and run
       the same command again. [not_restarted]
   run_once: true
-  vars:
-    aether__can_go_back: "{{ aether__has_state and not (ansible_check_mode or aether__is_in_use) }}"
-  when: not (aether__can_go_back and aether_go_back | default(true) | bool)
+  when: not lookup('pragmatica.aether._gate', 'rolls_back')
 
 - name: Renew the cluster's lock
   ansible.builtin.include_role:

@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""What earlier tasks of this run have registered. No other file knows these variables' names.
+"""What earlier tasks of this run have registered. Only run/gates.py also knows these names.
 
 A result that no task has registered is empty.
 """

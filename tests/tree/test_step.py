@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.batch import Batch
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.gates import Gates
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RegisteredPlan
@@ -42,9 +43,9 @@ def matches(pattern, paths):
     return {(path.name, m) for path in paths for m in re.findall(pattern, path.read_text("utf-8"))}
 
 
-def test_one_file_reads_registered_results():
+def test_only_the_run_state_and_the_gates_read_registered_results():
     names = matches(r"""["'](aether__\w*)""", PYTHON)
-    assert {file for file, name in names if name not in OF_TASKS} == {"run_state.py"}
+    assert {file for file, name in names if name not in OF_TASKS} == {"run_state.py", "gates.py"}
 
 
 def test_nothing_adds_keys_to_a_step_or_reads_it_untyped():
@@ -87,7 +88,13 @@ def test_tasks_read_only_fields_that_a_plan_has(name, known):
 def test_tasks_read_each_decision_about_the_end_of_a_run():
     """A constant in place of one, such as ``require: majority``, would weaken the last checks."""
     read = {field for _file, field in matches(r"aether__run_end\.(\w+)", YAML)}
-    assert {field.name for field in fields(RunEnd)} - read <= {"status_timeout"}  # read by its key
+    read_by_key = {"status_timeout", "may_restart"}
+    assert {field.name for field in fields(RunEnd)} - read <= read_by_key
+
+
+def test_tasks_read_each_gate_and_no_other():
+    read = {name for _file, name in matches(r"\._gate', '(\w+)'", YAML)}
+    assert read == {name for name in vars(Gates) if not name.startswith("_")}
 
 
 def test_a_misspelled_field_fails_mypy():

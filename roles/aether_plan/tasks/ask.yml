@@ -4,7 +4,7 @@
 ---
 # aether__answer: what the user must type.
 - name: Let the user confirm the plan
-  when: not (aether_yes | bool or ansible_check_mode)
+  when: lookup('pragmatica.aether._gate', 'needs_confirmation')
   run_once: true
   block:
     - name: Ask for a confirmation

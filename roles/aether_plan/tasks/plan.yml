@@ -82,9 +82,7 @@
 
 - name: Show or refuse the plan
   ansible.builtin.assert:
-    that:
-      - aether__plan.plan.refusals | length == 0
-      - aether__ready.ready | default(true)
+    that: lookup('pragmatica.aether._gate', 'accepts_plan')
     fail_msg: >-
       {{ aether__plan.msg if aether__plan.plan.refusals else '' }}
       {{ '' if aether__ready.ready | default(true) else aether__ready.msg }}

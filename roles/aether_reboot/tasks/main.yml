@@ -51,7 +51,7 @@
   pragmatica.aether.aether_node:
     name: "{{ aether_node_id | default(inventory_hostname) }}"
     state: stopped
-  when: aether__reboot_is_due and aether__runs_in | default('') is truthy
+  when: lookup('pragmatica.aether._gate', 'stops_for_reboot')
 
 - name: Reboot the host
   ansible.builtin.reboot:

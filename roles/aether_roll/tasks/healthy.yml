@@ -11,7 +11,7 @@
   vars:
     aether__condition: contains(members[?healthy].id, '\1')
   register: aether__between
-  failed_when: aether__between is failed and aether__between.failure.kind | default('') != 'not_met'
+  failed_when: lookup('pragmatica.aether._gate', 'members_are_unreadable')
 
 - name: Stop after a member that has not come back
   ansible.builtin.fail:

@@ -68,9 +68,7 @@
         allow: "{{ lookup('pragmatica.aether._variable', 'aether_drain_allow') }}"
         timeout: "{{ lookup('pragmatica.aether._variable', 'aether_drain_timeout') }}"
       register: aether__drained
-      failed_when:
-        - aether__member_step.requires_drain
-        - aether__drained is failed
+      failed_when: lookup('pragmatica.aether._gate', 'required_drain_failed')
       when: aether__member_step.drains_first
 
     - name: Show why the drain was refused
@@ -88,9 +86,7 @@
 
     - name: Continue in the other order if the new node cannot join first
       ansible.builtin.include_tasks: fall_back.yml
-      when:
-        - aether__member_step.has_short_list
-        - aether__changed.falls_back
+      when: lookup('pragmatica.aether._gate', 'falls_back')
 
     - name: Start the keeper of a new member
       ansible.builtin.include_role:
@@ -111,9 +107,7 @@
       pragmatica.aether.aether_drain:
         state: settled
       failed_when: false  # the first error counts, and the next play tries again
-      when:
-        - aether__member_step.graceful is truthy
-        - aether__finished | default('') != aether__member_step.built_at
+      when: lookup('pragmatica.aether._gate', 'graceful_step_failed')
 
     - name: End the maintenance of a member whose change has failed
       pragmatica.aether._aether_balancer:
@@ -121,9 +115,7 @@
         state: in
         graceful: "{{ aether__member_step.graceful }}"
         wait: false
-      when:
-        - aether__member_step.graceful is truthy
-        - aether__finished | default('') != aether__member_step.built_at
+      when: lookup('pragmatica.aether._gate', 'graceful_step_failed')
 
 - name: Remove the note that a restart goes on with this member
   ansible.builtin.file:

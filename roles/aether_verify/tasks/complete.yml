@@ -12,6 +12,4 @@
   run_once: true
   when: not ansible_check_mode
   register: aether__health
-  failed_when:
-    - aether__health is failed
-    - not (aether__run_end.may_restart and aether__health.failure.restart | default([]) is truthy)
+  failed_when: lookup('pragmatica.aether._gate', 'stays_incomplete')
