@@ -56,7 +56,8 @@ def build_step(run: RunState, planned: Step, variables: Variables = DEFAULTS) ->
     keeps_capacity = graceful is not None and _restores_counts(run, planned)
     drains_next = planned.drain and not (before_hook or drains_first or reboot)
     is_busy = keeps_capacity or (plan.change == "add" and bool(planned.numbers))
-    leaves_during_drain = leaves_balancer and is_busy and drains_next
+    needs_each_instance = is_busy or _runs_with_lowered_counts(planned)
+    leaves_during_drain = leaves_balancer and needs_each_instance and drains_next
     return MemberStep(
         **vars(planned),
         api=api_of(plan.generation, plan.api),
@@ -142,17 +143,10 @@ def build_rest_of_step(run: RunState, variables: Variables) -> MemberStep | None
     )
 
 
-def early_leave(run: RunState, variables: Variables) -> Graceful | None:
-    """Return how a member that is removed leaves the load balancer before others restart.
-
-    None if it does that in its own step.
-    """
-    steps = run.plan.steps
-    has_restarts = any(step.action == "restart" for step in steps)
-    if not (has_restarts and _leaves(run) and _gets_traffic(run)) or steps[0].host == run.host:
-        return None
-    graceful = _graceful(variables)
-    return graceful if graceful and graceful.keeper_port else None
+def _runs_with_lowered_counts(planned: Step) -> bool:
+    """Tell whether a slice gives up an instance for this drain, so that none may be idle."""
+    counts = [count for count, _minimum in planned.numbers.values()]
+    return bool(planned.most_instances) or any(count >= len(planned.running) for count in counts)
 
 
 def _leaves(run: RunState) -> bool:

@@ -9,12 +9,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from ...module_utils.cluster.member_step import Graceful
 from ..inventory.cluster import Inventory, cluster_name, members_of
 from ..inventory.monitoring import MONITORING, watching
 from ..inventory.variables import Variables, value_of
 from ..run_state import HostResults, RegisteredPlan, RunState
-from .build_step import early_leave
 from .steps_left import is_open
 
 
@@ -43,8 +41,7 @@ class HostPlan:
     lowers_counts: bool
     updates_keeper: bool
     finishes_step: bool  # one that an earlier run began
-    leaves_balancer: Graceful | None  # how, if its member is removed after others restart
-    acts_before_steps: bool  # any of these three
+    acts_before_steps: bool  # either of these two
     starts_node: bool
     release_from: str  # the member's host with a release that this one lacks
     release: str
@@ -82,7 +79,6 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
     stays_bare = variables.get("ansible_check_mode") and not state.peers
     is_serial = variables.get("ansible_play_batch") != variables.get("ansible_play_hosts")
     updates_keeper = needs_keepers and (state.active or is_serial) and _stops_one_at_a_time(plan)
-    leaves_balancer = early_leave(run, variables)
     changes_cluster = bool(plan.steps or plan.counts_first) or plan.anew or plan.save
     has_needrestart = any(path.startswith("/etc/needrestart/") for path in state.paths)
     hands_over = fences and reaches_old_host and _old_node_still_serves(inventory, run, replaced)
@@ -106,8 +102,7 @@ def build_host_plan(inventory: Inventory, reaches_old_host: bool) -> HostPlan:
         lowers_counts=bool(plan.counts_first) and is_open(variables),
         updates_keeper=updates_keeper,
         finishes_step=bool(state.unfinished_step),
-        leaves_balancer=leaves_balancer,
-        acts_before_steps=bool(updates_keeper or state.unfinished_step or leaves_balancer),
+        acts_before_steps=bool(updates_keeper or state.unfinished_step),
         starts_node=starts_node,
         release_from=copying.release_from if copying else "",
         release=copying.release if copying else "",

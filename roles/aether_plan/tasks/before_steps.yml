@@ -16,11 +16,3 @@
     name: pragmatica.aether.aether_roll
     tasks_from: finish.yml
   when: aether__host_plan.finishes_step
-
-- name: Take the members that leave out of the load balancer
-  pragmatica.aether._aether_balancer:
-    name: "{{ aether_node_id | default(inventory_hostname, true) }}"
-    state: out
-    graceful: "{{ aether__host_plan.leaves_balancer }}"
-  throttle: 1  # each checks that it is not the last one there
-  when: aether__host_plan.leaves_balancer is truthy

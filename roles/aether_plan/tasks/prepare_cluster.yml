@@ -17,7 +17,7 @@
     tasks_from: begin.yml
   when: aether__own_play is truthy or not aether__plan.plan.done or aether__plan.plan.counts_last is truthy
 
-- name: Bring keepers and the load balancer up to date before the first step
+- name: Update the keepers, and finish an earlier step
   ansible.builtin.include_tasks: before_steps.yml
   when: aether__host_plan.acts_before_steps
 

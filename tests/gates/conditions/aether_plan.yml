@@ -35,9 +35,6 @@ roles/aether_plan/tasks/before_steps.yml:
   Finish the step that an earlier run began:
     runs: {aether__host_plan.finishes_step: true}
     skips: {aether__host_plan.finishes_step: false}
-  Take the members that leave out of the load balancer:
-    runs: {aether__host_plan.leaves_balancer: {delay: 5}}
-    skips: {aether__host_plan.leaves_balancer: {}}
 
 roles/aether_plan/tasks/compare.yml:
   Look at the hosts of the other batches:
@@ -211,7 +208,7 @@ roles/aether_plan/tasks/prepare_cluster.yml:
       - aether__own_play: {}
         aether__plan.plan.counts_last: {cart: 5}
     skips: {aether__own_play: {}}
-  Bring keepers and the load balancer up to date before the first step:
+  Update the keepers, and finish an earlier step:
     runs: {aether__host_plan.acts_before_steps: true}
     skips: {aether__host_plan.acts_before_steps: false}
   Copy missing JARs of slices:

@@ -73,7 +73,10 @@ class Eviction:
         """Lower what the autoscaler or a repair has raised since a removal has made its room.
 
         This drain may not need that, but a later one has fewer free members to do it safely.
+        ``most_instances``: 0 outside of a removal.
         """
+        if not most_instances:
+            return
         layout = self.session.last.layout
         counts = {
             a: most_instances for a, count in layout.targets.items() if count > most_instances

@@ -244,8 +244,7 @@ class NodeChange:
         elif not (self.eviction and session.last.witness.targets and (step.drain or is_unplanned)):
             return leads
         elif step.drain:
-            if step.most_instances:
-                self.eviction.keep_room(step.most_instances)
+            self.eviction.keep_room(step.most_instances)
             self.not_drained = self.eviction.run()
         else:
             self.eviction.guard.before_drain(self.name, keep_room=False)
@@ -278,6 +277,7 @@ class NodeChange:
         """Keep the member's instances in use while room is made for them."""
         place.wait_for_other_members()  # a refusal now has cost no instance
         if self.eviction:
+            self.eviction.keep_room(self.step.most_instances)
             self.not_drained = self.eviction.run(before_drain=place.begin_leaving)
         place.begin_leaving()
         place.leave()

@@ -499,7 +499,7 @@ class RouteGuard:
         # A count that is set during the recount is carried out twice. An unload waits for its own.
         time.sleep(max(0.0, self._drained_at + RECOUNTS_AFTER - time.monotonic()))
         try:
-            self.moves.scale(artifact, count)
+            self.moves.scale(artifact, count, RECOUNTS_AFTER)  # an entry that stays longer is stale
         except WriteFailed as error:
             if not error.is_below_minimum:  # the autoscaler has just raised it
                 raise
