@@ -155,6 +155,19 @@ def test_only_a_member_that_is_out_runs_a_hook_or_a_drain(more, overlaps):
     assert set(step.restores_counts_among) == set(THREE)
 
 
+@pytest.mark.parametrize(
+    ("change", "count", "most_instances", "overlaps"),
+    [("restart", 2, 0, False), ("restart", 3, 0, True), ("remove", 2, 2, True)],
+)
+def test_with_lowered_counts_a_member_serves_until_its_drain(
+    change, count, most_instances, overlaps
+):
+    numbers = {"org.example:cart:1": (count, 2)}
+    restart = replace(planned(), numbers=numbers, most_instances=most_instances)
+    step = build_step(run_with(restart, change=change), restart, GRACEFUL)
+    assert (step.leaves_during_drain, step.leaves_balancer) == (overlaps, not overlaps)
+
+
 def test_a_replacement_restores_no_count_before_the_new_host_has_joined():
     restart = replace(planned(), numbers={"org.example:cart:1": (3, 2)})
     run = run_with(restart, planned("n4", "join"), change="replace")
