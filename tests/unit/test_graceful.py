@@ -208,6 +208,23 @@ def test_a_stale_entry_on_the_free_member_lowers_no_count_to_one(tmp_path):
     assert "/api/scale" not in [action["path"] for action in result["actions"]]
 
 
+def test_room_that_a_stale_entry_has_taken_costs_no_attempt_to_drain(tmp_path, monkeypatch):
+    """As on real nodes: the room is taken, then a drain is stuck, then the room is taken again."""
+    blocked = iter([{TAX: 1}, {}, {TAX: 1}, {}])
+    drained = iter([False, True])
+    monkeypatch.setattr(eviction.Eviction, "_counts_with_room", lambda _self: {})
+    monkeypatch.setattr(eviction, "without_room", lambda *_arguments: next(blocked))
+    monkeypatch.setattr(eviction.RouteGuard, "empty", lambda *_arguments: next(drained))
+    departures = []
+    with (
+        shop(tmp_path) as made,
+        any_api.Session(parameters(drain, endpoints=made.endpoint_list())) as writing,
+    ):
+        writing.observe()
+        assert eviction.Eviction(writing, "n2", THREE, 10).run(lambda: departures.append(1)) == ""
+    assert len(departures) == 2  # it stays in the load balancer while it waits for room
+
+
 def test_stale_entries_do_not_hold_it_up(tmp_path):
     with shop(tmp_path, ghosts=True) as made:
         said = []

@@ -30,10 +30,11 @@ from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
 from .room import RoomNotes, make_room
 from .route_guard import RouteGuard
 
-ATTEMPTS = 3  # the autoscaler may take the room again
+ATTEMPTS = 3  # to drain, and to make room for each; a stale entry or the autoscaler may take it
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
 LOWER_COUNT = "lower an instance count"  # without that, the step only takes longer
 LOSES_ROUTES = "With one instance less of each slice, members could lose routes."
+NOT_FREE = "No other member stays free for its slices."
 
 
 class Eviction:
@@ -142,6 +143,24 @@ class Eviction:
 
     def _evict(self, before_drain: Callable[[], object]) -> None:
         for _attempt in range(ATTEMPTS):
+            self._free_other_members()
+            before_drain()
+            if not self.guard.empty(self.node, self.timeout):
+                continue
+            if not confirmed_stale_calls(self.session, lambda call: call.node == self.node):
+                return
+            # A member has missed an unload. After the stop, its calls would hang until it restarts.
+            self.moves.activate(self.node)
+            self.session.observe()
+            self.guard.repair()
+        raise AetherError("not_drained", NOT_FREE)
+
+    def _free_other_members(self) -> None:
+        """Make room for the drain, and protect the routes. Raises AetherError.
+
+        Each of these moves can leave a stale entry on the only free member, so check the outcome.
+        """
+        for _attempt in range(ATTEMPTS):
             counts = self._counts_with_room()
             if not self.guard.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
@@ -150,18 +169,9 @@ class Eviction:
                 self.session.observe()
             make_room(self.guard, counts, self.notes.write)  # it also notes the drain itself
             self.guard.before_drain(self.node, keep_room=True)
-            before_drain()
-            # Those moves can leave a stale entry on the only free member.
-            has_room = not without_room(self.moves.leaders_view(), self.node)
-            if not (has_room and self.guard.empty(self.node, self.timeout)):
-                continue
-            if not confirmed_stale_calls(self.session, lambda call: call.node == self.node):
+            if not without_room(self.moves.leaders_view(), self.node):
                 return
-            # A member has missed an unload. After the stop, its calls would hang until it restarts.
-            self.moves.activate(self.node)
-            self.session.observe()
-            self.guard.repair()
-        raise AetherError("not_drained", "No other member stays free for its slices.")
+        raise AetherError("not_drained", NOT_FREE)
 
     def _counts_with_room(self) -> dict[str, int]:
         """Find the counts to lower. None goes below two because of a stale entry, which passes."""
