@@ -5,7 +5,7 @@ minor_changes:
     with ``routes_at_risk`` before any member stops. Set ``aether_allow_lost_routes=true`` to remove the members all the same.
   - The last lines of a change name each member that stopped without a complete drain, and each subscription that was repaired.
 bugfixes:
-  - With ``aether_graceful``, a member stays in the load balancer until its drain begins if instance counts are lowered for that drain.
+  - With ``aether_graceful`` and no instance to spare, a member stays in the load balancer until its busiest slices have their replacements.
     This includes the members that ``remove_node`` removes. Their instances could be idle while the others were overloaded.
   - remove_node - a removal that would leave only one member in a load balancer is refused before the first step instead of at the last one.
     The message names the members to add.

@@ -17,7 +17,7 @@ from ...api.client import EndpointTrouble
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
 from ...cluster.drain_plan import GONE
-from ...cluster.model import Instance
+from ...cluster.model import Instance, View
 from ...cluster.placement import LOADED
 from ...cluster.report import short, some
 from ...cluster.serving_capacity import FEWEST
@@ -25,6 +25,7 @@ from ...operations.best_effort import best_effort
 from ...operations.members import balancer
 from ...operations.routes import confirmed_stale_calls
 from ...operations.session import Session
+from .busy_slices import are_replaced, read_busy_slices
 from .missing_instances import align_blueprints
 from .moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
 from .room import RoomNotes, make_room
@@ -54,13 +55,14 @@ class Eviction:
         self.notes = RoomNotes(self.guard, node, len(staying))
         self.lowered = self.notes.lowered
 
-    def run(self, before_drain: Callable[[], object] = lambda: None) -> str:
+    def run(self, leave_balancer: Callable[[], object] | None = None) -> str:
         """Drain the member. Returns why it still runs slices; empty if it does not.
 
-        ``before_drain``: called whenever room has been made. Its refusal ends the step.
+        ``leave_balancer``: called when no busy slice needs the member any more, also repeatedly.
+        Its refusal ends the step.
         """
         try:
-            self._evict(before_drain)
+            self._evict(leave_balancer)
         except (AetherError, EndpointTrouble) as error:
             self._repair_after_failure()
             if isinstance(error, AetherError) and error.kind in balancer.STAYS_IN:
@@ -141,11 +143,10 @@ class Eviction:
         make_room(self.guard, counts, self.notes.write)
         align_blueprints(self.session, {})  # a leader that returns may go by them
 
-    def _evict(self, before_drain: Callable[[], object]) -> None:
+    def _evict(self, leave_balancer: Callable[[], object] | None) -> None:
         for _attempt in range(ATTEMPTS):
             self._free_other_members()
-            before_drain()
-            if not self.guard.empty(self.node, self.timeout):
+            if not self._drain(leave_balancer):
                 continue
             if not confirmed_stale_calls(self.session, lambda call: call.node == self.node):
                 return
@@ -154,6 +155,20 @@ class Eviction:
             self.session.observe()
             self.guard.repair()
         raise AetherError("not_drained", NOT_FREE)
+
+    def _drain(self, leave_balancer: Callable[[], object] | None) -> bool:
+        """Drain the member once, and let it leave the load balancer. False if that is stuck."""
+        if leave_balancer is None:
+            return self.guard.empty(self.node, self.timeout)
+        busy = read_busy_slices(self.session, self.node)
+        if not busy:
+            leave_balancer()
+
+        def leave_in_time(view: View) -> None:
+            if are_replaced(view, self.node, busy):
+                leave_balancer()
+
+        return self.guard.empty(self.node, self.timeout, leave_in_time)
 
     def _free_other_members(self) -> None:
         """Make room for the drain, and protect the routes. Raises AetherError.

@@ -274,11 +274,11 @@ class NodeChange:
         return proposed_leader(look.with_state, self.step) != look.leader
 
     def drain_while_leaving(self, place: PlaceInBalancer) -> None:
-        """Keep the member's instances in use while room is made for them."""
+        """Keep the member's instances in use until they are replaced."""
         place.wait_for_other_members()  # a refusal now has cost no instance
         if self.eviction:
             self.eviction.keep_room(self.step.most_instances)
-            self.not_drained = self.eviction.run(before_drain=place.begin_leaving)
+            self.not_drained = self.eviction.run(leave_balancer=place.begin_leaving)
         place.begin_leaving()
         place.leave()
 

@@ -18,7 +18,7 @@ from dataclasses import replace
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled, wait_for
 from ...cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
-from ...cluster.model import DRAINING
+from ...cluster.model import DRAINING, View
 from ...cluster.placement import SETTLING, unsettled, wanted_numbers
 from ...cluster.report import short
 from ...cluster.routes import Routing
@@ -290,17 +290,23 @@ class RouteGuard:
             raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
         self._announce_gap(planner.exposed_by_drain(member))
 
-    def empty(self, member: str, timeout: float = 0.0) -> bool:
+    def empty(
+        self, member: str, timeout: float = 0.0, watch: Callable[[View], None] | None = None
+    ) -> bool:
         """Drain the member as far as possible, and keep the routes. False if a slice has no room.
 
         The leader may move a slice twice, and then unloads another instance.
+        ``watch``: gets the leader's view at each poll.
         """
         expected = set().union(*self._tables.routing.routes.values())
 
         def keep_routes() -> None:
-            moved_twice = surplus_after_move(self.moves.leaders_view(), member)
+            view = self.moves.leaders_view()
+            moved_twice = surplus_after_move(view, member)
             if moved_twice:
                 self._keep_surplus(moved_twice)
+            if watch:
+                watch(view)
             table = self.session.ask_witness(self.session.dialect.route_table)
             if expected.difference(table or ()):
                 self.session.observe()
