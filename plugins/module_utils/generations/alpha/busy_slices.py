@@ -15,11 +15,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from ...cluster.counters import Calls
-from ...cluster.drain_plan import GONE
 from ...cluster.model import View
 from ...operations.routes import read_routing
 from ...operations.session import Session
 from ...operations.via_leader import ask_members
+from .moves import counted_hosts
 
 BUSY_SHARE = 0.5  # of the time that the member has spent on its busiest slice
 
@@ -43,7 +43,7 @@ def busiest(calls: Mapping[str, Calls]) -> set[str]:
 def are_replaced(view: View, member: str, artifacts: Collection[str]) -> bool:
     """Tell whether the leader has placed all wanted instances of these slices on other members."""
     for artifact in artifacts:
-        hosts = {entry.node for entry in view.placed.get(artifact, ()) if entry.state not in GONE}
+        hosts = counted_hosts(view, artifact)
         if member in hosts and len(hosts) <= view.targets.get(artifact, 0):
             return False
     return True

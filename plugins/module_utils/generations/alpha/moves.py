@@ -36,6 +36,11 @@ CAME_BACK_AFTER = 0.1  # every entry outlasts its instance by one write
 REPEATED_WITHIN = 33.0  # a node sends an unacknowledged write again after 30 s
 
 
+def counted_hosts(view: View, artifact: str) -> set[str]:
+    """Find the members whose entries of a slice the leader counts as instances."""
+    return {entry.node for entry in view.placed.get(artifact, ()) if entry.state not in GONE}
+
+
 def without_room(view: View, node: str) -> dict[str, int]:
     """Find the slices that no member can take from ``node``, with the counts that make room.
 
@@ -44,7 +49,7 @@ def without_room(view: View, node: str) -> dict[str, int]:
     on_duty = {i for i, state in view.lifecycle.items() if state == ON_DUTY and i in view.peers}
     counts = {}
     for artifact, instances in view.placed.items():
-        live = {i.node for i in instances if i.state not in GONE}
+        live = counted_hosts(view, artifact)
         free = on_duty - {i.node for i in instances}
         if node in live and len(live) > 1 and artifact in view.targets and not free:
             counts[artifact] = min(len(live) - 1, view.targets[artifact])
@@ -58,7 +63,7 @@ def surplus_after_move(view: View, node: str) -> list[str]:
     """
     surplus = []
     for artifact, count in view.targets.items():
-        live = {i.node for i in view.placed.get(artifact, ()) if i.state not in GONE}
+        live = counted_hosts(view, artifact)
         if len(live - {node}) > count:
             surplus.append(artifact)
     return surplus
@@ -180,8 +185,7 @@ class Moves:
 
     def _counted_hosts(self, artifact: str) -> set[str]:
         """Find the members among which the leader chooses when it unloads an instance."""
-        entries = self.leaders_view().placed.get(artifact, ())
-        return {entry.node for entry in entries if entry.state not in GONE}
+        return counted_hosts(self.leaders_view(), artifact)
 
     def _wait_until_unloaded(self, artifact: str, hosts_before: set[str], count: int) -> None:
         """Set the count again if the leader has missed a removal. It then removes that entry."""

@@ -203,12 +203,14 @@ class RouteGuard:
 
         def next_move(planner: RoutePlanner) -> Move | None:
             with_reserve = replace(planner, drainable=self._drainable())
-            predicting = replace(planner, knows_order=self._knows_order())
+            guessing = replace(planner, knows_order=self._may_predict())
+            is_confirmed = self._order.is_confirmed(planner.layout.witness)
             return (
                 planner.unloading(counts)
-                or predicting.toward(counts)
+                or (guessing.toward(counts) if is_confirmed else None)
                 or planner.lowering(counts, keep_room)
                 or with_reserve.toward(counts)
+                or guessing.unloading(counts)  # else a member would stop without a drain
             )
 
         planner = self._follow(next_move)
@@ -425,11 +427,10 @@ class RouteGuard:
         untouched = self._reserve - self.drained
         return self._tables.planner(self._drainable() - untouched, leaving)
 
-    def _knows_order(self) -> bool:
+    def _may_predict(self) -> bool:
         look = self.session.last
         is_leaders_list = look.layout.witness == look.leader
-        is_confirmed = self._order.is_confirmed(look.layout.witness)
-        return self._predicts_unloads and is_leaders_list and is_confirmed
+        return self._predicts_unloads and is_leaders_list and not self._order.was_wrong
 
     def _drainable(self) -> frozenset[str]:
         look = self.session.last

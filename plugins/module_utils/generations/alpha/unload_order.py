@@ -6,7 +6,7 @@
 
 The leader unloads the last entry of one hash table, and its API lists the entries of another one.
 Both have the same keys, so they mostly have the same order. Nothing guarantees that, so a
-prediction is trusted only after this leader's unloads have confirmed it.
+prediction is trusted only after this leader's unloads have confirmed it, or as a last resort.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class UnloadOrder:
 
     def __init__(self) -> None:
         self._confirmations: Counter[str] = Counter()  # by the member that has listed the entries
-        self._was_wrong = False
+        self.was_wrong = False
 
     def compare(self, artifact: str, before: Layout, after: Layout) -> None:
         """Check the prediction against an unload of one instance."""
@@ -41,7 +41,7 @@ class UnloadOrder:
         if unloaded == hosts[-1:]:
             self._confirmations[before.witness] += 1
         else:
-            self._was_wrong = True
+            self.was_wrong = True
 
     def is_confirmed(self, leader: str) -> bool:
-        return not self._was_wrong and self._confirmations[leader] >= CONFIRMATIONS
+        return not self.was_wrong and self._confirmations[leader] >= CONFIRMATIONS

@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     eviction,
 )
 from routed import artifact
-from test_subscriptions import connect, keeper_of, quick, shop, tend, unload_unnoticed  # noqa: F401
+from test_subscriptions import connect, quick, shop  # noqa: F401
 
 
 def test_a_slice_is_busy_with_more_than_half_of_the_longest_time():
@@ -33,7 +33,7 @@ def test_it_leaves_between_the_replacement_and_the_unload(monkeypatch, busy, sti
     monkeypatch.setattr(api.V1, "read_counters", lambda *_arguments: counters)
     loaded = []
     with (
-        shop(3, {"cart": 3, "mail": 3}, unloads="cart=n3 mail=n3") as cluster,
+        shop(3, {"cart": 3, "mail": 3}, time_factor=0.4, unloads="cart=n3 mail=n3") as cluster,
         connect(cluster) as session,
     ):
         session.observe()
