@@ -4,8 +4,8 @@
 
 """What README repeats from the manual equals its source: the figures, and the first cluster.
 
-An item under "Figures" links to the section of its source, and names a row of that section's table
-by its first cells: ``<!-- row: CELL | CELL -->``. Its figures are bold, in the columns' order.
+A row under "Figures" links to the section of its source, and names a row of that section's table
+by its first cells: ``<!-- row: CELL; CELL -->``. Its figures have the source's order.
 """
 
 from __future__ import annotations
@@ -19,8 +19,6 @@ ROOT = Path(__file__).resolve().parents[2]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 SOURCE = re.compile(r"\]\((docs/real\.md|docs/site/benchmarks\.md)#([\w-]+)\)")
 ROW = re.compile(r"<!-- row: (.*) -->")
-BOLD = re.compile(r"\*\*(.*?)\*\*")
-COUNT_OR_TIME = re.compile(r"\d+ (?:of \d+|s\b|seconds|minutes)")
 
 
 def sections(page: str) -> dict[str, str]:
@@ -33,30 +31,30 @@ def sections(page: str) -> dict[str, str]:
 
 
 def figure_items() -> list[str]:
-    items = sections(README)["figures"].split("\n* ")[1:]
-    return [" ".join(item.split()) for item in items]
+    _head, *rows = re.findall(r"^\| (.*) \|$", sections(README)["figures"], re.M)
+    return rows
 
 
 def values_in_source(item: str) -> list[str]:
     """Return the values of the row that an item names. A cell may have several."""
     ((path, anchor),) = SOURCE.findall(item)
-    (name,) = ROW.findall(item)
+    name = ROW.search(item)[1].replace("; ", " | ")
     section = sections((ROOT / path).read_text(encoding="utf-8"))[anchor]
     rows = re.findall(rf"^\| {re.escape(name)} \| (.*) \|$", section, re.M)
     assert len(rows) == 1, f"{path}#{anchor} has {len(rows)} rows that begin with: {name}"
     return re.split(r" \| |[,;] ", rows[0])
 
 
-def test_there_are_three_or_four_figures():
-    assert len(figure_items()) in (3, 4)
+def test_the_figures_cover_the_four_changes_of_members():
+    verbs = {item.removeprefix("[").split()[0] for item in figure_items()}
+    assert verbs == {"Grow", "Shrink", "Replace", "Recover"}
 
 
 @pytest.mark.parametrize("item", figure_items(), ids=lambda item: item[1:30])
 def test_a_figure_equals_its_source(item):
-    figures = [figure.replace(",", "") for figure in BOLD.findall(item)]
+    figures = [figure.replace(",", "") for figure in item.split(" | ")[1:]]
     values = values_in_source(item)
-    assert figures, "Write the figures in bold."
-    assert not COUNT_OR_TIME.findall(BOLD.sub("", ROW.sub("", item))), "A figure is not bold."
+    assert figures
     later_values = iter(values)
     differing = [figure for figure in figures if figure not in later_values]
     assert differing == [], f"The source has: {values}"
