@@ -93,4 +93,4 @@ jobs:
       - name: Install the newest pre-release of ansible-core
         run: sudo .dev/venv/bin/pip install --upgrade --pre ansible-core
       - name: Run the unit tests
-        run: sudo env "PATH=$PATH" bin/test unit processes
+        run: sudo env "PATH=$PATH" bin/test unit lengthy processes

@@ -41,6 +41,22 @@ SCENARIOS = (
     "--ignore=" + QUICKSTART,
 )
 LARGE = "tests/unit/test_large_cluster.py"
+# They take long, and the safety gates have quicker tests.
+LENGTHY = (
+    "tests/unit/test_several_slices.py",
+    "tests/unit/test_option_names.py",
+    "tests/unit/test_monitoring.py",
+    "tests/unit/test_monitoring_rules.py",
+    "tests/unit/test_capacity.py",
+    "tests/unit/test_command.py",
+    "tests/unit/test_fuzz.py",
+    "tests/unit/test_hostile.py",
+    "tests/unit/test_rehearsal.py",
+    "tests/unit/module_utils/generations/alpha/test_runbook_mocks.py",
+    "tests/unit/module_utils/operations/applications/test_recorded_writes.py",
+    "tests/unit/roles/aether_monitoring/test_exporter_members.py",
+)
+NOT_IN_UNIT = tuple(f"--ignore={path}" for path in (LARGE, *LENGTHY))
 
 
 def in_order(folder: str, *names: str) -> list[str]:
@@ -108,7 +124,7 @@ PARTS = (
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        (*UNIT, "--ignore=" + LARGE, "-m", QUICK + " and not processes", *COVERAGE, *TWO_WORKERS),
+        (*UNIT, *NOT_IN_UNIT, "-m", QUICK + " and not processes", *COVERAGE, *TWO_WORKERS),
         beside=True,
         settings=(SAME_ORDER,),
     ),
@@ -129,6 +145,14 @@ PARTS = (
         (*UNIT, "tests/gates", "--ignore=" + LARGE, "-m", QUICK + " and processes"),
         always=False,
         settings=(RETRY_MARKED,),
+    ),
+    Part(
+        "lengthy",
+        "further unit tests, such as those of monitoring and of several slices",
+        (*LENGTHY, "-m", QUICK + " and not processes"),
+        always=False,
+        beside=True,
+        settings=(SAME_ORDER,),
     ),
     Part(
         "sanity",
