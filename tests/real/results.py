@@ -87,7 +87,7 @@ QUESTIONS = (
         "end with 3 instances. The client continues for three minutes after a removal. In the\n"
         "quiet minutes, no message may be lost. The autoscaler must then lower a control slice,\n"
         "whose `minAvailable` allows that, and no other. Most misses follow\n"
-        "[stale entries](product.md#5-lifecycle-and-drain), which shared processors make likelier.\n"
+        "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.\n"
         "The unload in the quiet minutes was for such an entry, and not by the autoscaler.",
     ),
     Question(

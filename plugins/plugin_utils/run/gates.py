@@ -13,7 +13,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from ...module_utils.cluster.member_step import MemberStep
 from ..inventory.variables import HostVariables, value_of
+from ..plain import plain
 from ..run_state import PLAN, Result
 
 
@@ -39,17 +41,17 @@ class Gates:
 
     @property
     def required_drain_failed(self) -> bool:
-        return bool(self._step["requires_drain"]) and self._has_failed("aether__drained")
+        return self._step.requires_drain and self._has_failed("aether__drained")
 
     @property
     def falls_back(self) -> bool:
         """Whether the new node that was to join first has not got in sync."""
-        return bool(self._step["has_short_list"] and self._result("aether__changed")["falls_back"])
+        return self._step.has_short_list and bool(self._result("aether__changed")["falls_back"])
 
     @property
     def graceful_step_failed(self) -> bool:
-        has_finished = self.variables.get("aether__finished") == self._step["built_at"]
-        return bool(self._step["graceful"]) and not has_finished
+        has_finished = self.variables.get("aether__finished") == self._step.built_at
+        return self._step.graceful is not None and not has_finished
 
     @property
     def stops_for_reboot(self) -> bool:
@@ -136,8 +138,8 @@ class Gates:
         return plan
 
     @property
-    def _step(self) -> Result:
-        return self._result("aether__member_step")
+    def _step(self) -> MemberStep:
+        return MemberStep.from_data(plain(self._result("aether__member_step")))
 
     def _result(self, name: str) -> Result:
         """Render a result. In ``failed_when``, the task's own one can still be an expression."""

@@ -177,13 +177,13 @@ roles/aether_roll/tasks/sequence.yml:
     runs: {aether__member_step.starts_keeper: true}
     skips: {aether__member_step.starts_keeper: false}
   Undo the drains of a change that has failed:
-    runs: {aether__member_step.graceful: {delay: 5}, aether__member_step.built_at: now}
+    runs: {aether__member_step.graceful: {mark: /mark}, aether__member_step.built_at: now}
     skips:
       - aether__member_step.graceful: {}
       - aether__finished: now
     succeeds: always
   End the maintenance of a member whose change has failed:
-    runs: {aether__member_step.graceful: {delay: 5}, aether__member_step.built_at: now}
+    runs: {aether__member_step.graceful: {mark: /mark}, aether__member_step.built_at: now}
     skips:
       - aether__member_step.graceful: {}
       - aether__finished: now

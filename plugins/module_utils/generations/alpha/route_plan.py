@@ -275,9 +275,11 @@ class RoutePlanner:
     def _may_unload(self, artifact: str) -> Collection[str]:
         """Find the members that the tables may forget when the count falls by one."""
         hosts = self._routed_hosts(artifact)
+        if not self.knows_order:
+            return hosts
         listed = listed_hosts(self.layout, artifact)
         is_settled = hosts == set(listed) and len(listed) == self.layout.targets.get(artifact)
-        return listed[-1:] if self.knows_order and is_settled else hosts
+        return listed[-1:] if is_settled else hosts
 
     def _routed_hosts(self, artifact: str) -> frozenset[str]:
         """Only an instance with routes makes the tables forget its member."""
