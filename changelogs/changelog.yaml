@@ -369,8 +369,8 @@ releases:
         ``site`` and ``monitoring`` once after the upgrade. No node restarts for that.
 
 
-        **Do not run recover of earlier versions with new hosts.** It could leave the
-        cluster empty.
+        **Do not run recover of earlier versions with new hosts.** It could leave
+        the cluster empty.
 
 
         ``docs/site/upgrade-the-collection.md`` has the steps. Support of Aether 1.0.0-rc4
@@ -396,6 +396,144 @@ releases:
     - status-names-crashes.yml
     - summary.yml
     - unreadable-settings.yml
+    release_date: '2027-01-02'
+  0.12.0:
+    changes:
+      bugfixes:
+      - A repair that applies a blueprint again no longer leaves a scaled slice at
+        one instance if the blueprint only calls that slice.
+      - After an empty start, ``restore_state`` chose the empty state, and a keeper
+        could delete the only good one. A lost state now stays until you restore it,
+        or discard it with ``aether_state_discard``. ``status`` prints both commands.
+      - After an interrupted ``recover``, the messages advised ``full_restart``, which
+        left the cluster empty. They now name the interrupted playbook, and ``full_restart``
+        finishes a recovery, too.
+      - Keepers no longer save the intermediate instance counts of a playbook, which
+        pushed out older states. They also no longer take a resize for a new start
+        of the cluster.
+      - On 1.0.0-alpha and the April candidate, Aether's autoscaler no longer undoes
+        the counts of ``aether_slice_instances`` when the load falls, which lost messages.
+        Each count is now also the slice's minimum, unless the blueprint has a ``minAvailable``.
+        Run ``site`` once to set the minimums of a running cluster. Playbooks and
+        modules lower them where needed, for which an API key needs the role ADMIN.
+      - Progress lines name the instance counts that were reached, and the member
+        that a task waits for to go on duty.
+      - The last quorum check of a change also fails the run if its module ends without
+        a verdict.
+      - The line ``Changed`` at the end of a run names only the steps that were done.
+      - The page ``watch-it.md``, to which alerts may link, is back and leads to ``monitoring.md``.
+        The porting guide names the pages and the codes that changed in 0.11.0.
+      - The refusal ``locked`` names the playbook that holds the lock, such as ``remove_node``.
+        It named the first play, such as "Plan the change".
+      - With ``aether_graceful`` and no instance to spare, a member stays in the load
+        balancer until its busiest slices have their replacements. This includes the
+        members that ``remove_node`` removes. Their instances could be idle while
+        the others were overloaded.
+      - '``recover`` ends with the counts of ``aether_slice_instances``, and makes
+        the survivors of a large cluster notice each lost member.'
+      - '``recover`` onto hosts that were removed earlier restored an older application,
+        and succeeded. It now restores the newest state, or lists the candidates before
+        any node stops.'
+      - '``save_state`` refuses a cluster that is empty because it has lost its state,
+        and warns of counts that a drain has lowered.'
+      - '``site`` succeeded although it had started an empty cluster beside a saved
+        state. It now fails with ``lost_state``, and prints the commands.'
+      - aether_info - a ``check_path`` or ``check_headers`` of which no request can
+        be made fails the task again, as in 0.10.0. With an empty ``failing``, a gate
+        on it passed unchecked.
+      - aether_roll - a ``when`` on facts that an earlier play has gathered is evaluated
+        for all hosts again, as in 0.10.0. If facts that are gathered later skip a
+        member that is down, the role checks the other members, warns, and releases
+        the lock. It had ended silently, and left the lock.
+      - monitoring - ``AetherMemberRestarting`` counts three restarts in 30 minutes
+        instead of 15, so that it reports a slow crash loop. A single poll does not
+        fire ``AetherMessagesLost``, and a ``site`` from a timer does not silence
+        ``AetherLatencyRising``.
+      - monitoring - a short wait in ``aether_monitoring_for`` means what it did in
+        0.10.0, so ``AetherMemberUnsound`` does not count the time for which a restarted
+        member was down. ``aether_monitoring_leaderless`` and ``aether_monitoring_drain``
+        are used as they are. Only their default values grow with the interval, with
+        a warning.
+      - remove_node - a removal that would leave only one member in a load balancer
+        is refused before the first step instead of at the last one. The message names
+        the members to add.
+      - replace_node - it refuses drains that would cut off a member at a new address
+        also if the growth of the cluster has begun already, and says how to finish
+        both changes.
+      - status - it names a member that keeps crashing also after a keeper or a playbook
+        has restarted that member.
+      - upgrade - a rollback works while the application fails. It put the good build
+        on trial, and gave the canary the bad one back. An upgrade to a build that
+        the hosts have got earlier has no trial now, whatever ``aether_trial_seconds``
+        says.
+      known_issues:
+      - A count in ``aether_slice_instances`` is also a minimum, which Aether lets
+        only an API key with the role ADMIN lower. With an OPERATOR key, write a ``minAvailable``
+        into the blueprint.
+      - On the April builds, no removal of two of five members has met all limits
+        of our test on real nodes. Stale entries of Aether can lose more than 0.1
+        % of the messages, block a drain, or leave a slice with one instance for some
+        seconds. ``docs/real.md`` has the figures. Use ``switchover`` if you cannot
+        afford that.
+      - On three members, a stale entry can delay a graceful step by six minutes,
+        also in a rollback.
+      - Support of Aether 1.0.0-rc4 is a preview that has run only on simulated nodes.
+      - When ``replace_node`` replaces one of three hosts, both other members may
+        have to restart without a drain. That fails requests, and can lose the messages
+        of many seconds.
+      - While a state is restored, a publisher can start some seconds before its subscribers.
+        Its messages are lost until they run.
+      minor_changes:
+      - The last lines of a change name each member that stopped without a complete
+        drain, and each subscription that was repaired.
+      - deploy - warns if a ``minAvailable`` lets the autoscaler lower a subscriber
+        below its count in ``aether_slice_instances``.
+      - monitoring - the new alert ``AetherMemberFlapping`` reports a member that
+        answers fewer than half of the polls. Such a member had no alert at all, not
+        even for its CPU or heap.
+      - remove_node - with ``aether_graceful``, the playbook lowers the instance counts
+        for all its drains before the first step, and the plan shows these counts.
+        It used to postpone that, so the last member could stop without a drain. If
+        routes forbid the lower counts and no instance can move, the playbook restores
+        the counts and ends with ``routes_at_risk`` before any member stops. Set ``aether_allow_lost_routes=true``
+        to remove the members all the same.
+      - upgrade - the last lines give the command for the rollback.
+      release_summary: '**This release fixes several ways to lose data.** ``recover``
+        could restore an older application or
+
+        none, and report success. After an empty start, a keeper could delete the
+        only good saved state.
+
+        Aether''s autoscaler could undo ``aether_slice_instances`` on idle hosts,
+        and lose messages.
+
+
+        A graceful ``remove_node`` now makes room for its drains before the first
+        step, and the rollback
+
+        of an upgrade works while the application fails.
+
+
+        Run ``site`` and ``monitoring`` once after the upgrade. No node restarts for
+        that.
+
+        ``docs/site/upgrade-the-collection.md`` has the steps.
+
+        '
+    fragments:
+    - alerts.yml
+    - conditions-on-facts.yml
+    - counts-are-minimums.yml
+    - crashes-in-journal.yml
+    - info-refuses-path.yml
+    - last-quorum-check.yml
+    - moved-page.yml
+    - name-in-lock.yml
+    - new-address-in-growth.yml
+    - newest-state.yml
+    - rollback-of-upgrade.yml
+    - room-before-removal.yml
+    - summary.yml
     release_date: '2027-01-02'
   0.2.0:
     changes:
