@@ -30,13 +30,22 @@ SILENT = replace(USING, silent_for=600.0)
 WATCHING = {"watches_balancer": True, "keeper_answers_locally": True}
 
 
-@pytest.fixture(scope="module")
-def three(tmp_path_factory):
+def members(tmp_path_factory, size):
     folder = tmp_path_factory.mktemp("later")
     with pytest.MonkeyPatch.context() as patches:
         patches.setenv("XDG_STATE_HOME", str(folder))
-        with contextlib.closing(April(folder, patches)) as plays:
+        with contextlib.closing(April(folder, patches, size)) as plays:
             yield plays
+
+
+@pytest.fixture(scope="module")
+def three(tmp_path_factory):
+    yield from members(tmp_path_factory, 3)
+
+
+@pytest.fixture(scope="module")
+def five(tmp_path_factory):
+    yield from members(tmp_path_factory, 5)
 
 
 def refusals(plays, change="restart", options=None, only="", **settings):
@@ -131,24 +140,26 @@ def test_a_check_of_the_application_that_no_step_can_send(three, variables, name
 
 
 @pytest.mark.parametrize(
-    ("checked", "leaving", "lacking"),
+    ("checked", "refused", "lacking"),
     [
-        ({"n1": USING, "n2": USING}, ["n2"], "n3"),
-        ({"n1": USING, "n2": OUT}, ["n2"], "n3"),  # an interrupted run has taken it out
-        ({"n1": USING, "n3": USING}, ["n2"], ""),
-        ({"n2": USING}, ["n2"], ""),  # that load balancer is meant for n2 alone
+        ({"n1": USING, "n4": USING}, "n1", "n2, n3"),
+        ({"n1": USING, "n2": USING}, "", ""),
+        ({"n3": USING, "n4": USING}, "", ""),  # n3 is back before n4 stops
+        ({"n3": USING, "n4": OUT}, "n3", "n1, n2"),  # an interrupted run has taken n4 out
+        ({"n4": USING, "n5": USING}, "n4", "n1, n2, n3"),
+        ({"n4": USING}, "", ""),  # that load balancer is meant for n4 alone
     ],
 )
-def test_members_that_leave_do_not_count_in_the_load_balancer(
-    three, monkeypatch, checked, leaving, lacking
+def test_members_that_leave_count_in_the_load_balancer_until_their_steps(
+    five, monkeypatch, checked, refused, lacking
 ):
     keepers = Keepers(None)
-    keepers.seen = {name: [checked[name]] if name in checked else [] for name in three.names}
+    keepers.seen = {name: [checked[name]] if name in checked else [] for name in five.names}
     monkeypatch.setattr(health_checks, "ask_for_balancers", keepers.ask)
     monkeypatch.setattr(health_checks, "ask_keepers", keepers.ask)
-    removal = {"remove": leaving, "allow_even": True, "allow_small": True}
-    found = refusals(three, "remove", removal, **WATCHING)
-    if lacking:
-        assert f"Add {lacking} to that load balancer" in found.get("last_in_balancer", ""), found
+    found = refusals(five, "remove", {"remove": ["n5", "n4"]}, **WATCHING)
+    if refused:
+        assert found["last_in_balancer"].startswith(f"{refused} is not changed")
+        assert f"Add {lacking} to that load balancer" in found["last_in_balancer"]
     else:
         assert found == {}

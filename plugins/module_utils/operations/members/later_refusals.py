@@ -10,10 +10,10 @@ balancer about a member.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from ...basics.findings import Finding
-from ...cluster.balancers import Records
+from ...cluster.balancers import Balancer, Records
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.plan import Step
@@ -48,13 +48,8 @@ def _last_in_balancer(
     session: Session, steps: Sequence[Step], hosts: Sequence[Host], leaving: Sequence[str]
 ) -> list[Finding]:
     """Find a member that stops while it is the only one that a load balancer is seen to check."""
-    stopping = set()
-    for step in steps:
-        if step.action in ("join", "form"):  # the load balancer may use that node from then on
-            break
-        if step.node in step.running:
-            stopping.add(step.node)
-    watched = [host for host in hosts if host.id in stopping and host.watches_balancer]
+    still_to_leave = _still_to_leave(steps, leaving)
+    watched = [host for host in hosts if host.id in still_to_leave and host.watches_balancer]
     if not watched:
         return []
     port = watched[0].keeper_port
@@ -67,7 +62,7 @@ def _last_in_balancer(
         # The playbook starts a keeper that does not answer on its own host, but opens no firewall.
         if not (staying and all(other.keeper_answers_locally for other in staying)):
             continue
-        for name in _checking_only(records, host.id, leaving):
+        for name in _checking_only(records, host.id, leaving, still_to_leave[host.id]):
             checked = [other.id for other in others if name in records.get(other.id, {})]
             if checked or health_checks.answering_keepers() == {host.id}:
                 lacking = [other.id for other in staying]
@@ -76,13 +71,34 @@ def _last_in_balancer(
     return [Finding("last_in_balancer", sentence) for sentence in sentences.values()]
 
 
-def _checking_only(records: Records, member: str, leaving: Sequence[str]) -> list[str]:
-    """Name the load balancers that use this member, and check no other one that stays."""
+def _still_to_leave(steps: Sequence[Step], leaving: Sequence[str]) -> dict[str, set[str]]:
+    """Map each member that stops to the leaving ones that still get traffic at that moment."""
+    remaining = set(leaving)
+    by_member = {}
+    for step in steps:
+        if step.action in ("join", "form"):  # the load balancer may use that node from then on
+            break
+        remaining.discard(step.node)  # also after a restart, it stays out of the load balancer
+        if step.node in step.running:
+            by_member[step.node] = set(remaining)
+    return by_member
+
+
+def _checking_only(
+    records: Records, member: str, leaving: Collection[str], still_to_leave: Collection[str]
+) -> list[str]:
+    """Name the load balancers that use this member, and have no other one at its step."""
+
+    def can_take_over(other: str, balancer: Balancer) -> bool:
+        if other in leaving:  # no step brings it back into the load balancer
+            return other in still_to_leave and balancer.is_passing
+        return other != member and balancer.is_checking
+
     elsewhere = {
         balancer.name
         for other, balancers in records.items()
         for balancer in balancers.values()
-        if other not in (member, *leaving) and balancer.is_checking
+        if can_take_over(other, balancer)
     }
     own = records.get(member, {})
     return [name for name in own if own[name].is_passing and name not in elsewhere]
