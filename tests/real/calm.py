@@ -35,8 +35,9 @@ from upgrade import build, state_of
 
 MOST_FAILED = 5  # requests in a whole playbook
 NOT_DRAINED = "without a complete drain"
-# At DEBUG, these show the autoscaler's score, and each subscription that comes or goes.
-LOGGERS = ("org.pragmatica.aether.controller.ControlLoop", "org.pragmatica.aether.endpoint")
+# At DEBUG, it shows each subscription that comes or goes. No other logger is raised: they write
+# from the thread that applies decisions, whose timing is what makes entries stale.
+SUBSCRIPTIONS_LOGGER = "org.pragmatica.aether.endpoint.TopicSubscriptionRegistry"
 CONTROL = "org.example:control:1.0.0"
 QUIET_FOR = 600  # seconds
 WAVES = 4  # of load on the machine in that time, at most
@@ -134,9 +135,8 @@ def rest(cluster: Cluster) -> None:
 def within_limits(cluster: Cluster, what: str) -> Iterator[Run]:
     """Measure a block that must drain each member that it stops, and keep the counts."""
     require_topics(cluster)
-    for logger in LOGGERS:
-        level = json.dumps({"logger": logger, "level": "DEBUG"})
-        cluster.lab.request("POST", first_host(cluster), "/api/logging/levels", level)
+    level = json.dumps({"logger": SUBSCRIPTIONS_LOGGER, "level": "DEBUG"})
+    cluster.lab.request("POST", first_host(cluster), "/api/logging/levels", level)
     earlier_plays = len(cluster.lab.results)
     with measured(cluster, f"calm: {what}", CALM, publishing=MESSAGES) as run:
         run.most_failed = MOST_FAILED
