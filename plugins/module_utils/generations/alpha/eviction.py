@@ -54,6 +54,7 @@ class Eviction:
         self.guard = RouteGuard(session, self.moves, spared=leaving, predicts_unloads=True)
         self.notes = RoomNotes(self.guard, node, len(staying))
         self.lowered = self.notes.lowered
+        self._waited_for_entries = 0.0  # seconds; all attempts of the step share one limit
 
     def run(self, leave_balancer: Callable[[], object] | None = None) -> str:
         """Drain the member. Returns why it still runs slices; empty if it does not.
@@ -208,7 +209,8 @@ class Eviction:
         if entries:
             will_expire = all(entry.state == "UNLOADING" for entry in entries)
             usual = STALE_FOR if will_expire else PATIENCE
-            waited = self.session.wait(poll, self.timeout or usual)
+            waited = self.session.wait(poll, (self.timeout or usual) - self._waited_for_entries)
+            self._waited_for_entries += waited.seconds
             if not waited.met:
                 raise AetherError("not_drained", waited.last)
             self.session.observe()
