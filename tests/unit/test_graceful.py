@@ -20,6 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     drain_progress,
     eviction,
     moves,
+    repeated_unloads,
     route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -47,7 +48,7 @@ def quick(monkeypatch, tmp_path):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(drain_progress, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
-    monkeypatch.setattr(moves, "REPEATED_WITHIN", 5.0)
+    monkeypatch.setattr(repeated_unloads, "REPEATED_WITHIN", 5.0)
 
 
 @contextlib.contextmanager
@@ -157,30 +158,6 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
         assert settled(made) == [(3, 3, 2)] * 3
 
 
-@pytest.mark.parametrize(("by", "comes_back"), [("step", True), ("module", True), ("step", False)])
-def test_a_drain_waits_while_an_unload_may_be_repeated(by, comes_back, tmp_path, monkeypatch):
-    write, counted_hosts, written_at = moves.Moves.write, moves.Moves._counted_hosts, {}
-
-    def noting(self, request, *more):
-        written_at[request[1]] = time.monotonic()
-        write(self, request, *more)
-
-    def with_entry(self, artifact):
-        """A real leader counts it for a second; the simulated one removes it at once."""
-        is_back = comes_back and time.monotonic() < written_at.get("/api/scale", 0) + 1
-        return counted_hosts(self, artifact) | ({"n3"} if is_back else set())
-
-    monkeypatch.setattr(moves.Moves, "write", noting)
-    monkeypatch.setattr(moves.Moves, "_counted_hosts", with_entry)
-    with shop(tmp_path, unloads="cart=n3 news=n3 tax=n3") as made:
-        if by == "step":
-            restart(made, "n2")
-        else:
-            run(drain, made, name="n2", make_room=True)
-    pause = written_at["/api/node/drain/n2"] - written_at["/api/scale"]
-    assert (pause > moves.REPEATED_WITHIN) == comes_back
-
-
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):
     empty = route_guard.follow_drain
 
@@ -206,6 +183,22 @@ def test_a_stale_entry_on_the_free_member_lowers_no_count_to_one(tmp_path):
         result = restart(made, "n2", timeout=1, say=said.append)[1]
     assert any("UNLOADING on n3" in line or "no member is free" in line for line in said)
     assert "/api/scale" not in [action["path"] for action in result["actions"]]
+
+
+def test_all_waits_of_a_step_for_stale_entries_share_one_limit(tmp_path):
+    with (
+        shop(tmp_path, ghosts=True) as made,
+        any_api.Session(parameters(drain, endpoints=made.endpoint_list())) as writing,
+    ):
+        writing.observe()
+        eviction.Eviction(writing, "n3", THREE, 10).run()
+        made.post("n1", "/api/node/activate/n3", {})
+        step = eviction.Eviction(writing, "n2", THREE, 2)
+        began = time.monotonic()
+        for _attempt in range(3):
+            with pytest.raises(AetherError, match="no member is free"):
+                step._counts_with_room()
+        assert time.monotonic() - began < 3
 
 
 def test_room_that_a_stale_entry_has_taken_costs_no_attempt_to_drain(tmp_path, monkeypatch):

@@ -6,7 +6,6 @@
 
 import contextlib
 import threading
-import time
 from functools import partial
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -510,16 +509,6 @@ def test_a_member_stays_free_although_its_stale_entry_has_raised_a_count(monkeyp
             drain_for_routes(guard, member)
         cluster.wait_for_quiet()
         assert member not in cluster.hosts("cart")
-
-
-def test_a_drain_for_routes_waits_while_an_unload_may_be_repeated():
-    with routed_cluster(3, {"cart": 2}) as cluster:
-        with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
-            writing.observe()
-            guard = route_guard.RouteGuard(writing)
-            safe_from = guard.moves.may_repeat_until = time.monotonic() + 5
-            drain_for_routes(guard, cluster.hosts("cart")[-1])
-        assert guard.drained and time.monotonic() > safe_from
 
 
 def test_undoing_the_autoscaler_costs_no_route():

@@ -357,6 +357,7 @@ class Drain:
 
         One at a time, as many starts at once leave stale entries. None holds back the others.
         """
+        self.guard.outlast_repeated_unloads(counts)
         failures = {}
         for artifact, count in counts.items():
             try:

@@ -57,8 +57,14 @@ class Executor(executor.Executor):
         super()._prepare()
         if self.plan.new_minimum:
             Moves(self.session).allow({self.plan.artifact: self.plan.new_minimum})
+        self.guard.outlast_repeated_unloads(self._rising())
         if self.plan.current and self.plan.step in ("delete", "replace"):
             before_deletion(self.session, self.plan.current)
+
+    def _rising(self) -> list[str]:
+        """List the slices that run, and get further instances."""
+        targets = self.session.last.layout.targets
+        return [a for a, count in self.plan.counts.items() if 0 < targets.get(a, 0) < count]
 
     def _carry_out(self) -> None:
         self.hold_extras()

@@ -10,7 +10,6 @@ Whatever unloads here keeps the subscriptions.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable, Mapping, Sequence
 
 from ...api.client import Write
@@ -32,8 +31,6 @@ PER_SLICE = 5.0  # a drain moves one slice at a time
 INSTANCE_TIMEOUT = 5.0  # for one instance to start or to go
 UNLOADED_WITHIN = 10.0  # less than a keeper leaves the override of topic names alone
 RECOUNTS_AFTER = 1.2  # the leader counts the instances again 1 s after an entry has gone
-CAME_BACK_AFTER = 0.1  # every entry outlasts its instance by one write
-REPEATED_WITHIN = 33.0  # a node sends an unacknowledged write again after 30 s
 
 
 def counted_hosts(view: View, artifact: str) -> set[str]:
@@ -74,14 +71,12 @@ class Moves:
 
     ``node``: a member that may be about to go, and gets writes last.
     ``waited``: the sum of all waits. In check mode, writes are only listed.
-    ``may_repeat_until``: the moment until which a member may carry out an unload once more.
     """
 
     def __init__(self, session: Session, node: str = ""):
         self.session = session
         self.node = node
         self.waited = Waited()
-        self.may_repeat_until = float("-inf")
 
     def scale(self, artifact: str, count: int, timeout: float = 0.0) -> None:
         """Set a count, and wait for the instances. An entry may be stale, so that may time out."""
@@ -197,8 +192,6 @@ class Moves:
             views = self.session.observe().answering
             still_loaded = {view.id for view in views if artifact in (view.loaded or ())}
             has_missed = len(counted) > count >= len(counted & still_loaded)
-            if missed.has_lasted(has_missed, CAME_BACK_AFTER):
-                self.may_repeat_until = time.monotonic() + REPEATED_WITHIN
             if missed.has_lasted(has_missed, RECOUNTS_AFTER):
                 missed.reset()
                 self.write(self.session.dialect.scale(artifact, count), why, lambda: True)

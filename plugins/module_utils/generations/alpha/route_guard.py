@@ -34,6 +34,7 @@ from .intents import Intents, intents_of
 from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
 from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
+from .repeated_unloads import Unload, last_unloads
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
@@ -78,6 +79,7 @@ class RouteGuard:
         self._failed_drains: Counter[str] = Counter()
         self._predicts_unloads = predicts_unloads
         self._order = UnloadOrder()
+        self._outlasted: set[Unload] = set()
         self._has_moved = False
         self._drained_at = NEVER
         self._seconds_left = seconds
@@ -200,20 +202,7 @@ class RouteGuard:
 
         ``keep_room``: a drain follows, which an instance on the last free member would block.
         """
-
-        def next_move(planner: RoutePlanner) -> Move | None:
-            with_reserve = replace(planner, drainable=self._drainable())
-            guessing = replace(planner, knows_order=self._may_predict())
-            is_confirmed = self._order.is_confirmed(planner.layout.witness)
-            return (
-                planner.unloading(counts)
-                or (guessing.toward(counts) if is_confirmed else None)
-                or planner.lowering(counts, keep_room)
-                or with_reserve.toward(counts)
-                or guessing.unloading(counts)  # else a member would stop without a drain
-            )
-
-        planner = self._follow(next_move)
+        planner = self._follow(lambda planner: self._next_lowering(planner, counts, keep_room))
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
             why = "The cluster has not kept a lower count, or has taken too long."
@@ -224,29 +213,52 @@ class RouteGuard:
             count = planner.layout.targets[artifact]
             message = f"{short(artifact)} stays at {count} instances. {why}"
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
-        if keep_room:
-            self._outlast_repeated_unloads()
+
+    def _next_lowering(
+        self, planner: RoutePlanner, counts: Mapping[str, int], keep_room: bool
+    ) -> Move | None:
+        """Choose the move toward these counts that risks least."""
+        if safe_unload := planner.unloading(counts):
+            return safe_unload
+        predicting = replace(planner, knows_order=self._may_predict())
+        is_confirmed = self._order.is_confirmed(planner.layout.witness)
+        if is_confirmed and (predicted_move := predicting.toward(counts)):
+            return predicted_move
+        if protection := planner.lowering(counts, keep_room):
+            return protection
+        with_reserve = replace(planner, drainable=self._drainable())
+        if drain_of_reserve := with_reserve.toward(counts):
+            return drain_of_reserve
+        # An unconfirmed prediction is the last resort: else a member would stop without a drain.
+        return predicting.unloading(counts)
 
     def lower_where_easy(self, counts: Mapping[str, int]) -> None:
         """Unload those instances that can go without any other move."""
         self._follow(lambda planner: planner.unloading(counts))
-        self._outlast_repeated_unloads()
 
-    def _outlast_repeated_unloads(self) -> None:
-        """Wait until no repeated unload can hit an instance that a drain starts.
+    def outlast_repeated_unloads(self, artifacts: Collection[str]) -> bool:
+        """Wait until these slices can start on any free member. True if that took time."""
+        if self.session.check_mode:
+            return False
+        unloads = last_unloads(self.session, artifacts) - self._outlasted
+        self._outlasted |= unloads
+        now = time.time()
+        recent = [unload for unload in unloads if unload.seconds_at_risk(now)]
+        if not recent:
+            return False
+        seconds = max(unload.seconds_at_risk(now) for unload in recent)
+        self.session.say(
+            f"Waiting {seconds:.0f} s before {names({unload.artifact for unload in recent})} can"
+            " start again, because Aether may repeat a recent unload."
+        )
 
-        It follows the second unload of an entry that has come back (docs/product.md 5).
-        """
-
-        def poll() -> Polled:
+        def keep_repairing() -> Polled:
             self.session.observe()
             self.repair()
-            return False, "A member may repeat an unload for 30 s, so the drain waits."
+            return False, ""
 
-        seconds = self.moves.may_repeat_until - time.monotonic()
-        if seconds > 0:
-            self.session.wait(poll, seconds)
-            self.moves.may_repeat_until = NEVER
+        self.session.wait(keep_repairing, seconds)
+        return True
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
@@ -286,8 +298,13 @@ class RouteGuard:
         return bool(exposed)
 
     def before_drain(self, member: str, keep_room: bool) -> None:
-        """Protect the slices that are known on this member only, or announce the gap."""
+        """Protect the slices that are known on this member only, or announce the gap.
+
+        ``keep_room``: a drain follows, and not a plain stop. Its replacements must be safe, too.
+        """
         planner = self._follow(lambda planner: planner.before_drain(member, keep_room))
+        if keep_room and self.outlast_repeated_unloads(planner.layout.on(member)):
+            planner = self._planner()
         if planner.routing.unread:
             raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
         self._announce_gap(planner.exposed_by_drain(member))
@@ -454,9 +471,8 @@ class RouteGuard:
             move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
-            if move.kind == "drain" and time.monotonic() < self.moves.may_repeat_until:
-                self._outlast_repeated_unloads()
-                continue
+            if self.outlast_repeated_unloads(planner.started_by(move)):
+                continue  # the cluster may have changed meanwhile
             situation = (move, str(sorted(planner.layout.targets.items())))
             tries[situation] += 1
             if tries[situation] > MOST_TRIES:

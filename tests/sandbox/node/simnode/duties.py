@@ -21,6 +21,7 @@ REGISTER = 2.0  # between two attempts to write that it is on duty
 FIRST_ELECTION, PER_RANK = 2.0, 1.0  # the first leader is elected so late, each next id in the peer list tries later
 ELECTION = (0.5, 0.75)  # between two attempts
 MEETS_WITHIN = 2.0
+REPEATS_AFTER = 30.0  # a write without an acknowledgement is sent again
 
 
 class Duties:
@@ -189,11 +190,24 @@ class Duties:
             elif kind == "unloaded":  # each writes ACTIVE once more, right before it goes
                 for instance in value:
                     self._tell_active(*instance.split("/")[1:])
+                    self._repeat_later(instance)
             elif kind == "instance":
                 self.node.topics.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 self.node.routes.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 if value is not None:
                     self._tell_instance(*name.rsplit("/", 1), value)
+
+    def _repeat_later(self, key: str) -> None:
+        """An unload that is repeated hits the instance that runs here by then (docs/product.md 5)."""
+        node = self.node
+
+        def repeat() -> None:
+            if node.store.get(key):
+                self._write({"unloaded": [key], key: None})
+
+        if node.switches.repeats_unloads and key.endswith("/" + node.id):
+            node.switches.repeats_unloads -= 1
+            node.later(REPEATS_AFTER / node.switches.time_factor, repeat)
 
     def _tell_instance(self, artifact, host, instance):
         details = {"artifact": artifact, "nodeId": host}

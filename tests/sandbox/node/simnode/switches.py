@@ -51,6 +51,7 @@ class Switches:
     ghosts: bool = False  # an instance that left with a drain stays UNLOADING in the state (set it on the leader)
     phantoms: int = 0  # so many instances are still shown as active after their blueprint has gone (set it on the leader)
     misses_removals: int = 0  # this member keeps so many entries of other members' instances that unload, and calls them
+    repeats_unloads: int = 0  # so many unloads here are carried out again 30 s later, whatever the time factor
     load_drops: bool = False  # once: the autoscaler lowers each slice that is above its minimum (set it on the leader)
     autoscaler_caps: bool = False  # it is busy: no slice is wanted more often than nodes are connected (set it on the leader)
     forgets_routes: bool = True  # when a slice with routes leaves a node, this one forgets all routes of that node

@@ -1,0 +1,126 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""No planned start gives a slice to a member that may still repeat its unload."""
+
+import contextlib
+import time
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+    repeated_unloads,
+    route_guard,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from fakes import parameters
+from routed import artifact
+from simulated_plays import April
+
+MAIL = artifact("mail")
+TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
+
+
+@pytest.fixture
+def plays(tmp_path, monkeypatch):
+    """Three members that all run the subscriber. A lower count unloads it on n3."""
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    switches = {**TOPICS, "unloads": "mail=n3", "repeats_unloads": 1}
+    with contextlib.closing(April(tmp_path, monkeypatch, **switches)) as made:
+        made.put_jar(MAIL)
+        made.cluster.deploy("shop", cart=2, mail=3)
+        yield made
+
+
+@contextlib.contextmanager
+def guard_of(plays):
+    with Session(parameters(drain, endpoints=plays.cluster.endpoint_list())) as session:
+        session.observe()
+        yield route_guard.RouteGuard(session)
+
+
+def graceful_restart(plays):
+    step = {"node": "n2", "action": "restart", "peers": plays.names, "drain": True}
+    plays.step({**step, "number": 1, "count": 1, "graceful": {"mark": "/mark"}})
+
+
+def drain_with_room(plays):
+    plays.task(drain, name="n2", make_room=True)
+
+
+def drain_after_scaling(plays):
+    plays.scale_slices(MAIL, 2)
+    plays.task(drain, name="n2")
+
+
+def back_on_duty(plays):
+    plays.task(drain, name="n3", make_room=True)
+    plays.task(drain, name="n3", state="active")
+
+
+def scaling_down_and_up(plays):
+    plays.scale_slices(MAIL, 2)
+    plays.scale_slices(MAIL, 3)
+
+
+def move_for_routes(plays, move):
+    plays.scale_slices(MAIL, 2)
+    with guard_of(plays) as guard:
+        guard._follow(lambda planner: None if "n3" in planner.routing.hosts[MAIL] else move)
+
+
+def drain_for_routes(plays):
+    move_for_routes(plays, route_guard.Move("drain", "n2"))
+
+
+def extra_instance(plays):
+    move_for_routes(plays, route_guard.Move("add", MAIL))
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        graceful_restart,
+        drain_with_room,
+        drain_after_scaling,
+        back_on_duty,
+        scaling_down_and_up,
+        drain_for_routes,
+        extra_instance,
+    ],
+)
+def test_a_repeated_unload_finds_no_new_instance(plays, change):
+    change(plays)
+    assert not plays.cluster.nodes["n3"].switches.repeats_unloads
+    time.sleep(repeated_unloads.REPEATED_WITHIN)
+    assert "n3" in plays.cluster.hosts("mail")
+    assert starts_on(plays, "n3") == 2  # the deployment's, and this change's
+    assert plays.cluster.losing("cart", "mail") == []
+
+
+def starts_on(plays, member):
+    events = plays.cluster.get(member, "/api/events")
+    begun = [event["details"] for event in events if event["type"] == "DEPLOYMENT_STARTED"]
+    return begun.count({"artifact": MAIL, "nodeId": member})
+
+
+def test_only_the_unloaded_slice_waits_and_only_until_its_member_restarts(plays):
+    plays.scale_slices(MAIL, 2)
+    with guard_of(plays) as guard:
+        assert not guard.outlast_repeated_unloads([artifact("cart")])
+        assert repeated_unloads.last_unloads(guard.session, [MAIL])
+    plays.step({"node": "n3"})
+    with guard_of(plays) as guard:
+        assert not guard.outlast_repeated_unloads([MAIL])
+
+
+def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
+    plays.scale_slices(MAIL, 2)
+    in_an_hour = repeated_unloads.Unload("n3", MAIL, int(time.time()) + 3600)
+    monkeypatch.setattr(route_guard, "last_unloads", lambda *_asked: {in_an_hour})
+    with guard_of(plays) as guard:
+        began = time.monotonic()
+        assert guard.outlast_repeated_unloads([MAIL])
+        assert not guard.outlast_repeated_unloads([MAIL])
+    assert time.monotonic() - began == pytest.approx(repeated_unloads.REPEATED_WITHIN, abs=2)
