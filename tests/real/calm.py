@@ -12,11 +12,13 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import json
+import os
+import signal
 import subprocess
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
-from cluster import Cluster, ids
+from cluster import Cluster, ScenarioFailed, ids
 from growing import MESSAGES, MOST_LOST
 from orders import remove
 from serving import (
@@ -43,6 +45,7 @@ QUIET_FOR = 600  # seconds
 WAVES = 4  # of load on the machine in that time, at most
 WAVE_LASTS = 15  # seconds
 BUSY_PROCESSES = 12
+LOWERED_WITHIN = 120  # seconds
 
 
 def calm_shrink(cluster: Cluster) -> None:
@@ -58,6 +61,48 @@ def calm_leader_leaves(cluster: Cluster) -> None:
     what = "`remove_node` 5 -> 3, with the leader"
     with serving(cluster, 5, any_ids=True), within_limits(cluster, what) as run:
         remove(run, followers(cluster)[0], leader(cluster))
+
+
+def calm_shrink_killed(cluster: Cluster) -> None:
+    """kill a removal while it makes room, and run add_node; kill another, and run it again"""
+    what = "`remove_node` 5 -> 3, killed twice while it makes room: reversed, then finished"
+    with serving(cluster, 5, any_ids=True), within_limits(cluster, what) as run:
+        run.most_failed = float("inf")  # nobody protects the unload that the kill may have begun
+        run.most_lost = 1
+        leaving = followers(cluster)[:2]
+        kill_while_making_room(run, leaving)
+        run.play("add_node")
+        require_usual_counts(run)
+        kill_while_making_room(run, leaving)
+        remove(run, *leaving)
+        require_usual_counts(run)
+
+
+def kill_while_making_room(run: Run, leaving: Sequence[str]) -> None:
+    """Kill the removal when a count is below that of five members, and that of three."""
+    cluster = run.cluster
+    smaller = min(usual_counts(cluster, len(cluster.members) - len(leaving)).values())
+
+    def is_lowered() -> bool:
+        return min(counts(cluster).values()) < smaller
+
+    def kill(playbook: subprocess.Popen) -> None:
+        try:
+            cluster.lab.wait(is_lowered, "a lowered count", LOWERED_WITHIN)
+        finally:
+            os.killpg(playbook.pid, signal.SIGKILL)
+
+    with run.disturbed():
+        removal = extra_vars(aether_remove=leaving)
+        result = cluster.play_until("remove_node", "Making room", kill, *removal)
+    if result.code != -signal.SIGKILL or "Lowered until" in result.text:
+        raise ScenarioFailed("remove_node had made its room before it was killed")
+
+
+def require_usual_counts(run: Run) -> None:
+    wanted = counts(run.cluster)
+    if wanted != usual_counts(run.cluster, len(run.cluster.members)):
+        run.faults.append(f"{len(run.cluster.members)} members want {wanted}")
 
 
 def calm_restart(cluster: Cluster) -> None:
@@ -170,4 +215,11 @@ def require_release(run: Run, release: str) -> None:
             run.faults.append(f"{host} has {installed}, not {release}")
 
 
-SCENARIOS = (calm_shrink, calm_restart, calm_upgrade, calm_leader_leaves, calm_rest)
+SCENARIOS = (
+    calm_shrink,
+    calm_restart,
+    calm_upgrade,
+    calm_leader_leaves,
+    calm_shrink_killed,
+    calm_rest,
+)

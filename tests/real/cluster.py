@@ -150,6 +150,12 @@ class Cluster:
         last.write_text(result.output, encoding="utf-8")
         return result
 
+    def play_until(self, name: str, line: str, then: Callable, *arguments: str) -> Result:
+        """Run a playbook on the members, and give its process to ``then`` when it prints ``line``."""
+        node_ids = {host: node for node, host in self.members.items()}
+        options = [*self.settings.play_options, *arguments]
+        return self.lab.play_until(name, list(node_ids), line, then, *options, ids=node_ids, **SMALL)
+
     def blueprint_options(self) -> List[str]:
         values = {"sandbox_blueprint_file": self.blueprint, "sandbox_slice_jar": self.slice.jar}
         return [word for name, value in values.items() for word in ("-e", "%s=%s" % (name, value))]

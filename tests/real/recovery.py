@@ -9,9 +9,8 @@ from __future__ import annotations
 import os
 import signal
 import time
-from collections.abc import Callable
 
-from cluster import SMALL, Cluster, ScenarioFailed
+from cluster import Cluster, ScenarioFailed
 from self_healing import AFTERWARDS, outage
 from serving import (
     Run,
@@ -67,7 +66,7 @@ def power_cut_in_removal(cluster: Cluster) -> None:
             return counts(cluster).keys() == cluster.deployed.slices.keys()
 
         with measured(cluster, "power cut of all hosts during `remove_node`") as run, outage(run):
-            play_until(cluster, "remove_node", "Step 2 of 5 done", cut_power, *REMOVAL)
+            cluster.play_until("remove_node", "Step 2 of 5 done", cut_power, *REMOVAL)
             cluster.boot(*five)
             cluster.lab.wait(is_restored, "the keepers to restore the state", KEEPERS_RESTORE)
             run.change("remove_node", cluster.without(*NEW), *REMOVAL)
@@ -102,7 +101,7 @@ def recover_interrupted(cluster: Cluster) -> None:
             for host in reinstalled:
                 cluster.lab.reinstall(host)
             cluster.lab.wait(lambda: not cluster.lab.ready(survivor), "the loss to show", 200)
-            play_until(cluster, "recover", "Step 2 of 3 done", cluster.lab.interrupt)
+            cluster.play_until("recover", "Step 2 of 3 done", cluster.lab.interrupt)
             run.play(*cluster.play("status", cluster.members).commands[0])
             expect_newest(run)
 
@@ -123,12 +122,6 @@ def wait_until_saved(cluster: Cluster, host: str) -> None:
         return all(cluster.lab.has_saved(artifact, host) for artifact in cluster.deployed.slices)
 
     cluster.lab.wait(has_saved, "the keeper to save the state")
-
-
-def play_until(cluster: Cluster, name: str, line: str, then: Callable, *words: str) -> None:
-    node_ids = {host: node for node, host in cluster.members.items()}
-    options = [*cluster.settings.play_options, *words]
-    cluster.lab.play_until(name, list(node_ids), line, then, *options, ids=node_ids, **SMALL)
 
 
 def expect_newest(run: Run) -> None:
