@@ -34,9 +34,9 @@ notes:
   - A node is drained when it is decommissioned and has no slice instance in any member's view.
   - With O(api=runbook), nothing shows whether a node without slices is drained. It gets the request
     each time, and the task reports no change.
-  - Aether 1.0.0-alpha and the April candidate may repeat an unload after 30 seconds. So the task
-    waits up to 33 seconds before a slice can start on a member that has just unloaded it, for
-    example after O(make_room=true). That wait uses up no timeout either.
+  - Aether 1.0.0-alpha and the April candidate may repeat a start or an unload after 30 seconds. So
+    the task waits up to 33 seconds before it moves a slice that has just changed, for example
+    through O(make_room=true). That wait does not count toward O(timeout).
   - A drain that is cancelled by something else, such as a restart of the node, is started again
     once.
   - Before the first write, the task notes how to undo the drain, on the members' hosts and in

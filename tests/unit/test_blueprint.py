@@ -23,7 +23,7 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import races, repeated_unloads, runbook_program
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import races, runbook_program
 from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
@@ -383,8 +383,7 @@ def test_what_is_rejected_of_a_blueprint_that_was_there_puts_the_old_one_back(th
 
 
 @pytest.mark.parametrize("back", [False, True])
-def test_a_failed_instance_ends_the_wait_with_its_reason(three, back, monkeypatch):
-    monkeypatch.setattr(repeated_unloads, "REPEATED_WITHIN", 0.0)  # the set-up may unload an instance
+def test_a_failed_instance_ends_the_wait_with_its_reason(three, back):
     given(three, cart=(2, 1))
     for node in three.ids:
         three.set(node, slice_fail="cart")

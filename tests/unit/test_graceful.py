@@ -20,7 +20,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     drain_progress,
     eviction,
     moves,
-    repeated_unloads,
     route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
@@ -48,7 +47,6 @@ def quick(monkeypatch, tmp_path):
     monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(drain_progress, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
-    monkeypatch.setattr(repeated_unloads, "REPEATED_WITHIN", 5.0)
 
 
 @contextlib.contextmanager

@@ -44,6 +44,7 @@ from .missing_instances import align_blueprints
 from .moves import OFF_DUTY, PATIENCE, Moves
 from .room import MAY_FAIL, make_room
 from .route_guard import RouteGuard
+from .route_plan import Move
 
 LOADS = ("LOAD", "LOADING")
 
@@ -357,7 +358,7 @@ class Drain:
 
         One at a time, as many starts at once leave stale entries. None holds back the others.
         """
-        self.guard.outlast_repeated_unloads(counts)
+        self.guard.outlast_repeated_writes(Move("add", artifact) for artifact in counts)
         failures = {}
         for artifact, count in counts.items():
             try:

@@ -27,6 +27,7 @@ from .missing_instances import before_deletion
 from .moves import Moves
 from .races import RaceWatch, StartAnew, TryAgain, keep_from_removal
 from .route_guard import RouteGuard
+from .route_plan import Move
 
 
 class Executor(executor.Executor):
@@ -57,14 +58,16 @@ class Executor(executor.Executor):
         super()._prepare()
         if self.plan.new_minimum:
             Moves(self.session).allow({self.plan.artifact: self.plan.new_minimum})
-        self.guard.outlast_repeated_unloads(self._rising())
+        self.guard.outlast_repeated_writes(self._changes_of_counts())
         if self.plan.current and self.plan.step in ("delete", "replace"):
             before_deletion(self.session, self.plan.current)
 
-    def _rising(self) -> list[str]:
-        """List the slices that run, and get further instances."""
-        targets = self.session.last.layout.targets
-        return [a for a, count in self.plan.counts.items() if 0 < targets.get(a, 0) < count]
+    def _changes_of_counts(self) -> Iterator[Move]:
+        """Yield a move for each slice that runs, and gets another count."""
+        running = self.session.last.layout.targets
+        for artifact, count in self.plan.counts.items():
+            if count and running.get(artifact, count) != count:
+                yield Move("add" if count > running[artifact] else "unload", artifact)
 
     def _carry_out(self) -> None:
         self.hold_extras()

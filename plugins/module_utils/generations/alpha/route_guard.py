@@ -10,13 +10,14 @@ where an instance starts and which one goes. route_repair.py brings back what is
 
 from __future__ import annotations
 
+import math
 import time
 from collections import Counter
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 
 from ...basics.errors import AetherError
-from ...basics.waiting import Polled, wait_for
+from ...basics.waiting import Polled, wait_for, wait_until
 from ...cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ...cluster.model import DRAINING, View
 from ...cluster.placement import SETTLING, unsettled, wanted_numbers
@@ -34,7 +35,7 @@ from .intents import Intents, intents_of
 from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
 from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
-from .repeated_unloads import Unload, last_unloads
+from .repeated_writes import LastChange, last_changes
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
@@ -79,7 +80,7 @@ class RouteGuard:
         self._failed_drains: Counter[str] = Counter()
         self._predicts_unloads = predicts_unloads
         self._order = UnloadOrder()
-        self._outlasted: set[Unload] = set()
+        self._outlasted: set[LastChange] = set()
         self._has_moved = False
         self._drained_at = NEVER
         self._seconds_left = seconds
@@ -236,20 +237,20 @@ class RouteGuard:
         """Unload those instances that can go without any other move."""
         self._follow(lambda planner: planner.unloading(counts))
 
-    def outlast_repeated_unloads(self, artifacts: Collection[str]) -> bool:
-        """Wait until these slices can start on any free member. True if that took time."""
+    def outlast_repeated_writes(self, moves: Iterable[Move]) -> bool:
+        """Wait until no repeated start or unload can undo these moves. True if that took time."""
         if self.session.check_mode:
             return False
-        unloads = last_unloads(self.session, artifacts) - self._outlasted
-        self._outlasted |= unloads
+        changes = last_changes(self.session, moves) - self._outlasted
+        self._outlasted |= changes
         now = time.time()
-        recent = [unload for unload in unloads if unload.seconds_at_risk(now)]
+        recent = [change for change in changes if change.seconds_at_risk(now)]
         if not recent:
             return False
-        seconds = max(unload.seconds_at_risk(now) for unload in recent)
+        seconds = max(change.seconds_at_risk(now) for change in recent)
         self.session.say(
-            f"Waiting {seconds:.0f} s before {names({unload.artifact for unload in recent})} can"
-            " start again, because Aether may repeat a recent unload."
+            f"Waiting {math.ceil(seconds)} s, because Aether may still repeat the last start or"
+            f" unload of {names({change.artifact for change in recent})}."
         )
 
         def keep_repairing() -> Polled:
@@ -257,7 +258,7 @@ class RouteGuard:
             self.repair()
             return False, ""
 
-        self.session.wait(keep_repairing, seconds)
+        wait_until(keep_repairing, seconds)  # session.wait would cut off a repair at the end
         return True
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
@@ -300,10 +301,10 @@ class RouteGuard:
     def before_drain(self, member: str, keep_room: bool) -> None:
         """Protect the slices that are known on this member only, or announce the gap.
 
-        ``keep_room``: a drain follows, and not a plain stop. Its replacements must be safe, too.
+        ``keep_room``: a drain follows, and not a plain stop.
         """
         planner = self._follow(lambda planner: planner.before_drain(member, keep_room))
-        if keep_room and self.outlast_repeated_unloads(planner.layout.on(member)):
+        if keep_room and self.outlast_repeated_writes([Move("drain", member)]):
             planner = self._planner()
         if planner.routing.unread:
             raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
@@ -462,6 +463,7 @@ class RouteGuard:
     ) -> RoutePlanner:
         """Make moves until none is left. Returns the situation then."""
         tries: Counter[tuple[Move | None, str]] = Counter()
+        has_waited = False
         while True:
             planner = self._planner(leaving)
             if planner.routing.problems():
@@ -471,7 +473,9 @@ class RouteGuard:
             move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
-            if self.outlast_repeated_unloads(planner.started_by(move)):
+            # Only once for each move, because an entry can also flap for good.
+            has_waited = not has_waited and self.outlast_repeated_writes([move])
+            if has_waited:
                 continue  # the cluster may have changed meanwhile
             situation = (move, str(sorted(planner.layout.targets.items())))
             tries[situation] += 1

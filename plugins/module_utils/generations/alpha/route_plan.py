@@ -188,12 +188,6 @@ class RoutePlanner:
         listed = set(artifacts).difference(self.unlisted)
         return sorted(listed, key=lambda artifact: (-targets[artifact], artifact))
 
-    def started_by(self, move: Move) -> Sequence[str]:
-        """List the slices of which this move starts an instance."""
-        if move.kind == "drain":
-            return self.layout.on(move.subject)
-        return [move.subject] if move.kind == "add" else []
-
     def lacking(self) -> list[str]:
         """List the guarded slices that run less often than wanted, although there is room."""
         room = len(self.layout.on_duty)

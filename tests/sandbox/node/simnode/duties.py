@@ -190,14 +190,14 @@ class Duties:
             elif kind == "unloaded":  # each writes ACTIVE once more, right before it goes
                 for instance in value:
                     self._tell_active(*instance.split("/")[1:])
-                    self._repeat_later(instance)
+                    self._repeat_unload(instance)
             elif kind == "instance":
                 self.node.topics.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 self.node.routes.follow(*name.rsplit("/", 1), self.node.store.get(key))
                 if value is not None:
                     self._tell_instance(*name.rsplit("/", 1), value)
 
-    def _repeat_later(self, key: str) -> None:
+    def _repeat_unload(self, key: str) -> None:
         """An unload that is repeated hits the instance that runs here by then (docs/product.md 5)."""
         node = self.node
 
@@ -207,6 +207,18 @@ class Duties:
 
         if node.switches.repeats_unloads and key.endswith("/" + node.id):
             node.switches.repeats_unloads -= 1
+            node.later(REPEATS_AFTER / node.switches.time_factor, repeat)
+
+    def _repeat_start(self, key: str) -> None:
+        """A start that is repeated writes the entry again, also if the instance has gone."""
+        node = self.node
+
+        def repeat() -> None:
+            if not node.store.get(key):
+                self._write({key: {"state": "ACTIVE", "at": node.store.phase, "ghost": True, "phantom": "counted"}})
+
+        if node.switches.repeats_starts and key.endswith("/" + node.id):
+            node.switches.repeats_starts -= 1
             node.later(REPEATS_AFTER / node.switches.time_factor, repeat)
 
     def _tell_instance(self, artifact, host, instance):
@@ -219,6 +231,7 @@ class Duties:
             self._tell_active(artifact, host)
             if "ghost" not in instance:  # it writes ACTIVE again with its endpoints
                 self._tell_active(artifact, host)
+                self._repeat_start(f"instance/{artifact}/{host}")
         elif instance["state"] == "FAILED":
             self._began.pop((artifact, host), None)
             self.slices.failing.failed(artifact, instance["reason"])

@@ -52,6 +52,7 @@ class Switches:
     phantoms: int = 0  # so many instances are still shown as active after their blueprint has gone (set it on the leader)
     misses_removals: int = 0  # this member keeps so many entries of other members' instances that unload, and calls them
     repeats_unloads: int = 0  # so many unloads here are carried out again 30 s later, whatever the time factor
+    repeats_starts: int = 0  # the same for starts: if the instance has gone by then, its entry comes back, and is called
     load_drops: bool = False  # once: the autoscaler lowers each slice that is above its minimum (set it on the leader)
     autoscaler_caps: bool = False  # it is busy: no slice is wanted more often than nodes are connected (set it on the leader)
     forgets_routes: bool = True  # when a slice with routes leaves a node, this one forgets all routes of that node

@@ -2,14 +2,14 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""No planned start gives a slice to a member that may still repeat its unload."""
+"""No planned move changes a slice on a member that may still repeat its last start or unload."""
 
 import contextlib
 import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    repeated_unloads,
+    repeated_writes,
     route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
@@ -19,6 +19,8 @@ from routed import artifact
 from simulated_plays import April
 
 MAIL = artifact("mail")
+REPEATED_WITHIN = repeated_writes.REPEATED_WITHIN  # before unit_clock.py shortens it
+MORE_MAIL = [route_guard.Move("add", MAIL)]
 TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
 
 
@@ -26,7 +28,8 @@ TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.
 def plays(tmp_path, monkeypatch):
     """Three members that all run the subscriber. A lower count unloads it on n3."""
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    switches = {**TOPICS, "unloads": "mail=n3", "repeats_unloads": 1}
+    monkeypatch.setattr(repeated_writes, "REPEATED_WITHIN", REPEATED_WITHIN)
+    switches = {**TOPICS, "unloads": "mail=n3"}
     with contextlib.closing(April(tmp_path, monkeypatch, **switches)) as made:
         made.put_jar(MAIL)
         made.cluster.deploy("shop", cart=2, mail=3)
@@ -91,9 +94,10 @@ def extra_instance(plays):
     ],
 )
 def test_a_repeated_unload_finds_no_new_instance(plays, change):
+    plays.cluster.set("n3", repeats_unloads=1)
     change(plays)
     assert not plays.cluster.nodes["n3"].switches.repeats_unloads
-    time.sleep(repeated_unloads.REPEATED_WITHIN)
+    time.sleep(REPEATED_WITHIN)
     assert "n3" in plays.cluster.hosts("mail")
     assert starts_on(plays, "n3") == 2  # the deployment's, and this change's
     assert plays.cluster.losing("cart", "mail") == []
@@ -105,22 +109,53 @@ def starts_on(plays, member):
     return begun.count({"artifact": MAIL, "nodeId": member})
 
 
-def test_only_the_unloaded_slice_waits_and_only_until_its_member_restarts(plays):
+def scaling_down(plays):
+    plays.scale_slices(MAIL, 2)
+
+
+def drain_of_the_new_host(plays):
+    plays.task(drain, name="n3", make_room=True)
+
+
+@pytest.mark.parametrize("change", [scaling_down, drain_of_the_new_host])
+def test_a_repeated_start_revives_no_entry(plays, change):
+    plays.cluster.scale("mail", 2)
+    plays.cluster.set("n3", repeats_starts=1)
+    plays.cluster.scale("mail", 3)
+    change(plays)
+    assert not plays.cluster.nodes["n3"].switches.repeats_starts
+    time.sleep(REPEATED_WITHIN)
+    assert plays.cluster.hosts("mail") == ["n1", "n2"]
+    assert plays.cluster.losing("cart", "mail") == []
+
+
+def test_only_the_changed_slice_waits_and_only_until_its_member_restarts(plays):
     plays.scale_slices(MAIL, 2)
     with guard_of(plays) as guard:
-        assert not guard.outlast_repeated_unloads([artifact("cart")])
-        assert repeated_unloads.last_unloads(guard.session, [MAIL])
+        assert not guard.outlast_repeated_writes([route_guard.Move("add", artifact("cart"))])
+        assert repeated_writes.last_changes(guard.session, MORE_MAIL)
     plays.step({"node": "n3"})
     with guard_of(plays) as guard:
-        assert not guard.outlast_repeated_unloads([MAIL])
+        assert not guard.outlast_repeated_writes(MORE_MAIL)
 
 
 def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
-    plays.scale_slices(MAIL, 2)
-    in_an_hour = repeated_unloads.Unload("n3", MAIL, int(time.time()) + 3600)
-    monkeypatch.setattr(route_guard, "last_unloads", lambda *_asked: {in_an_hour})
+    in_an_hour = repeated_writes.LastChange("n3", MAIL, int(time.time()) + 3600)
+    monkeypatch.setattr(route_guard, "last_changes", lambda *_asked: {in_an_hour})
     with guard_of(plays) as guard:
         began = time.monotonic()
-        assert guard.outlast_repeated_unloads([MAIL])
-        assert not guard.outlast_repeated_unloads([MAIL])
-    assert time.monotonic() - began == pytest.approx(repeated_unloads.REPEATED_WITHIN, abs=2)
+        assert guard.outlast_repeated_writes(MORE_MAIL)
+        assert not guard.outlast_repeated_writes(MORE_MAIL)
+    assert time.monotonic() - began == pytest.approx(REPEATED_WITHIN, abs=2)
+
+
+def test_an_entry_that_flaps_for_good_delays_a_move_only_once(plays, monkeypatch):
+    def just_now(*_asked):
+        return {repeated_writes.LastChange("n3", MAIL, int(time.time()))}
+
+    monkeypatch.setattr(route_guard, "last_changes", just_now)
+    with guard_of(plays) as guard:
+        began = time.monotonic()
+        guard.lower({MAIL: 2})
+    assert time.monotonic() - began < 2 * REPEATED_WITHIN
+    assert plays.cluster.hosts("mail") == ["n1", "n2"]

@@ -1,0 +1,76 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds the starts and unloads that a member may still carry out once more (docs/product.md 5).
+
+A repeated unload hits an instance that has started on that member since, and deletes the
+subscription. A repeated start revives the entry of an instance that has gone, and calls go there.
+Nothing shows whether one will be repeated, so every recent one counts. The members' own events tell
+them, also those of an earlier task, a keeper or the autoscaler. A restart ends both the events and
+the risk.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+
+from ...cluster.failures import STARTED
+from ...cluster.look import Layout
+from ...operations.session import Session
+from ...operations.via_leader import ask_members
+from .api import v1
+from .route_plan import Move
+
+REPEATED_WITHIN = 33.0  # seconds; a node sends an unacknowledged write again after 30
+
+Place = tuple[str, str]  # a member and an artifact
+
+
+@dataclass(frozen=True)
+class LastChange:
+    """When a slice has last started or unloaded on a member."""
+
+    member: str
+    artifact: str
+    second: int  # since the epoch, by the member's clock
+
+    def seconds_at_risk(self, now: float) -> float:
+        """Return for how long it may still be repeated. A clock that is ahead adds nothing."""
+        age = max(0.0, now - self.second)
+        return max(0.0, REPEATED_WITHIN - age)
+
+
+def places_of(move: Move, layout: Layout) -> set[Place]:
+    """Find where the move may start or unload an instance. The leader chooses among these."""
+    if move.kind == "unload":
+        return {(member, move.subject) for member in layout.hosts.get(move.subject, ())}
+    if move.kind == "add":
+        free = layout.on_duty.difference(layout.hosts.get(move.subject, ()))
+        return {(member, move.subject) for member in free}
+    places = set()
+    for artifact in layout.on(move.subject):
+        places.add((move.subject, artifact))
+        places.update(places_of(Move("add", artifact), layout))
+    return places
+
+
+def last_changes(session: Session, moves: Iterable[Move]) -> set[LastChange]:
+    """Read the last change of each place that these moves may change again."""
+    layout = session.last.layout
+    places = {place for move in moves for place in places_of(move, layout)}
+    return _read(session, places) if places and session.dialect.TOPOLOGY else set()
+
+
+def _read(session: Session, places: Collection[Place]) -> set[LastChange]:
+    members = sorted({member for member, _artifact in places}.intersection(session.last.ids))
+    events_by_member, _silent = ask_members(session, members, v1.steps)
+    changes = set()
+    for member, (events, _is_complete) in events_by_member.items():
+        # An instance that unloads is told as started once more.
+        seconds = {e.subject: e.second for e in events if (e.kind, e.node) == (STARTED, member)}
+        for artifact, second in seconds.items():
+            if (member, artifact) in places:
+                changes.add(LastChange(member, artifact, second))
+    return changes
