@@ -13,7 +13,7 @@ the risk.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from ...cluster.failures import STARTED
@@ -23,7 +23,9 @@ from ...operations.via_leader import ask_members
 from .api import v1
 from .route_plan import Move
 
-REPEATED_WITHIN = 33.0  # seconds; a node sends an unacknowledged write again after 30
+# Both in seconds.
+REPEATED_AFTER = 30  # a node sends an unacknowledged write again
+REPEATED_WITHIN = 33.0  # with the rest of that start or unload, and events in whole seconds
 
 Place = tuple[str, str]  # a member and an artifact
 
@@ -67,10 +69,19 @@ def _read(session: Session, places: Collection[Place]) -> set[LastChange]:
     members = sorted({member for member, _artifact in places}.intersection(session.last.ids))
     events_by_member, _silent = ask_members(session, members, v1.steps)
     changes = set()
-    for member, (events, _is_complete) in events_by_member.items():
-        # An instance that unloads is told as started once more.
-        seconds = {e.subject: e.second for e in events if (e.kind, e.node) == (STARTED, member)}
-        for artifact, second in seconds.items():
-            if (member, artifact) in places:
-                changes.add(LastChange(member, artifact, second))
+    for member, artifact in places:
+        events, _is_complete = events_by_member.get(member, ((), False))
+        change = (STARTED, artifact, member)  # an unload is told as one more start
+        told = [e.second for e in events if (e.kind, e.subject, e.node) == change]
+        if told:
+            changes.add(LastChange(member, artifact, last_original(told)))
     return changes
+
+
+def last_original(seconds: Sequence[int]) -> int:
+    """Find the last event that is no repetition. Once one has come, its risk is over."""
+    originals: list[int] = []
+    for second in seconds:
+        if all(abs(second - earlier - REPEATED_AFTER) > 1 for earlier in originals):
+            originals.append(second)
+    return originals[-1]

@@ -159,3 +159,17 @@ def test_an_entry_that_flaps_for_good_delays_a_move_only_once(plays, monkeypatch
         guard.lower({MAIL: 2})
     assert time.monotonic() - began < 2 * REPEATED_WITHIN
     assert plays.cluster.hosts("mail") == ["n1", "n2"]
+
+
+@pytest.mark.parametrize(
+    ("told", "last_change"),
+    [
+        ([100, 100], 100),
+        ([100, 100, 130, 131], 100),
+        ([100, 110, 130], 110),
+        ([100, 133], 133),
+        ([100, 130, 160], 160),
+    ],
+)
+def test_a_repetition_causes_no_second_wait(told, last_change):
+    assert repeated_writes.last_original(told) == last_change
