@@ -81,6 +81,7 @@ class RouteGuard:
         self._predicts_unloads = predicts_unloads
         self._order = UnloadOrder()
         self._outlasted: set[LastChange] = set()
+        self._has_stuck_drain = False
         self._has_moved = False
         self._drained_at = NEVER
         self._seconds_left = seconds
@@ -238,8 +239,12 @@ class RouteGuard:
         self._follow(lambda planner: planner.unloading(counts))
 
     def outlast_repeated_writes(self, moves: Iterable[Move]) -> bool:
-        """Wait until no repeated start or unload can undo these moves. True if that took time."""
-        if self.session.check_mode:
+        """Wait until no repeated start or unload can undo these moves. True if that took time.
+
+        After a stuck drain, every move is a repair: its stale entry may draw calls, and the tables
+        have forgotten the instances that are left on that member.
+        """
+        if self.session.check_mode or self._has_stuck_drain:
             return False
         changes = last_changes(self.session, moves) - self._outlasted
         self._outlasted |= changes
@@ -337,6 +342,7 @@ class RouteGuard:
             self.session.observe()
             self.repair()  # nobody does that while the member is stopped
         else:
+            self._has_stuck_drain = True
             self._keep_surplus(self.session.last.layout.targets)
         return is_empty
 

@@ -139,6 +139,12 @@ def test_only_the_changed_slice_waits_and_only_until_its_member_restarts(plays):
         assert not guard.outlast_repeated_writes(MORE_MAIL)
 
 
+def test_nothing_waits_after_a_stuck_drain(plays):
+    with guard_of(plays) as guard:
+        assert not guard.empty("n3")  # no member is free for the subscriber
+        assert not guard.outlast_repeated_writes([route_guard.Move("unload", MAIL)])
+
+
 def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
     in_an_hour = repeated_writes.LastChange("n3", MAIL, int(time.time()) + 3600)
     monkeypatch.setattr(route_guard, "last_changes", lambda *_asked: {in_an_hour})
