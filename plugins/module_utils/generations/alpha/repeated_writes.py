@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Finds the starts and unloads that a member may still carry out once more (docs/product.md 5).
+"""Waits until no member can carry out a start or an unload once more (docs/product.md 5).
 
 A repeated unload hits an instance that has started on that member since, and deletes the
 subscription. A repeated start revives the entry of an instance that has gone, and calls go there.
@@ -13,15 +13,19 @@ the risk.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+import math
+import time
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
+from ...basics.waiting import Polled, wait_until
 from ...cluster.failures import STARTED
 from ...cluster.look import Layout
 from ...operations.session import Session
 from ...operations.via_leader import ask_members
 from .api import v1
 from .route_plan import Move
+from .route_tables import names
 
 # Both in seconds.
 REPEATED_AFTER = 30  # a node sends an unacknowledged write again
@@ -42,6 +46,37 @@ class LastChange:
         """Return for how long it may still be repeated. A clock that is ahead adds nothing."""
         age = max(0.0, now - self.second)
         return max(0.0, REPEATED_WITHIN - age)
+
+
+class RepeatedWrites:
+    """Waits at most once for each change, so a member's clock cannot hold a task up."""
+
+    def __init__(self, session: Session):
+        self._session = session
+        self._outlasted: set[LastChange] = set()
+
+    def outlast(self, moves: Iterable[Move], meanwhile: Callable[[], object]) -> bool:
+        """Wait until these moves are safe, and tell whether that took time."""
+        session = self._session
+        changes = last_changes(session, moves) - self._outlasted
+        self._outlasted |= changes
+        now = time.time()
+        recent = [change for change in changes if change.seconds_at_risk(now)]
+        if not recent:
+            return False
+        seconds = max(change.seconds_at_risk(now) for change in recent)
+        session.say(
+            f"Waiting {math.ceil(seconds)} s, because Aether may still repeat the last start or"
+            f" unload of {names({change.artifact for change in recent})}."
+        )
+
+        def poll() -> Polled:
+            session.observe()
+            meanwhile()
+            return False, ""
+
+        wait_until(poll, seconds)  # session.wait would cut off the requests of the last poll
+        return True
 
 
 def places_of(move: Move, layout: Layout) -> set[Place]:

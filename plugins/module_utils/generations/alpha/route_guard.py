@@ -10,14 +10,13 @@ where an instance starts and which one goes. route_repair.py brings back what is
 
 from __future__ import annotations
 
-import math
 import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import replace
 
 from ...basics.errors import AetherError
-from ...basics.waiting import Polled, wait_for, wait_until
+from ...basics.waiting import wait_for
 from ...cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ...cluster.model import DRAINING, View
 from ...cluster.placement import SETTLING, unsettled, wanted_numbers
@@ -35,7 +34,7 @@ from .intents import Intents, intents_of
 from .leaving import found_by_address
 from .missing_instances import apply_again, start_missing
 from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
-from .repeated_writes import LastChange, last_changes
+from .repeated_writes import RepeatedWrites
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
@@ -80,7 +79,7 @@ class RouteGuard:
         self._failed_drains: Counter[str] = Counter()
         self._predicts_unloads = predicts_unloads
         self._order = UnloadOrder()
-        self._outlasted: set[LastChange] = set()
+        self._repeated_writes = RepeatedWrites(session)
         self._has_stuck_drain = False
         self._has_moved = False
         self._drained_at = NEVER
@@ -246,25 +245,7 @@ class RouteGuard:
         """
         if self.session.check_mode or self._has_stuck_drain:
             return False
-        changes = last_changes(self.session, moves) - self._outlasted
-        self._outlasted |= changes
-        now = time.time()
-        recent = [change for change in changes if change.seconds_at_risk(now)]
-        if not recent:
-            return False
-        seconds = max(change.seconds_at_risk(now) for change in recent)
-        self.session.say(
-            f"Waiting {math.ceil(seconds)} s, because Aether may still repeat the last start or"
-            f" unload of {names({change.artifact for change in recent})}."
-        )
-
-        def keep_repairing() -> Polled:
-            self.session.observe()
-            self.repair()
-            return False, ""
-
-        wait_until(keep_repairing, seconds)  # session.wait would cut off a repair at the end
-        return True
+        return self._repeated_writes.outlast(moves, meanwhile=self.repair)
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""

@@ -147,7 +147,7 @@ def test_nothing_waits_after_a_stuck_drain(plays):
 
 def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
     in_an_hour = repeated_writes.LastChange("n3", MAIL, int(time.time()) + 3600)
-    monkeypatch.setattr(route_guard, "last_changes", lambda *_asked: {in_an_hour})
+    monkeypatch.setattr(repeated_writes, "last_changes", lambda *_asked: {in_an_hour})
     with guard_of(plays) as guard:
         began = time.monotonic()
         assert guard.outlast_repeated_writes(MORE_MAIL)
@@ -159,7 +159,7 @@ def test_an_entry_that_flaps_for_good_delays_a_move_only_once(plays, monkeypatch
     def just_now(*_asked):
         return {repeated_writes.LastChange("n3", MAIL, int(time.time()))}
 
-    monkeypatch.setattr(route_guard, "last_changes", just_now)
+    monkeypatch.setattr(repeated_writes, "last_changes", just_now)
     with guard_of(plays) as guard:
         began = time.monotonic()
         guard.lower({MAIL: 2})
