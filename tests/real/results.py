@@ -86,9 +86,9 @@ QUESTIONS = (
         "messages may be lost. Every member must be drained before it stops, and each slice must\n"
         "end with 3 instances. The client continues for three minutes after a removal. In the\n"
         "quiet minutes, no message may be lost. The autoscaler must then lower a control slice,\n"
-        "whose `minAvailable` allows that, and no other. Most misses follow\n"
-        "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.\n"
-        "The unload in the quiet minutes was for such an entry, and not by the autoscaler.",
+        "whose `minAvailable` allows that, and no other. A removal that is killed has no limit\n"
+        "for requests and messages. Most misses follow\n"
+        "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.",
     ),
     Question(
         "Do other changes keep the capacity?",
