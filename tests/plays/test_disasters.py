@@ -41,7 +41,14 @@ def deploy(lab, hosts, artifact):
     jar = lab.folder / f"cart-{artifact.rpartition(':')[2]}.jar"
     slice_jar(jar, artifact, routes=[("GET", ROUTE, "public")])
     lab.play("deploy", hosts, given={"aether_blueprint": "shop.toml"})
-    lab.wait(lambda: lab.has_saved(artifact, *hosts), "the keepers to save the state")
+    lab.wait(lambda: all(has_saved_result(lab, host, artifact) for host in hosts), "saved states")
+
+
+def has_saved_result(lab, host, artifact):
+    """A keeper may also save the moment in which a copy of the previous version still serves."""
+    newest = 'cat "$(ls -t /var/lib/aether-state/*/state.json | head -n 1)"'
+    state = lab.pool.exec(host, "sh", "-c", newest, check=False).stdout
+    return artifact in state and "cart-former" not in state
 
 
 def api(lab, path):
