@@ -209,7 +209,8 @@ class Eviction:
         if entries:
             will_expire = all(entry.state == "UNLOADING" for entry in entries)
             usual = STALE_FOR if will_expire else PATIENCE
-            waited = self.session.wait(poll, (self.timeout or usual) - self._waited_for_entries)
+            limit = self.timeout or usual
+            waited = self.session.wait(poll, limit - self._waited_for_entries)
             self._waited_for_entries += waited.seconds
             if not waited.met:
                 raise AetherError("not_drained", waited.last)

@@ -15,7 +15,7 @@ from __future__ import annotations
 
 import math
 import time
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 
 from ...basics.waiting import Polled, wait_until
@@ -94,22 +94,23 @@ def places_of(move: Move, layout: Layout) -> set[Place]:
 
 
 def last_changes(session: Session, moves: Iterable[Move]) -> set[LastChange]:
-    """Read the last change of each place that these moves may change again."""
+    """Read the last change of each place that these moves may change again.
+
+    A member that does not answer adds none. The checks of quorum and routes judge its silence.
+    """
     layout = session.last.layout
     places = {place for move in moves for place in places_of(move, layout)}
-    return _read(session, places) if places and session.dialect.TOPOLOGY else set()
-
-
-def _read(session: Session, places: Collection[Place]) -> set[LastChange]:
+    if not (places and session.dialect.TOPOLOGY):
+        return set()
     members = sorted({member for member, _artifact in places}.intersection(session.last.ids))
     events_by_member, _silent = ask_members(session, members, v1.steps)
     changes = set()
     for member, artifact in places:
         events, _is_complete = events_by_member.get(member, ((), False))
-        change = (STARTED, artifact, member)  # an unload is told as one more start
-        told = [e.second for e in events if (e.kind, e.subject, e.node) == change]
-        if told:
-            changes.add(LastChange(member, artifact, last_original(told)))
+        start_or_unload = (STARTED, artifact, member)  # Aether reports both with this event
+        seconds = [e.second for e in events if (e.kind, e.subject, e.node) == start_or_unload]
+        if seconds:
+            changes.add(LastChange(member, artifact, last_original(seconds)))
     return changes
 
 

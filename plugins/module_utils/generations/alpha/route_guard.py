@@ -460,10 +460,11 @@ class RouteGuard:
             move = clearing or choose(planner)
             if move is None or planner.routing.unread or self._seconds_left <= 0:
                 return planner
-            # Only once for each move, because an entry can also flap for good.
-            has_waited = not has_waited and self.outlast_repeated_writes([move])
-            if has_waited:
+            # Wait only once for each move, because an entry can flap without end.
+            if not has_waited and self.outlast_repeated_writes([move]):
+                has_waited = True
                 continue  # the cluster may have changed meanwhile
+            has_waited = False
             situation = (move, str(sorted(planner.layout.targets.items())))
             tries[situation] += 1
             if tries[situation] > MOST_TRIES:
