@@ -8,6 +8,9 @@ import contextlib
 import time
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
     repeated_writes,
     route_guard,
@@ -124,9 +127,25 @@ def test_a_repeated_start_revives_no_entry(plays, change):
     plays.cluster.scale("mail", 3)
     change(plays)
     assert not plays.cluster.nodes["n3"].switches.repeats_starts
+    events = plays.cluster.get("n3", "/api/events")
     time.sleep(REPEATED_WITHIN)
+    assert plays.cluster.get("n3", "/api/events") == events
     assert plays.cluster.hosts("mail") == ["n1", "n2"]
     assert plays.cluster.losing("cart", "mail") == []
+
+
+@pytest.mark.parametrize(
+    ("move", "members"),
+    [
+        (route_guard.Move("unload", MAIL), {"n1", "n2"}),
+        (route_guard.Move("add", MAIL), {"n3"}),
+        (route_guard.Move("drain", "n2"), {"n2", "n3"}),
+    ],
+)
+def test_a_move_concerns_each_member_that_the_leader_may_choose(move, members):
+    entries = {node: Instance(MAIL, node, "ACTIVE", "") for node in ("n1", "n2")}
+    layout = Layout("n1", frozenset({"n1", "n2", "n3"}), {}, {MAIL: entries}, {MAIL: 2}, {}, ())
+    assert repeated_writes.places_of(move, layout) == {(member, MAIL) for member in members}
 
 
 def test_only_the_changed_slice_waits_and_only_until_its_member_restarts(plays):
@@ -136,6 +155,17 @@ def test_only_the_changed_slice_waits_and_only_until_its_member_restarts(plays):
         assert repeated_writes.last_changes(guard.session, MORE_MAIL)
     plays.step({"node": "n3"})
     with guard_of(plays) as guard:
+        assert not guard.outlast_repeated_writes(MORE_MAIL)
+
+
+def test_a_member_whose_events_cannot_be_read_causes_no_wait(plays, monkeypatch):
+    def unreadable(*_asked):
+        raise EndpointTrouble("hanging", "no answer")
+
+    plays.scale_slices(MAIL, 2)
+    with guard_of(plays) as guard:
+        assert repeated_writes.last_changes(guard.session, MORE_MAIL)
+        monkeypatch.setitem(vars(repeated_writes.v1), "steps", unreadable)
         assert not guard.outlast_repeated_writes(MORE_MAIL)
 
 
