@@ -37,8 +37,8 @@ from upgrade import build, state_of
 
 MOST_FAILED = 5  # requests in a whole playbook
 NOT_DRAINED = "without a complete drain"
-# At DEBUG, it shows each subscription that comes or goes. No other logger is raised: they write
-# from the thread that applies decisions, whose timing is what makes entries stale.
+# At DEBUG, it shows each subscription that comes or goes. No other logger is raised, because many
+# lines from the thread that applies decisions may make stale entries likelier.
 SUBSCRIPTIONS_LOGGER = "org.pragmatica.aether.endpoint.TopicSubscriptionRegistry"
 CONTROL = "org.example:control:1.0.0"
 QUIET_FOR = 600  # seconds
@@ -72,10 +72,10 @@ def calm_shrink_killed(cluster: Cluster) -> None:
         leaving = followers(cluster)[:2]
         kill_while_making_room(run, leaving)
         run.play("add_node")
-        require_usual_counts(run)
+        run.require_usual_counts()
         kill_while_making_room(run, leaving)
         remove(run, *leaving)
-        require_usual_counts(run)
+        run.require_usual_counts()
 
 
 def kill_while_making_room(run: Run, leaving: Sequence[str]) -> None:
@@ -97,12 +97,6 @@ def kill_while_making_room(run: Run, leaving: Sequence[str]) -> None:
         result = cluster.play_until("remove_node", "Making room", kill, *removal)
     if result.code != -signal.SIGKILL or "Lowered until" in result.text:
         raise ScenarioFailed("remove_node had made its room before it was killed")
-
-
-def require_usual_counts(run: Run) -> None:
-    wanted = counts(run.cluster)
-    if wanted != usual_counts(run.cluster, len(run.cluster.members)):
-        run.faults.append(f"{len(run.cluster.members)} members want {wanted}")
 
 
 def calm_restart(cluster: Cluster) -> None:

@@ -21,7 +21,6 @@ from serving import (
     extra_vars,
     measured,
     serving,
-    usual_counts,
 )
 
 LOST = ("n1", "n2")
@@ -129,8 +128,7 @@ def expect_newest(run: Run) -> None:
     cluster = run.cluster
     run.linger = AFTERWARDS
     run.took = cluster.lab.results[-1].seconds
-    if counts(cluster) != usual_counts(cluster, len(cluster.members)):
-        run.faults.append(f"the cluster wants {counts(cluster)}")
+    run.require_usual_counts()
     if "saved state" in attention(cluster):
         run.faults.append("status names a lost state")
 

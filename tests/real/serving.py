@@ -307,6 +307,12 @@ class Run:
             raise ScenarioFailed(f"{Path(name).name} failed: {judge.reason(result.output)}")
         self.cluster.members = dict(after)
 
+    def require_usual_counts(self) -> None:
+        """Note a fault unless the cluster wants the inventory's counts for its present size."""
+        wanted = counts(self.cluster)
+        if wanted != usual_counts(self.cluster, len(self.cluster.members)):
+            self.faults.append(f"the cluster wants {wanted}")
+
     @property
     def seconds_with_failures(self) -> int:
         return len({int(sent) for sent, _why in self.requests.failures})
