@@ -76,7 +76,8 @@ QUESTIONS = (
         "end before the fifth step. At most 0.1 % of the messages may be lost, and at the end\n"
         "every instance must get its share. Where the playbook is killed, or new ids sort\n"
         "first, failed requests and lost messages have no limit. The client continues for\n"
-        "100 s, but only for 20 s with other ids, seven members or 1.0.0-alpha.",
+        "90 to 100 s, but only for 20 s with ids that sort first or between, seven members or\n"
+        "1.0.0-alpha.",
     ),
     Question(
         "Does the application stay whole when a calm cluster changes?",
@@ -84,8 +85,9 @@ QUESTIONS = (
         "With README's settings, and the same slices. `work` gets 12 requests a second, and\n"
         "`shop` 5 orders. At most 5 requests may fail in a playbook, and at most 0.1 % of the\n"
         "messages may be lost. Every member must be drained before it stops, and each slice must\n"
-        "end with 3 instances. The client continues for three minutes after a removal. In the\n"
-        "quiet minutes, no message may be lost. The autoscaler must then lower a control slice,\n"
+        "end with 3 instances. The client continues for three minutes after a removal, and\n"
+        "for 90 to 100 s after a restart. In the quiet minutes, no message may be lost.\n"
+        "The autoscaler must then lower a control slice,\n"
         "whose `minAvailable` allows that, and no other. A removal that is killed has no limit\n"
         "for requests and messages. Most misses follow\n"
         "[stale entries](product.md#5-lifecycle-and-drain), which shared cores make likelier.",
