@@ -14,7 +14,7 @@
 # 2. Lock the cluster, ask every member, and plan the order of the steps, or refuse.
 #      roles/aether_plan/tasks/for_playbook.yml
 #      roles/aether_plan/tasks/plan.yml
-#      plugins/module_utils/generations/alpha/ordering.py
+#      plugins/module_utils/generations/alpha/order/ordering.py
 # 3. Check the new hosts, and install Java and Aether on them.
 #      roles/aether_preflight/tasks/one_batch.yml
 #      roles/aether_plan/tasks/prepare_host.yml

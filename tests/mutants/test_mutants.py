@@ -35,7 +35,7 @@ DECISIONS = {
         tests=("test_quorum.py", "test_look.py"),
     ),
     "order": Decision(
-        sources=("alpha/ordering.py", "alpha/changes.py", "alpha/growth.py"),
+        sources=("alpha/order/ordering.py", "alpha/order/changes.py", "alpha/order/growth.py"),
         tests=("test_changes.py", "test_growth.py", "test_step_limits.py"),
     ),
     "dead_members": Decision(

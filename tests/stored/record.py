@@ -17,7 +17,7 @@ import sys
 import zipfile
 from pathlib import Path
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (
     Intents,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session

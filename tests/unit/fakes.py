@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from simnode.settings import node_info
 

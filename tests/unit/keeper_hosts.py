@@ -27,7 +27,7 @@ TOML = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % (SHOP, CART)
 QUICK = {
     "aether.api.client.FIRST_BACK_OFF": 0.03,
     "aether.operations.session.SECOND_LOOK": 0.05,
-    "aether.generations.alpha.upkeep.PATIENCE": 0.0,
+    "aether.generations.alpha.keeper.upkeep.PATIENCE": 0.0,
     "keeper.host.SLICES_START": 2.0,
     "aether_keeper.LOOK_EVERY": 0.0,
     "aether_keeper.LOOK_SOON": 0.0,

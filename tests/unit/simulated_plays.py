@@ -18,7 +18,9 @@ from unittest import mock
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import ALPHA, RC4
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.liveness import hangs

@@ -32,12 +32,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import e
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Trouble, View
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies import REMEDIES
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    lost_majority,
-    node_change,
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     unloading,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import (
+    lost_majority,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import (
     rc4 as rc4_api,
 )

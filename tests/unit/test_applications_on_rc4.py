@@ -15,7 +15,9 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Answer
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import MAIN_CLASS
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
@@ -395,8 +397,8 @@ def test_keepers_save_and_restore_and_restart_nothing(tmp_path, monkeypatch):
         monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
         monkeypatch.setattr("aether_keeper.LOOK_SOON", 0.0)
         monkeypatch.setattr("aether.operations.session.SECOND_LOOK", 0.05)
-        monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 0.0)
-        monkeypatch.setattr("aether.generations.alpha.own_node.ALONE", 0.0)
+        monkeypatch.setattr("aether.generations.alpha.keeper.own_node.STUCK", 0.0)
+        monkeypatch.setattr("aether.generations.alpha.keeper.own_node.ALONE", 0.0)
         for keeper in hosts.keepers.values():
             with zipfile.ZipFile(Path(keeper.host.config.jar), "w") as jar:
                 jar.writestr("META-INF/MANIFEST.MF", MANIFEST)

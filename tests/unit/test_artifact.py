@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint

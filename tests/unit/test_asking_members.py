@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from builders import cluster, gone, member
 

@@ -23,12 +23,13 @@ import yaml
 from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import races, runbook_program
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import races
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import runbook_program
 from ansible_collections.pragmatica.aether.plugins.action.aether_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint, EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.reading import known
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session

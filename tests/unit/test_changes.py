@@ -12,7 +12,7 @@ from functools import lru_cache
 from itertools import groupby
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import changes
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import changes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step, Want
 from builders import EVIDENCE, cluster, gone, member, stateless

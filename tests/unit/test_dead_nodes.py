@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from types import SimpleNamespace
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import dead_nodes
 from builders import cluster, gone, member
 

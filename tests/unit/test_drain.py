@@ -16,11 +16,15 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     drain as draining,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import moves
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    moves,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain

@@ -23,7 +23,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures
     removed_by_product,
     short_reason,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 
 RECORDING = Path(__file__).parents[1] / "recordings/rc1/bad-versions/2-events.json"
 SHOP, CART, PAY = "org.example:shop:1.0.0", "org.example:cart:2.0.0", "org.example:pay:1.0.0"

@@ -17,7 +17,7 @@ import shutil
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drain import Drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains.drain import Drain
 from fuzzing import Run, operations, random_change
 from recorded import BLUEPRINT, KEY, MEMBERS, SLICE
 

@@ -15,10 +15,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
     session as any_api,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    api,
-    drain_progress,
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     eviction,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    drain_progress,
     moves,
     route_guard,
 )

@@ -11,7 +11,7 @@ import shutil
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     host_notes,
     intents,
 )

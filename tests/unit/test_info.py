@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session

@@ -122,7 +122,9 @@ def test_a_node_that_starts_gets_its_artifacts_back(hosts, monkeypatch):
     """Its part of the repository was in its memory, and the others never fill it again."""
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     cluster, jar = hosts.cluster, "/repository/org/example/cart/1.0.0/cart-1.0.0.jar"
-    monkeypatch.setattr("aether.generations.alpha.api.v1.repositories", lambda *_asked: ["builtin"])
+    monkeypatch.setattr(
+        "aether.generations.alpha.dialect.api.v1.repositories", lambda *_asked: ["builtin"]
+    )
     assert cluster.request("PUT", "n1", jar, b"a slice")[0] == 201
     cluster.post("n1", "/api/logging/levels", {"logger": "org.example", "level": "DEBUG"})
     hosts.settle()
@@ -206,7 +208,7 @@ def test_a_cluster_that_was_emptied_on_purpose_stays_empty(hosts):
 
 
 def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkeypatch):
-    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.2)
+    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
     cluster = hosts.cluster
     for node in cluster.ids:
         cluster.set(node, slice_fail="cart:2")
@@ -220,7 +222,7 @@ def test_a_version_that_cannot_start_gives_way_to_the_one_that_ran(hosts, monkey
 
 def test_a_slice_that_lacks_an_instance_for_good_gets_it_back(hosts, monkeypatch):
     """The leader took a failed start for lasting."""
-    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.2)
+    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.2)
     cluster, leader = hosts.cluster, hosts.cluster.nodes["n1"]
     (node,) = {i["nodeId"] for i in cluster.get("n1", "/api/slices")["slices"][0]["instances"][1:]}
     leader.duties.slices.failing.never.add(CART)
@@ -266,7 +268,7 @@ def test_an_older_version_that_the_autoscaler_starts_is_replaced(
     def wanted():
         return [s["artifact"] for s in hosts.cluster.get("n2", "/api/slices").get("slices", [])]
 
-    monkeypatch.setattr("aether.generations.alpha.lost_parts.FIRST", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.lost_parts.FIRST", 0.0)
     other = CART.replace("1.0.0", version)
     hosts.cluster.autoscale("n1", other, 3)
     for _round in range(3):

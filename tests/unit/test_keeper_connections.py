@@ -32,7 +32,7 @@ def test_it_listens_on_ipv4_and_ipv6(address):
 @pytest.mark.parametrize(("trouble", "accepts"), [("unauthorized", None), ("hanging", False)])
 def test_only_a_write_that_hangs_is_a_reason_to_restart(trouble, accepts):
     from aether.api.client import EndpointTrouble
-    from aether.generations.alpha.own_node import OwnNode
+    from aether.generations.alpha.keeper.own_node import OwnNode
 
     class Session:
         dialect = SimpleNamespace(change_nothing=lambda: ("POST", "/", {}))

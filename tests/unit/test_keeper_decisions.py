@@ -82,7 +82,7 @@ def first_restart(me, uptimes, tmp_path, monkeypatch):
     ``uptimes``: of the members that are out of sync, None for one that does not answer.
     """
     from aether.cluster.symptoms import Member
-    from aether.generations.alpha import own_node
+    from aether.generations.alpha.keeper import own_node
 
     members = {i: Member(i, True, True, True, i not in uptimes, True) for i in "abcde"}
     look = SimpleNamespace(members=members, uptimes={i: u for i, u in uptimes.items() if u})
@@ -115,7 +115,7 @@ def test_nodes_that_are_out_of_sync_restart_in_turn(uptimes, seconds, tmp_path, 
 def test_the_last_node_of_a_new_cluster_does_not_wait_for_itself(
     tmp_path, uptime, second, restarts
 ):
-    from aether.generations.alpha.own_node import OwnNode
+    from aether.generations.alpha.keeper.own_node import OwnNode
 
     ids = list("abcde")
     views = [member(i, ids, uptime=20) for i in "acd"] + [stateless("e", ids, uptime=uptime)]

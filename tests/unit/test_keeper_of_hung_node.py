@@ -14,7 +14,7 @@ import pytest
 from keeper_hosts import CART
 from test_keeper_restarts import made, program  # noqa: F401
 
-OWN_NODE = "aether.generations.alpha.own_node"
+OWN_NODE = "aether.generations.alpha.keeper.own_node"
 
 
 @pytest.fixture

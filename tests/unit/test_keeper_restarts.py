@@ -68,7 +68,7 @@ def test_a_member_that_never_gets_ready_restarts_and_holds_up_nothing(made, monk
     keeper = hosts.keepers.pop("n3")
     hosts.rounds_until(lambda: hosts.running() == {CART}, "the slice to run")
     hosts.keepers["n3"] = keeper
-    monkeypatch.setattr("aether.generations.alpha.own_node.NEVER_READY", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.NEVER_READY", 0.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts.rounds_until(hosts.ending, "a restart")
     assert hosts.ending() == ["n3"]
@@ -77,7 +77,7 @@ def test_a_member_that_never_gets_ready_restarts_and_holds_up_nothing(made, monk
 @pytest.fixture
 def left_over(made, monkeypatch):
     """Makes hosts of which only the third has not lost power."""
-    monkeypatch.setattr("aether.generations.alpha.own_node.ALONE", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.ALONE", 0.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
 
     def make(**of_cluster):
@@ -130,7 +130,7 @@ def cut_apart(hosts):
 
 def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
     """They may stay apart after a failure of the network, although all of them answer."""
-    monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.STUCK", 0.0)
     hosts = made()
     cluster = hosts.cluster
     cut_apart(hosts)
@@ -140,9 +140,9 @@ def test_members_that_do_not_find_each_other_again_form_anew(made, monkeypatch):
 
 def test_a_new_cluster_that_finds_no_majority_forms_anew_soon(made, monkeypatch):
     """Also a keeper that looks a moment later restarts its node, when the others have stopped."""
-    monkeypatch.setattr("aether.generations.alpha.own_node.STUCK", 1e9)
-    monkeypatch.setattr("aether.generations.alpha.own_node.FORMED", 1.0)
-    monkeypatch.setattr("aether.generations.alpha.own_node.ran_on", lambda *_given: [])
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.STUCK", 1e9)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.FORMED", 1.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.ran_on", lambda *_given: [])
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts = made()
     cluster = hosts.cluster
@@ -221,7 +221,7 @@ def test_a_node_that_does_not_run_its_slices_is_restarted(with_liar, monkeypatch
     hosts = with_liar("n1", {"/api/node/slices": {"slices": []}})
     hosts.fill()
     assert hosts.ending() == []
-    monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.OLD_AFTER", 0.0)
     monkeypatch.setattr("aether.cluster.entries.OLD_AFTER", 1.0)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     hosts.rounds_until(hosts.ending, "a restart")
@@ -277,7 +277,7 @@ def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch,
     report("UP", passed=True)
     monkeypatch.setattr("keeper.host.wait_for", balancer_notices)
     monkeypatch.setattr("keeper.host.OPEN_REQUESTS", 0.0)
-    monkeypatch.setattr("aether.generations.alpha.own_node.OLD_AFTER", 0.0)
+    monkeypatch.setattr("aether.generations.alpha.keeper.own_node.OLD_AFTER", 0.0)
     monkeypatch.setattr("aether.cluster.entries.OLD_AFTER", 1.0)
     hosts.rounds_until(lambda: seen, "n1 to leave")
     assert seen == [(True, False, False)]
@@ -285,7 +285,7 @@ def test_a_member_leaves_the_balancer_before_its_restart(with_liar, monkeypatch,
 
 
 def test_a_keeper_drains_no_leader_and_undoes_a_drain_without_a_restart(made):
-    from aether.generations.alpha.own_drain import drained
+    from aether.generations.alpha.keeper.own_drain import drained
 
     def runs_cart(node):
         return CART in str(hosts.cluster.get(node, "/api/node/slices"))
@@ -305,7 +305,10 @@ def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_l
 
     The others are healthy, and what they show is saved and comes back.
     """
-    settings = ["aether.generations.alpha.own_node.STUCK", "aether.cluster.entries.OLD_AFTER"]
+    settings = [
+        "aether.generations.alpha.keeper.own_node.STUCK",
+        "aether.cluster.entries.OLD_AFTER",
+    ]
     for name in (*settings, "aether_keeper.LOOK_EVERY", "aether_keeper.LOOK_SOON"):
         monkeypatch.setattr(name, 0.0)
     slices = {"artifact": CART, "targetInstances": 1, "minInstances": 1, "version": "1.0.0"}
@@ -325,7 +328,7 @@ def test_one_member_that_shows_slices_in_an_empty_cluster_changes_nothing(with_l
 
 def test_keepers_that_do_not_know_the_leader_restart_no_member(program, tmp_path, monkeypatch):
     """A growth was interrupted after a new id that sorts first had joined."""
-    for name, seconds in {**QUICK, "aether.generations.alpha.own_node.STUCK": 0.0}.items():
+    for name, seconds in {**QUICK, "aether.generations.alpha.keeper.own_node.STUCK": 0.0}.items():
         monkeypatch.setattr(name, seconds)
     monkeypatch.setattr("aether_keeper.LOOK_EVERY", 0.0)
     known = ["n2", "n3", "n4"]

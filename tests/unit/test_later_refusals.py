@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     required_drains,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (

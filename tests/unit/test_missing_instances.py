@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.placemen
     unsettled_line,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import Policy
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step, Want
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.changes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (
     plan_changes,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_notes import (

@@ -15,7 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_pl
     SlicePlan,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,

@@ -9,10 +9,10 @@ from __future__ import annotations
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import missing_instances
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import missing_instances
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.membership import why_no_member
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import lost_majority
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import lost_majority
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.migrations import Schema
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError

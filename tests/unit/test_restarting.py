@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.changes import plan_changes
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import plan_changes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from builders import cluster, gone, member, stateless

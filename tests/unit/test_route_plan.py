@@ -16,7 +16,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.routes i
     hosts_of,
     route_name,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import route_plan
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    route_plan,
+)
 
 
 class Model:

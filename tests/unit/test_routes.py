@@ -19,12 +19,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
     session as any_api,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    api,
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     autoscaling,
-    lost_routes,
     route_guard,
     route_repair,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper import (
+    lost_routes,
     upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session

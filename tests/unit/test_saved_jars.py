@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session

@@ -14,16 +14,20 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics import waiting
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import entries, failures
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import slices
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
     executor as april,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    races,
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
     restoration,
-    route_guard,
-    slices,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    races,
+    route_guard,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,

@@ -19,7 +19,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import DEFAULT_THRESHOLDS
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint

@@ -16,7 +16,9 @@ import disks
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import intents
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    intents,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (

@@ -17,17 +17,23 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
     session as any_api,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import (
     api,
-    autoscaling,
+    topic_override,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     eviction,
-    left_override,
-    lost_parts,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    autoscaling,
     lost_subscriptions,
     moves,
-    own_drain,
-    topic_override,
     unloading,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper import (
+    left_override,
+    lost_parts,
+    own_drain,
     upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session

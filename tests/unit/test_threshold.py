@@ -13,7 +13,9 @@ from ansible.parsing.dataloader import DataLoader
 from ansible.template import Templar
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import threshold
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info

@@ -14,7 +14,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection i
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.answers import Answered
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import Load
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
 from simnode.testing import SimCluster

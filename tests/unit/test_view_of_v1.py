@@ -12,7 +12,9 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from fakes import spoken
 
 SHOP, CART = "org.example:shop:1.0.0", "org.example:cart:1.0.0"

@@ -16,7 +16,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.intents import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (
     Intents,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import steps_left

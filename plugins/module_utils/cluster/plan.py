@@ -73,7 +73,7 @@ class Step:
     running: tuple[str, ...] = ()
     ran: tuple[str, ...] = ()  # the slices that ran before the first step
 
-    # While members have the old address of a new node (generations/alpha/new_address.py):
+    # While members have the old address of a new node (generations/alpha/order/new_address.py):
     skips_drain: bool = False  # whatever the inventory says
     is_urgent: bool = False  # a restart that follows the step before it without any wait
     precedes_urgent: bool = False

@@ -19,8 +19,8 @@ from .alpha import advice as alpha_advice
 from .alpha import members as alpha_members
 from .alpha import slice_rules as alpha_rules
 from .alpha import slices as alpha_slices
-from .alpha.api import v1
-from .alpha.runbook import runbook
+from .alpha.dialect.api import v1
+from .alpha.dialect.runbook import runbook
 from .alpha.runbook_program import RunbookSlices
 from .nodes import NODES
 from .rc4 import advice as rc4_advice

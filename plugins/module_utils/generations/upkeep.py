@@ -9,7 +9,7 @@ from __future__ import annotations
 from ..api.management.api import Api
 from ..basics.release import RC4, Release
 from ..operations.state.upkeep import KeeperHost, Upkeep
-from .alpha import upkeep as alpha_upkeep
+from .alpha.keeper import upkeep as alpha_upkeep
 from .rc4 import upkeep as rc4_upkeep
 from .rc4.api import rc4
 

@@ -82,7 +82,7 @@ class Disk(JarFolder):
             write_whole(io.BytesIO(json.dumps(note).encode() + b"\n"), path, 0o640)
 
     def has_intents(self, folder: str | None) -> bool:
-        """Whether a drain that ran on this host has left a note. See alpha/intents.py."""
+        """Whether a drain that ran on this host has left a note. See alpha/instances/intents.py."""
         base = os.environ.get("XDG_STATE_HOME") or "~/.local/state"
         return any(Path(folder or base + "/pragmatica.aether").expanduser().glob("drain-*.json"))
 

@@ -21,8 +21,8 @@ from ...operations.status.lost_members import (
     replacement_of_unreachable,
     replacement_on_new_hosts,
 )
-from .changes import plan_changes
-from .ordering import members_of, short_lists
+from .order.changes import plan_changes
+from .order.ordering import members_of, short_lists
 
 NOT_ADDED = (
     "The inventory has %s, and not every peer list does. If it was removed, take it out of the"

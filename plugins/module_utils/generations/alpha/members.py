@@ -20,17 +20,18 @@ from ...cluster.routes import Routing
 from ...operations.best_effort import best_effort
 from ...operations.members.quorum_check import restarts_for_slices
 from ...operations.session import Session
-from . import drain, missing_instances
-from .api import v1
-from .changes import plan_changes
-from .leaving import once_drained
-from .lost_majority import oldest_without_leader
-from .lost_subscriptions import read_delivery
-from .lowered_counts import lowered_counts
+from .dialect.api import v1
+from .drains import drain
+from .drains.lowered_counts import lowered_counts
+from .drains.required_drains import refused_drains
+from .instances import missing_instances
+from .instances.lost_subscriptions import read_delivery
+from .instances.route_guard import RouteGuard
 from .node_change import NodeChange
-from .required_drains import refused_drains
-from .route_guard import RouteGuard
-from .steps import with_peer_lists
+from .order.changes import plan_changes
+from .order.leaving import once_drained
+from .order.lost_majority import oldest_without_leader
+from .order.steps import with_peer_lists
 
 
 class Members:

@@ -55,14 +55,14 @@ from ...operations.routes import read_routing
 from ...operations.session import Session, common_result
 from ...operations.step_log import StepLog
 from ...operations.via_leader import write_through
-from . import drain
-from .api import v1
-from .autoscaling import undo_autoscaling
-from .changes import check_step
-from .eviction import Eviction
-from .leaving import leaving_during
-from .ordering import proposed_leader
-from .route_guard import RouteGuard
+from .dialect.api import v1
+from .drains import drain
+from .drains.eviction import Eviction
+from .instances.autoscaling import undo_autoscaling
+from .instances.route_guard import RouteGuard
+from .order.changes import check_step
+from .order.leaving import leaving_during
+from .order.ordering import proposed_leader
 
 # Seconds. A new leader is elected within 18 s, and a dead member leaves the views after 18 s.
 GATE_TIMEOUT = 45.0

@@ -27,7 +27,7 @@ from ...host.slice_jar import read_slice
 from ...operations.generation import JarStore
 from ...operations.session import Session
 from ...operations.via_leader import able, ask, ask_members
-from .autoscaling import own_minimum
+from .instances.autoscaling import own_minimum
 
 
 class SliceRules:

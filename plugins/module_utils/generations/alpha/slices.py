@@ -20,14 +20,14 @@ from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...operations.applications.slices import PlainSlices
 from ...saving.saved import Saved
-from .autoscaling import minimums_for
-from .executor import Executor
-from .held_counts import hold_counts
-from .moves import Moves
-from .removal_room import make_room_for_removal
-from .restoration import Restoration
-from .rollout import Rollout
-from .route_guard import RouteGuard
+from .deploying.executor import Executor
+from .deploying.restoration import Restoration
+from .deploying.rollout import Rollout
+from .drains.removal_room import make_room_for_removal
+from .instances.autoscaling import minimums_for
+from .instances.held_counts import hold_counts
+from .instances.moves import Moves
+from .instances.route_guard import RouteGuard
 
 LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
 

@@ -10,7 +10,9 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import MAX_ANSWER, Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import via_leader
 
 MEMBERS = {e.name: e for e in parse_endpoints(["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2"])}

@@ -21,7 +21,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load imp
     Reading,
     in_window,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
 
 WORK = "org.example:work:1.0.0"
 OF_APRIL = """\

@@ -8,8 +8,10 @@ from unittest.mock import Mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     eviction,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     moves,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (

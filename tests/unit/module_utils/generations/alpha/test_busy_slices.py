@@ -9,8 +9,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.counters
     Calls,
     Counters,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
-    api,
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     busy_slices,
     eviction,
 )

@@ -9,7 +9,9 @@ from unittest.mock import MagicMock
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import eviction
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
+    eviction,
+)
 
 pytestmark = pytest.mark.parametrize("error", [AetherError, EndpointTrouble])
 

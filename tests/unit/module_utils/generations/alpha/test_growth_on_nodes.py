@@ -10,7 +10,9 @@ from contextlib import closing
 import pytest
 import routed
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import moves
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    moves,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     counts,

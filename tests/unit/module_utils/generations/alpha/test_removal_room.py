@@ -9,10 +9,12 @@ import json
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     removal_room,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.moves import Moves
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.moves import (
+    Moves,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     counts,
 )

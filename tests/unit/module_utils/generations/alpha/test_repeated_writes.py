@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     repeated_writes,
     route_guard,
 )

@@ -11,11 +11,13 @@ from functools import partial
 import pytest
 import routed
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     moves,
     route_repair,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,

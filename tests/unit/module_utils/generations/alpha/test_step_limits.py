@@ -8,7 +8,9 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step, Want
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import ordering
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order import (
+    ordering,
+)
 from builders import cluster, gone, member, stateless
 from test_changes import FIVE, SEVEN, THREE, check_step, codes, order, plan_changes
 from test_growth import BUSY, Busy

@@ -11,8 +11,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.routes import Routing
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     eviction,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     route_guard,
     route_plan,
     unload_order,

@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_ru
     read_rule,
     unheld_subscribers,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (

@@ -1,0 +1,574 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Keeps routes reachable while instances unload. moves.py keeps the subscriptions.
+
+route_plan.py chooses each move. The tables are read again after it, because the leader decides
+where an instance starts and which one goes. route_repair.py brings back what is lost anyway.
+"""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
+
+from ....basics.errors import AetherError
+from ....basics.waiting import wait_for
+from ....cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
+from ....cluster.model import DRAINING, View
+from ....cluster.placement import SETTLING, unsettled, wanted_numbers
+from ....cluster.report import short
+from ....cluster.routes import Routing
+from ....operations.applications.released import read_documents
+from ....operations.best_effort import best_effort
+from ....operations.routes import check_routes
+from ....operations.session import Session
+from ....operations.via_leader import WriteFailed, write_through
+from ....saving.blueprint_files import from_note as from_file_note
+from ....saving.blueprint_files import held_slices, note_of
+from ..order.leaving import found_by_address
+from .drain_progress import BestEffort, follow_drain
+from .intents import Intents, intents_of
+from .missing_instances import apply_again, start_missing
+from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
+from .repeated_writes import RepeatedWrites
+from .route_plan import Move, RoutePlanner
+from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
+from .route_tables import RouteTables, names
+from .unload_order import UnloadOrder
+from .unloading import keeping_subscriptions
+
+# All in seconds.
+MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
+
+MOST_FAILED_DRAINS = 2  # of one member
+MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
+SIDE_EFFECTS = (
+    "To keep routes reachable, members may be drained and put back on duty, and slices may get"
+    " extra instances for a while."
+)
+
+
+class RouteGuard:
+    """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``.
+
+    ``spared``: members that it never drains on its own account. ``reserve``: those that it
+    drains only if no other move lowers a count. ``drained``: those that it has drained.
+    ``predicts_unloads``: it may rely on unload_order.py, which saves drains but can be wrong.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        moves: Moves | None = None,
+        intents: Intents | None = None,
+        spared: Collection[str] = (),
+        reserve: Collection[str] = (),
+        seconds: float = MOVES_WITHIN,
+        predicts_unloads: bool = False,
+    ):
+        self.session = session
+        self.moves = moves or Moves(session)
+        self.intents = intents or intents_of(session)
+        self._spared = {self.moves.node, *spared}
+        self._reserve = set(reserve)
+        self.drained: set[str] = set()
+        self._failed_drains: Counter[str] = Counter()
+        self._predicts_unloads = predicts_unloads
+        self._order = UnloadOrder()
+        self._repeated_writes = RepeatedWrites(session)
+        self._has_stuck_drain = False
+        self._has_moved = False
+        self._drained_at = NEVER
+        self._seconds_left = seconds
+        self._tables = RouteTables(session)
+        self._repair = RouteRepair(session, self._tables, self.moves)
+
+    # --- extra instances
+
+    def extras(self) -> dict[str, Extra]:
+        """Read the slices that have more instances than wanted, for the sake of routes."""
+        noted = self._tables.noted()
+        return {a: counts for a, counts in noted.items() if counts.running > counts.wanted}
+
+    def want(self, counts: Mapping[str, int], blocked: Collection[str] = ()) -> dict[str, Extra]:
+        """Note requested counts. Running instances above them become extra ones.
+
+        ``blocked``: slices that cannot be scaled directly, because their minimum was raised.
+        """
+        noted = self._tables.noted()
+        extras = {artifact: extra for artifact, extra in noted.items() if artifact not in counts}
+        planner = self._planner()
+        for artifact in planner.above(counts):
+            may_do_harm = artifact in planner.routing.hosts or planner.routing.unread
+            if counts[artifact] and (may_do_harm or artifact in blocked):
+                extras[artifact] = Extra(counts[artifact], planner.layout.targets[artifact])
+        # An outdated entry would explain a requested count as extra instances.
+        if extras != noted or from_note(self._tables.overrides, counts):
+            self._tables.note(extras)
+        return extras
+
+    def member_to_restart(self) -> str:
+        """Name a member after whose restart extra instances can go. Empty if there is none."""
+        counts = wanted_counts(self.extras())
+        return self._planner().member_to_restart(counts) if counts else ""
+
+    # --- before instances unload
+
+    def forecast(self, counts: Mapping[str, int]) -> list[str]:
+        """Say what else may change on the way to these counts. 0 removes a slice."""
+        leaving = [artifact for artifact, count in counts.items() if not count]
+        planner = self._planner(leaving)
+        lowered = set(planner.above(counts)).intersection(planner.routing.routes) - set(leaving)
+        lost = planner.routing.lost_slices().difference(leaving)
+        exposed = planner.exposed_by_removal()
+        sentences = []
+        if lost:
+            sentences.append(f"One more instance would repair the lost routes of {names(lost)}.")
+        delivery = planner.routing.delivery
+        if unsubscribed := set(delivery.unsubscribed).difference(leaving):
+            sentences.append(
+                f"One more instance would repair the subscription of {names(unsubscribed)}."
+            )
+        if delivery.overridden:
+            sentences.append(f"The topic names on {names(delivery.overridden)} would be restored.")
+        if delivery.misdirected:
+            sentences.append(f"The instances on {names(delivery.misdirected)} would be moved.")
+        if unfinished := {*self._repair.unfinished(), *self._tables.lowered_minimums()}:
+            sentences.append(f"An interrupted repair of {names(unfinished)} would be finished.")
+        if lowered:
+            sentences.append(
+                f"{names(lowered)} would go down one instance at a time, which may need the"
+                " restart of a member."
+            )
+        if exposed:
+            sentences.append(
+                f"{names(leaving)} may be scaled down first. If that is not enough, requests to"
+                f" {names(exposed)} may fail for a few seconds."
+            )
+        if sentences:
+            sentences.append(SIDE_EFFECTS)
+        if lowered and not planner.lowering({a: counts[a] for a in lowered}):
+            member = planner.member_to_restart(counts) or "a member"
+            sentences.append(f"No instance can go safely before a restart of {member}.")
+        return sentences
+
+    def preview_lowering(self, counts: Mapping[str, int]) -> None:
+        """In check mode, list the first move of ``lower``."""
+        if counts:
+            planner = self._planner()
+            highest = [Move("unload", artifact) for artifact in planner.above(counts)]
+            self._preview(planner.lowering(counts) or next(iter(highest), None))
+
+    def preview_removal(self, artifacts: Collection[str], for_good: bool) -> None:
+        """In check mode, list the first move of ``shrink`` or ``before_removal``."""
+        planner = self._planner(artifacts)
+        if not (artifacts and planner.exposed_by_removal()):
+            return
+        if lowest := self._lowest_counts(artifacts, for_good):
+            self.moves.allow(lowest)
+            minimums = {**planner.layout.minimums, **lowest}
+            planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
+        self._preview(planner.shrinking() or planner.before_removal())
+
+    def preview_protection(self, artifacts: Collection[str], fixed: Collection[str]) -> None:
+        """In check mode, list the first move of ``before_removal``."""
+        self._preview(self._planner(artifacts).before_removal(fixed) if artifacts else None)
+
+    def _preview(self, move: Move | None) -> None:
+        """Later moves depend on where the leader starts and unloads instances."""
+        if move is None:
+            return
+        if move.kind == "add":
+            self._repair.add([move.subject])
+        elif move.kind == "unload":
+            self.moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
+        else:
+            with keeping_subscriptions(self.session, [move.subject]):
+                request = self.session.dialect.drain(move.subject)
+                write_through(self.session, request, f"drain {move.subject}", lambda: True)
+
+    def forecast_drain(self, member: str) -> list[str]:
+        exposed = self._planner().exposed_by_drain(member)
+        return [f"Only {member} is known to run {names(exposed)}.", SIDE_EFFECTS] if exposed else []
+
+    def can_lower_together(self, artifacts: Collection[str]) -> bool:
+        return self._planner().can_lower_together(artifacts)
+
+    def lower(self, counts: Mapping[str, int], keep_room: bool = False) -> None:
+        """Unload instances one at a time. Raises AetherError (``routes_at_risk``).
+
+        ``keep_room``: a drain follows, which an instance on the last free member would block.
+        """
+        planner = self._follow(lambda planner: self._next_lowering(planner, counts, keep_room))
+        for artifact in planner.above(counts):
+            exposed = planner.exposed_by_unload(artifact)
+            why = "The cluster has not kept a lower count, or has taken too long."
+            if planner.routing.unread:
+                why = " ".join(planner.routing.problems())
+            elif exposed:
+                why = f"With one less, members could lose the routes of {names(exposed)}."
+            count = planner.layout.targets[artifact]
+            message = f"{short(artifact)} stays at {count} instances. {why}"
+            raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
+
+    def _next_lowering(
+        self, planner: RoutePlanner, counts: Mapping[str, int], keep_room: bool
+    ) -> Move | None:
+        """Choose the move toward these counts that risks least."""
+        if safe_unload := planner.unloading(counts):
+            return safe_unload
+        predicting = replace(planner, knows_order=self._may_predict())
+        is_confirmed = self._order.is_confirmed(planner.layout.witness)
+        if is_confirmed and (predicted_move := predicting.toward(counts)):
+            return predicted_move
+        if protection := planner.lowering(counts, keep_room):
+            return protection
+        with_reserve = replace(planner, drainable=self._drainable())
+        if drain_of_reserve := with_reserve.toward(counts):
+            return drain_of_reserve
+        # An unconfirmed prediction is the last resort: else a member would stop without a drain.
+        return predicting.unloading(counts)
+
+    def lower_where_easy(self, counts: Mapping[str, int]) -> None:
+        """Unload those instances that can go without any other move."""
+        self._follow(lambda planner: planner.unloading(counts))
+
+    def outlast_repeated_writes(self, moves: Iterable[Move]) -> bool:
+        """Wait until no repeated start or unload can undo these moves. True if that took time.
+
+        After a stuck drain, every move is a repair: its stale entry may draw calls, and the tables
+        have forgotten the instances that are left on that member.
+        """
+        if self.session.check_mode or self._has_stuck_drain:
+            return False
+        return self._repeated_writes.outlast(moves, meanwhile=self.repair)
+
+    def lower_at_once(self, counts: Mapping[str, int]) -> None:
+        """Unload the instances that ``lower`` has left, although that may cost routes."""
+        self.session.observe()
+        self.moves.allow(counts)
+        for artifact in self._planner().above(counts):
+            self.moves.set_count(artifact, counts[artifact])
+
+    def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
+        """Scale slices down until their removal costs no other one its routes.
+
+        They keep their own minimums, unless they go ``for_good``, without a new version.
+        """
+        if not (artifacts and self._planner(artifacts).exposed_by_removal()):
+            return
+        self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
+        self.moves.allow(self._lowest_counts(artifacts, for_good))
+        self._follow(RoutePlanner.shrinking, artifacts)
+
+    def _lowest_counts(self, leaving: Collection[str], for_good: bool) -> dict[str, int]:
+        """Return how far leaving slices may go below the minimums that the cluster shows."""
+        if for_good:
+            return dict.fromkeys(leaving, 1)
+        return {a: own for a, own in held_slices(self._tables.overrides).items() if a in leaving}
+
+    def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
+        """Protect the other slices from the removal of these, or announce a gap and return True.
+
+        ``fixed``: slices whose counts must not change.
+        """
+        if not (artifacts and self._planner(artifacts).exposed_by_removal()):
+            return False
+        planner = self._follow(lambda planner: planner.before_removal(fixed), artifacts)
+        exposed = planner.exposed_by_removal()
+        self._announce_gap(exposed)
+        self._repair.make_room(exposed.difference(fixed))
+        return bool(exposed)
+
+    def before_drain(self, member: str, keep_room: bool) -> None:
+        """Protect the slices that are known on this member only, or announce the gap.
+
+        ``keep_room``: a drain follows, and not a plain stop.
+        """
+        planner = self._follow(lambda planner: planner.before_drain(member, keep_room))
+        if keep_room and self.outlast_repeated_writes([Move("drain", member)]):
+            planner = self._planner()
+        if planner.routing.unread:
+            raise AetherError("routes_at_risk", " ".join(planner.routing.problems()))
+        self._announce_gap(planner.exposed_by_drain(member))
+
+    def empty(
+        self, member: str, timeout: float = 0.0, watch: Callable[[View], None] | None = None
+    ) -> bool:
+        """Drain the member as far as possible, and keep the routes. False if a slice has no room.
+
+        The leader may move a slice twice, and then unloads another instance.
+        ``watch``: gets the leader's view at each poll.
+        """
+        expected = set().union(*self._tables.routing.routes.values())
+
+        def keep_routes() -> None:
+            view = self.moves.leaders_view()
+            moved_twice = surplus_after_move(view, member)
+            if moved_twice:
+                self._keep_surplus(moved_twice)
+            if watch:
+                watch(view)
+            table = self.session.ask_witness(self.session.dialect.route_table)
+            if expected.difference(table or ()):
+                self.session.observe()
+                self.start_repair(starting=self._planner().moved_by_drain(member))
+
+        is_empty = follow_drain(BestEffort(self.moves, member), timeout, keep_routes)
+        if is_empty:
+            self.session.observe()
+            self.repair()  # nobody does that while the member is stopped
+        else:
+            self._has_stuck_drain = True
+            self._keep_surplus(self.session.last.layout.targets)
+        return is_empty
+
+    def _keep_surplus(self, artifacts: Collection[str]) -> None:
+        """Keep what a drain has started too many as extra instances, if it cannot go safely.
+
+        Else the leader unloads one on any member, when the move has ended or is given up.
+        """
+        self.session.observe()
+        planner = self._planner()
+        surplus = [
+            artifact
+            for artifact in set(planner.with_surplus()).intersection(artifacts)
+            if artifact in planner.routing.subscribers or planner.exposed_by_unload(artifact)
+        ]
+        self._repair.raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
+
+    def _announce_gap(self, exposed: Collection[str]) -> None:
+        if exposed:
+            self.session.say(
+                f"Requests to {names(exposed)} may fail for a few seconds: the members forget"
+                " these routes until another instance has started."
+            )
+
+    # --- afterwards
+
+    def start_repair(self, starting: Collection[str] = ()) -> list[str]:
+        """Start an instance of each slice with lost routes, and return those slices.
+
+        ``starting``: slices whose routes may not be announced yet.
+        """
+        return self._repair.start(starting)
+
+    def repairable(self) -> set[str]:
+        return self._repair.repairable()
+
+    def repair(self, ignored: Collection[str] = ()) -> None:
+        """Repair lost routes, and wait for that. Only ``finish`` judges the outcome."""
+        self._repair.complete(ignored)
+
+    def finish(self) -> list[str]:
+        """Remove extra instances, announce slices that are known on one host only, and judge.
+
+        Returns remarks. Raises AetherError (``lost_routes``).
+        """
+        if self.session.check_mode or not self.session.dialect.TOPOLOGY:
+            return []
+        for artifact, count in self._repair.unfinished().items():
+            self.moves.scale(artifact, count, STARTS_WITHIN)
+        self._repair.restore_minimums()
+        if self.session.actions:
+            self.unload_surplus()
+        self._follow(lambda planner: planner.draining(sorted(planner.routing.delivery.misdirected)))
+        planner = self._remove_extras()
+        if self.session.actions:  # a second run changes nothing
+            planner = self._lower_risk(planner)
+            self.unload_surplus()  # those moves can leave a stale entry, too
+        extras = self.extras()
+        if NOTE in self._tables.overrides:
+            self._tables.note(extras)
+            self.align_blueprints()
+        if planner.routing.problems():
+            start_missing(self.session, self.session.last)  # no count is left to raise
+            check_routes(self.session)
+        remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+        lacking = planner.lacking() if self._has_moved else ()
+        if lacking:
+            remarks.append(f"Warning: an instance of {names(lacking)} is missing. Run status.")
+        return remarks
+
+    def _remove_extras(self) -> RoutePlanner:
+        return self._follow(lambda planner: planner.toward(wanted_counts(self.extras())))
+
+    def _lower_risk(self, planner: RoutePlanner) -> RoutePlanner:
+        """Drain forgotten hosts as long as that helps: each drain may also leave stale entries."""
+        while self._seconds_left > 0 and not planner.routing.unread:
+            at_risk = planner.routing.at_risk()
+            move = planner.announcing(at_risk)
+            if move is None:
+                break
+            self._make(move, planner.routing)
+            planner = self._remove_extras()
+            if len(planner.routing.at_risk()) >= len(at_risk):
+                break
+        return planner
+
+    def align_blueprints(self) -> None:
+        """Write lowered counts into their blueprints.
+
+        A new leader or a restore would start the higher number, and then unload the difference.
+        Only where the cluster keeps the file: else people must show the same file to save_state.
+        """
+        numbers = wanted_numbers(self.session.last)
+        reasons = {}
+        for document in read_documents(self.session):
+            file = from_file_note(self._tables.overrides.get(note_of(document.id)))
+            for artifact in document.slices.keys() & numbers.keys():
+                count = numbers[artifact][0]
+                if file and not file.more and document.slices[artifact] > count:
+                    reasons[artifact] = f"{artifact} has {count} instances."
+        apply_again(self.session, numbers, reasons)
+
+    # --- moving
+
+    def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
+        untouched = self._reserve - self.drained
+        return self._tables.planner(self._drainable() - untouched, leaving)
+
+    def _may_predict(self) -> bool:
+        look = self.session.last
+        is_leaders_list = look.layout.witness == look.leader
+        return self._predicts_unloads and is_leaders_list and not self._order.was_wrong
+
+    def _drainable(self) -> frozenset[str]:
+        look = self.session.last
+        # A keeper cannot note a drain on the other hosts, so nobody would undo it.
+        may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
+        untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
+        drainable = untried - self._spared - found_by_address(look) if may_drain else set()
+        return look.layout.on_duty & drainable
+
+    def _follow(
+        self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
+    ) -> RoutePlanner:
+        """Make moves until none is left. Returns the situation then."""
+        tries: Counter[tuple[Move | None, str]] = Counter()
+        has_waited = False
+        while True:
+            planner = self._planner(leaving)
+            if planner.routing.problems():
+                self.repair(leaving)
+                planner = self._planner(leaving)
+            clearing = planner.clearing() if self._has_moved else None
+            move = clearing or choose(planner)
+            if move is None or planner.routing.unread or self._seconds_left <= 0:
+                return planner
+            # Wait only once for each move, because an entry can flap without end.
+            if not has_waited and self.outlast_repeated_writes([move]):
+                has_waited = True
+                continue  # the cluster may have changed meanwhile
+            has_waited = False
+            situation = (move, str(sorted(planner.layout.targets.items())))
+            tries[situation] += 1
+            if tries[situation] > MOST_TRIES:
+                return planner
+            self._make(move, planner.routing)
+
+    def _make(self, move: Move, before: Routing) -> None:
+        """Make a move, and wait until the tables show it."""
+        began = time.monotonic()
+        if move.kind == "drain":
+            self._drain(move.subject)
+            self._drained_at = time.monotonic()
+        elif move.kind == "unload":
+            self._unload(move.subject)
+        else:
+            self.session.say(f"Starting an extra instance to keep {short(move.subject)} reachable.")
+            self._repair.add([move.subject])
+            waiting = [f"Waiting for the extra instance of {short(move.subject)} to start."]
+            self.moves.until(
+                lambda: waiting if self._repair.is_short(move.subject) else [], STARTS_WITHIN
+            )
+        self._has_moved = True
+        self._wait_until_announced(before)
+        self._seconds_left -= time.monotonic() - began
+
+    def unload_surplus(self) -> None:
+        """Make the leader unload instances above a count now, not within 30 s after the play.
+
+        Those that could cost routes become extra instances instead, if the members can hold them.
+        """
+        layout = self.session.last.layout
+        if DRAINING in layout.states.values():
+            return
+        for artifact in self._planner().with_surplus():
+            planner = self._planner()
+            count = planner.counted(artifact)
+            if planner.exposed_by_unload(artifact) and count <= len(layout.on_duty):
+                self._repair.raise_counts({artifact: count})
+                self.session.observe()
+            else:
+                self.moves.scale(artifact, layout.targets[artifact])
+
+    def _unload(self, artifact: str) -> None:
+        before = self._planner().layout
+        count = before.targets[artifact] - 1
+        self.moves.allow({artifact: count})
+        # A count that is set during the recount is carried out twice. An unload waits for its own.
+        time.sleep(max(0.0, self._drained_at + RECOUNTS_AFTER - time.monotonic()))
+        try:
+            self.moves.scale(artifact, count, RECOUNTS_AFTER)  # an entry that stays longer is stale
+        except WriteFailed as error:
+            if not error.is_below_minimum:  # the autoscaler has just raised it
+                raise
+        self._order.compare(artifact, before, self.session.last.layout)
+
+    def _drain(self, member: str) -> None:
+        """Move the member's instances, and put it back on duty."""
+
+        def is_over() -> bool:
+            """Tell whether the leader has also moved the stale entries, which removes them."""
+            view = self.moves.leaders_view()
+            return view.lifecycle.get(member) != DRAINING
+
+        self.session.say(f"Moving {member}'s instances, so that all members learn their routes.")
+        is_noted = bool(self.intents.get(member))  # by an earlier step, with counts to restore
+        if not is_noted:
+            self.intents.store(self.intents.make(member, {}, hold=False))
+        self.drained.add(member)
+        is_empty = False
+        with best_effort(self.session, f"move the instances of {member}"):
+            is_empty = self.empty(member)
+            wait_for(is_over, 2 * PER_SLICE if is_empty else 0)
+        if not is_empty:
+            self._failed_drains[member] += 1
+        self.session.observe()
+        if is_empty:
+            with best_effort(self.session, f"keep {member} free"):
+                self._drop_unplaced_extras()
+        self.moves.activate(member)
+        if not is_noted:
+            self.intents.drop(member)
+        if not is_empty:  # the leader now unloads what the drain has started too many
+            self.moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
+
+    def _drop_unplaced_extras(self) -> None:
+        """Give up the extra instances that found no member during a drain. That unloads nothing.
+
+        ``_keep_surplus`` has to count the drained member's stale entry. Once that member is back on
+        duty, the leader would start an instance for it, and no member would be free any more.
+        """
+        planner = self._planner()
+        counts = {}
+        for artifact, extra in self.extras().items():
+            fitting = max(extra.wanted, planner.counted(artifact), len(planner.layout.on_duty))
+            if fitting < extra.running:
+                counts[artifact] = fitting
+        self._repair.raise_counts(counts)
+
+    def _wait_until_announced(self, before: Routing) -> None:
+        """Wait until the tables have the instances that have started since ``before``."""
+
+        def lacks() -> list[str]:
+            now = self._tables.routing
+            late = [a for a in now.routes if now.forgotten_hosts(a) - before.hosts.get(a, set())]
+            return [f"Waiting for the routes of {names(late)}."] if late else []
+
+        self.moves.until(lacks, KNOWN_WITHIN)

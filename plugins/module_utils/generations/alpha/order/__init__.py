@@ -1,0 +1,8 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Decides in which order members restart, join and stop.
+
+These are pure functions of what the members have said. Begin with changes.py.
+"""
