@@ -12,7 +12,7 @@ from typing import Any
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.host.rebooting import place_of
+from ..module_utils.host.system.rebooting import place_of
 
 
 class ActionModule(ActionBase):

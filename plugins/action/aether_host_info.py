@@ -17,8 +17,8 @@ from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.basics.errors import Data
-from ..module_utils.host.reachability import reach_targets
-from ..module_utils.host.sections import Database
+from ..module_utils.host.config.sections import Database
+from ..module_utils.host.preflight.reachability import reach_targets
 from ..plugin_utils.ansible_compat.connections import LOCAL, use_pipelining
 from ..plugin_utils.hosts.facts import wanted
 from ..plugin_utils.inventory.cluster import Inventory

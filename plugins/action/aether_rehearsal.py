@@ -20,7 +20,7 @@ from ..module_utils.basics.errors import AetherError, Data, with_code
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.times import stamp
 from ..module_utils.generations.nodes import NODES, api_of
-from ..module_utils.host.node_jar import of_jar
+from ..module_utils.host.jars.node_jar import of_jar
 from ..plugin_utils.ansible_compat.connections import use_pipelining
 from ..plugin_utils.ansible_compat.remote_host import RemoteHost
 from ..plugin_utils.inventory.cluster import Inventory

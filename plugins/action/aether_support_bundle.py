@@ -26,7 +26,7 @@ from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.files import replacing
 from ..module_utils.basics.times import stamp
 from ..module_utils.host import support
-from ..module_utils.host.machine import read_text
+from ..module_utils.host.system.machine import read_text
 from ..plugin_utils.hosts.facts import for_plan
 from ..plugin_utils.hosts_action import HostsAction
 from ..plugin_utils.inventory.cluster import Inventory

@@ -11,7 +11,7 @@ from importlib.util import find_spec
 from typing import Any
 
 from ..module_utils.api import redaction
-from ..module_utils.host.systemd import command_line, environment_lines, plain_value
+from ..module_utils.host.system.systemd import command_line, environment_lines, plain_value
 from ..plugin_utils.ansible_compat.workers import load_for_workers
 from ..plugin_utils.hosts.facts import jar_checksum, jar_refusal
 from ..plugin_utils.hosts.old_host import shared_variables, wrong_old_host

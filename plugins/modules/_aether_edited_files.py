@@ -66,9 +66,9 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import required
-from ..module_utils.host.edited_files import keep_copies
-from ..module_utils.host.running import text_of
-from ..module_utils.host.written_files import FILE
+from ..module_utils.host.config.edited_files import keep_copies
+from ..module_utils.host.installed.running import text_of
+from ..module_utils.host.installed.written_files import FILE
 
 ARGUMENT_SPEC = {
     **required(record="path"),

@@ -63,7 +63,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options, required
 from ..module_utils.host.inspection import OPTIONS, inspect_host, running_keeper
-from ..module_utils.host.locking import change_lock
+from ..module_utils.host.notes.locking import change_lock
 
 LOCK = {
     **required(doing="str", seconds="float", path="path"),

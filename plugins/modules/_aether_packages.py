@@ -61,9 +61,9 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, with_code
 from ..module_utils.basics.options import options
-from ..module_utils.host.machine import read_text
-from ..module_utils.host.packages import Apt, Dnf
-from ..module_utils.host.runtimes import OS_RELEASE
+from ..module_utils.host.system.machine import read_text
+from ..module_utils.host.system.packages import Apt, Dnf
+from ..module_utils.host.system.runtimes import OS_RELEASE
 
 ARGUMENT_SPEC = options(
     manager=("apt", "dnf"), state=("checked", "downloaded", "upgraded"), refresh=True, releasever=""

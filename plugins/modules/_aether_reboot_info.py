@@ -46,8 +46,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import AetherError, with_code
 from ..module_utils.basics.options import options
-from ..module_utils.host.packages import Dnf
-from ..module_utils.host.rebooting import contains, debian_requires_reboot
+from ..module_utils.host.system.packages import Dnf
+from ..module_utils.host.system.rebooting import contains, debian_requires_reboot
 
 ARGUMENT_SPEC = {"manager": {"choices": ["apt", "dnf"]}, **options(controller="")}
 

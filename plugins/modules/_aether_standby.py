@@ -64,8 +64,8 @@ from ..module_utils.basics.files import replacing
 from ..module_utils.basics.options import options
 from ..module_utils.basics.standby import PROMOTED, Standby
 from ..module_utils.host import side
-from ..module_utils.host.obstacles import NEEDS, OF_NODE
-from ..module_utils.host.standby import PROOF, write_note
+from ..module_utils.host.installed.obstacles import NEEDS, OF_NODE
+from ..module_utils.host.notes.standby import PROOF, write_note
 
 ARGUMENT_SPEC = {
     **OF_NODE,

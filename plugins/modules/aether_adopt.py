@@ -46,9 +46,9 @@ import os
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
-from ..module_utils.host.foreign_node import find_node
-from ..module_utils.host.obstacles import OF_NODE
-from ..module_utils.host.takeover import NoRoom, Takeover
+from ..module_utils.host.adopt.foreign_node import find_node
+from ..module_utils.host.adopt.takeover import NoRoom, Takeover
+from ..module_utils.host.installed.obstacles import OF_NODE
 
 ARGUMENT_SPEC = OF_NODE
 

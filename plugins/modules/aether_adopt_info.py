@@ -50,8 +50,8 @@ problems:
 
 from ansible.module_utils.basic import AnsibleModule
 
-from ..module_utils.host.foreign_node import Found, find_node
-from ..module_utils.host.obstacles import OF_NODE
+from ..module_utils.host.adopt.foreign_node import Found, find_node
+from ..module_utils.host.installed.obstacles import OF_NODE
 
 ARGUMENT_SPEC = OF_NODE
 

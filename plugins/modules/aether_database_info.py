@@ -123,8 +123,8 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
-from ..module_utils.host.database_check import check, is_known
-from ..module_utils.host.sections import Database
+from ..module_utils.host.config.sections import Database
+from ..module_utils.host.preflight.database_check import check, is_known
 
 DATABASE = {
     **required(section="str", async_url="str"),

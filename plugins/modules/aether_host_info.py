@@ -382,8 +382,8 @@ from ..module_utils.basics.options import options
 from ..module_utils.basics.release import refusal
 from ..module_utils.basics.standby import Standby
 from ..module_utils.host.inspection import OPTIONS, inspect_host
-from ..module_utils.host.node_jar import of_jar
-from ..module_utils.host.running import refuse_foreign
+from ..module_utils.host.installed.running import refuse_foreign
+from ..module_utils.host.jars.node_jar import of_jar
 
 ARGUMENT_SPEC = {**OPTIONS, **options(refuse_foreign=False, refuse_standby=False)}
 

@@ -138,7 +138,7 @@ msg:
 from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
-from ..module_utils.host.locking import DEFAULT_PATH, change_lock
+from ..module_utils.host.notes.locking import DEFAULT_PATH, change_lock
 
 ARGUMENT_SPEC = {
     **options(state=("taken", "kept", "freed"), seconds=900.0, instead_of=[], hosts={}),

@@ -208,12 +208,14 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.options import options
 from ..module_utils.basics.waiting import wait_for
-from ..module_utils.host import listening, machine, runtimes, service
-from ..module_utils.host.belonging import node_id_of, peers_of
-from ..module_utils.host.node_jar import installed
-from ..module_utils.host.obstacles import NEEDS, OF_NODE, obstacles_of
-from ..module_utils.host.ports import KEEPER, Port, named_ports
-from ..module_utils.host.unit import properties
+from ..module_utils.host.installed import service
+from ..module_utils.host.installed.belonging import node_id_of, peers_of
+from ..module_utils.host.installed.obstacles import NEEDS, OF_NODE, obstacles_of
+from ..module_utils.host.jars.node_jar import installed
+from ..module_utils.host.preflight import listening
+from ..module_utils.host.system import machine, runtimes
+from ..module_utils.host.system.ports import KEEPER, Port, named_ports
+from ..module_utils.host.system.unit import properties
 
 PACKAGE_MANAGERS = ("apt-get", "dnf", "yum", "zypper")
 ARGUMENT_SPEC = {

@@ -319,17 +319,17 @@ from ..module_utils.api.redaction import scrubbed
 from ..module_utils.basics.errors import with_code
 from ..module_utils.basics.options import options, required
 from ..module_utils.generations.rc4.ids import name_in
-from ..module_utils.host.belonging import has_fresh_ids, node_id_of, with_identity
-from ..module_utils.host.drop_in_changes import note_start
-from ..module_utils.host.liveness import keeper_hangs
-from ..module_utils.host.locking import change_lock
-from ..module_utils.host.machine import read_text
-from ..module_utils.host.notes import SOON
-from ..module_utils.host.removal import purge
-from ..module_utils.host.running import overwritten, refuse_foreign
-from ..module_utils.host.service import end, last_start, secrets
-from ..module_utils.host.unit import UNIT, properties
-from ..module_utils.host.written_files import FILE, WrittenFiles
+from ..module_utils.host.installed.belonging import has_fresh_ids, node_id_of, with_identity
+from ..module_utils.host.installed.drop_in_changes import note_start
+from ..module_utils.host.installed.running import overwritten, refuse_foreign
+from ..module_utils.host.installed.service import end, last_start, secrets
+from ..module_utils.host.installed.written_files import FILE, WrittenFiles
+from ..module_utils.host.notes.locking import change_lock
+from ..module_utils.host.notes.notes import SOON
+from ..module_utils.host.system.liveness import keeper_hangs
+from ..module_utils.host.system.machine import read_text
+from ..module_utils.host.system.unit import UNIT, properties
+from ..module_utils.host.uninstall.removal import purge
 
 COMMANDS = {"started": "start", "restarted": "restart", "stopped": "stop"}
 LOCK = {

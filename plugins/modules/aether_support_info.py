@@ -123,15 +123,15 @@ from ..module_utils.api.redaction import Redactor, secret_values, split_unit
 from ..module_utils.basics.files import read_json
 from ..module_utils.basics.options import options
 from ..module_utils.generations.nodes import NODES, api_of, api_started_with
-from ..module_utils.host import service
-from ..module_utils.host.belonging import peers_of
-from ..module_utils.host.liveness import hangs
-from ..module_utils.host.machine import existing, free_mb, read_text
-from ..module_utils.host.node_jar import of_jar
-from ..module_utils.host.obstacles import FOLDERS
-from ..module_utils.host.process import Process
-from ..module_utils.host.systemd import read_environment
-from ..module_utils.host.unit import UnitFiles, main_process, properties
+from ..module_utils.host.installed import service
+from ..module_utils.host.installed.belonging import peers_of
+from ..module_utils.host.installed.obstacles import FOLDERS
+from ..module_utils.host.jars.node_jar import of_jar
+from ..module_utils.host.system.liveness import hangs
+from ..module_utils.host.system.machine import existing, free_mb, read_text
+from ..module_utils.host.system.process import Process
+from ..module_utils.host.system.systemd import read_environment
+from ..module_utils.host.system.unit import UnitFiles, main_process, properties
 
 DUMPED_WITHIN = 2.0  # seconds, for a thread dump
 ARGUMENT_SPEC = {

@@ -117,12 +117,12 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ..module_utils.basics.errors import Data, with_code
 from ..module_utils.basics.options import options
-from ..module_utils.host import removal
-from ..module_utils.host.installation import Installation, Part
-from ..module_utils.host.kept_states import add_states
-from ..module_utils.host.obstacles import OF_NODE, not_root
-from ..module_utils.host.ownership import inside
-from ..module_utils.host.unit import IN_UNIT, properties
+from ..module_utils.host.installed.obstacles import OF_NODE, not_root
+from ..module_utils.host.installed.ownership import inside
+from ..module_utils.host.system.unit import IN_UNIT, properties
+from ..module_utils.host.uninstall import removal
+from ..module_utils.host.uninstall.installation import Installation, Part
+from ..module_utils.host.uninstall.kept_states import add_states
 
 # The option with the name of each service. A keeper could start its node again, so it goes before.
 SERVICES = {

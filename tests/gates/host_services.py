@@ -12,8 +12,10 @@ import shlex
 import shutil
 import uuid
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import RUNNING
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes.notes import RUNNING
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
+    read_environment,
+)
 from fakes import start_of
 
 UNIT = "/etc/systemd/system/aether.service"

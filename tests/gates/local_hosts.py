@@ -21,8 +21,12 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import NamedTuple
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
+    text_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
+    with_lines,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NO_STEP,
     NodeFiles,

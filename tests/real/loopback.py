@@ -18,7 +18,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import configure
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
+    configure,
+)
 from built import Application
 from client import HEADERS, Answer, send
 

@@ -18,7 +18,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import urlencode
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
+    read_environment,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render import (
     alert_rules,
     exporter_files,

@@ -24,7 +24,7 @@ for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node
 
 import large  # noqa: E402
 import rc4  # noqa: E402
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar  # noqa: E402
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar  # noqa: E402
 from api_keys import LabWithKey  # noqa: E402
 from built import Application  # noqa: E402
 from client import Ask  # noqa: E402

@@ -22,8 +22,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.liveness import hangs
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.liveness import hangs
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,
     blueprint,

@@ -45,7 +45,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import (
     rc4 as rc4_api,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import liveness
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import liveness
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,

@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.rc4.api import rc4
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import MAIN_CLASS
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import MAIN_CLASS
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     application,

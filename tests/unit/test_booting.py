@@ -12,8 +12,8 @@ from types import SimpleNamespace
 from unittest import mock
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.booting import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.booting import (
     FORMING,
     GRACE,
     LONGEST,

@@ -12,8 +12,11 @@ import socket
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.booting import MEMBER, Peer
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.booting import (
+    MEMBER,
+    Peer,
+)
 from hostile import BEHAVIOURS, Members, http
 
 NAMES = {

@@ -14,9 +14,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host, read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.relocation import MOVED
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.relocation import (
+    MOVED,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,

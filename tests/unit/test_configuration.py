@@ -9,7 +9,7 @@ from __future__ import annotations
 import tomllib
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
     configure,
     databases,
     values,

@@ -11,12 +11,14 @@ import time
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.database_check import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.database_check import (
     check,
     is_known,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
+    check_hosts,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     environment_lines,
 )
 from test_host_facts import run

@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
     v1,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     check,

@@ -9,8 +9,12 @@ from __future__ import annotations
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import configure
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.sections import repositories_in
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
+    configure,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.sections import (
+    repositories_in,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
     results_of,
 )

@@ -9,16 +9,18 @@ from __future__ import annotations
 import subprocess
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import node_id_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_node import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt.foreign_node import (
     local_repository,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_unit import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt.foreign_unit import (
     ForeignUnit,
     quoted,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.process import Process
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.service import end
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
+    node_id_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.service import end
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.process import Process
 
 PATH = "/etc/systemd/system/shop.service"
 UNIT = """\

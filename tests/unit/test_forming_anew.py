@@ -11,7 +11,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import with_identity
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
+    with_identity,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.restart_journal import (
     interrupted,
 )

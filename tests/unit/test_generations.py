@@ -11,7 +11,7 @@ import zipfile
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import version_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import refusal
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import of_jar
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar
 from node_jars import node_jar
 
 

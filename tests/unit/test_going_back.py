@@ -18,13 +18,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.rollback
     Former,
     plan_rollback,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (
+    WrittenFiles,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch import (
     Scratch,
     last_words,
     with_copies,
-)
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import (
-    WrittenFiles,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.scratch_node import (
     ScratchNode,

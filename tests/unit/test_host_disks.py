@@ -13,7 +13,7 @@ from types import SimpleNamespace
 
 import pytest
 from ansible.errors import AnsibleConnectionFailure
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import jar_folder
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import jar_folder
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import (
     NO_NODE,
     Disk,

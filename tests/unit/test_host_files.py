@@ -11,11 +11,13 @@ import tomllib
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.files import replacing
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.configuration import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.configuration import (
     configure,
     values,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.sections import settings_in
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.sections import (
+    settings_in,
+)
 
 
 def test_a_write_that_fails_leaves_the_file_as_it_was(tmp_path):

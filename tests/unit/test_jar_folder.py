@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import (
     JarFolder,
     path_of,
 )

@@ -20,7 +20,7 @@ from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import locking
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import locking
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
     keeper_files,
 )

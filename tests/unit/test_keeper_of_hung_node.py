@@ -24,7 +24,7 @@ def hosts(made, monkeypatch):  # noqa: F811
     hosts.seconds = 0.0
     clock = SimpleNamespace(monotonic=lambda: time.monotonic() + hosts.seconds, sleep=time.sleep)
     monkeypatch.setattr("aether.basics.waiting.time", clock)
-    monkeypatch.setattr("aether.host.liveness.PATIENCE", 0.3)
+    monkeypatch.setattr("aether.host.system.liveness.PATIENCE", 0.3)
     for keeper in hosts.keepers.values():
         keeper.host.config.options.update(api="v1", read_timeout=0.3)
         keeper.host.close()

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import state_folder
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.states import state_folder
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     refusing,

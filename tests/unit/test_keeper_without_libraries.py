@@ -16,8 +16,12 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
+    text_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
+    read_environment,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint_files import (
     as_note,
     note_of,

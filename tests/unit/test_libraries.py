@@ -16,7 +16,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.names import as_node_writes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.libraries import Library
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
     slice_jars,

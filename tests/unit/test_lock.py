@@ -13,11 +13,9 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.files import read_json
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
-    booting,
-    inspection,
-    locking,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import locking
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import lifetime as controller
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.locking import lock_verdict
 from hypothesis import given, settings

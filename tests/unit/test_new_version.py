@@ -17,8 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.new_version import (
     NewVersion,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.slice_jar import read_slice
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_jar import (
+    read_slice,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,

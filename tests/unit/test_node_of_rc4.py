@@ -17,12 +17,15 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_s
     MemberStep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
     peers_of,
     with_identity,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.node import Membership
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import digest, text_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
+    digest,
+    text_of,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     comparison,
     start_check,

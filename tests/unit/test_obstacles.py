@@ -9,7 +9,9 @@ from __future__ import annotations
 import os
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import obstacles as module
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
+    obstacles as module,
+)
 
 DEFAULTS = {name: spec["default"] for name, spec in module.OF_NODE.items()}
 OPTIONS = dict(DEFAULTS, user="nobody", group="nogroup")

@@ -14,9 +14,12 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting, inspection
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.node_jar import installed
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import installed
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
+    check_hosts,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     other_releases,
     quorum_check,

@@ -5,8 +5,10 @@
 """Folders to which a node that was installed by hand may write."""
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import output_folders
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.foreign_unit import ForeignUnit
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt.foreign_unit import (
+    ForeignUnit,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import output_folders
 
 OWNER = 990
 

@@ -9,7 +9,7 @@ import shutil
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import (
     packages,
     rebooting,
     runtimes,

@@ -16,10 +16,10 @@ import threading
 import time
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.database_check import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.sections import Database
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.database_check import (
     sign_in,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.sections import Database
 
 PASSWORD = "wörd pw"
 

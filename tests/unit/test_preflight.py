@@ -23,13 +23,14 @@ import pytest
 from ansible.module_utils import basic
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import listening, machine
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import listening
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import machine
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import preflight as operation
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.ports import named_ports
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import lines as lines_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.reachability import reach_findings, reach_targets
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.ports import named_ports
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import check_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import lines as lines_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.reachability import reach_findings, reach_targets
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import ERROR, NOTE, WARNING
 from fakes import parameters
 from hypothesis import given, settings

@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction im
     to_show,
     without_credentials,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     command_line,
     environment_lines,
     read_environment,

@@ -9,8 +9,11 @@ import subprocess
 import sys
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.unit import drop_ins, foreign
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.unit import (
+    drop_ins,
+    foreign,
+)
 
 OURS = "# Managed by the collection pragmatica.aether.\n"
 OF_0_1_0 = OURS[:-1] + " The node's id and its peers are arguments of the service.\n"

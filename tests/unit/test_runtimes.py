@@ -15,8 +15,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings 
     ERROR,
     WARNING,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import machine, runtimes
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight import check_hosts
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.preflight import (
+    check_hosts,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import machine, runtimes
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NO_STEP,
     NodeFiles,

@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     missing_instances,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import path_of
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
     blueprint,

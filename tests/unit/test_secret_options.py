@@ -15,9 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api import redac
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
     MemberStep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import scratch
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
     running,
-    scratch,
     service,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import corrected

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from ansible.playbook.play_context import PlayContext
 from ansible.plugins.loader import connection_loader
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.config_rules import SHORTEST_SECRET
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.config_rules import SHORTEST_SECRET
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.minting import open_keys
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session

@@ -15,8 +15,8 @@ import shutil
 
 import pytest
 from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import obstacles, written_files
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import pack
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import obstacles, written_files
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import pack
 from modules import call
 
 SYSTEMCTL = """#!/bin/sh

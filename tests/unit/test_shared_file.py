@@ -7,7 +7,7 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
     BEGIN,
     END,
     FORMER,

@@ -16,13 +16,15 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
     obstacles,
-    removal,
-    shared_jars,
     written_files,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jar_folder import JarFolder
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import (
+    JarFolder,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall import removal
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
     NO_STEP,
     NodeFiles,

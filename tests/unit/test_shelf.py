@@ -14,7 +14,7 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import booting
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import booting
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved, shelf
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state import (
     Kept,

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.needs import Resource, Route
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.slice_jar import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_jar import (
     BLUEPRINT,
     UnfitJar,
     find_jars,

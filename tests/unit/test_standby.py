@@ -11,7 +11,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby i
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import standby
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.standby import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes.standby import (
     NOTE,
     read_note,
     write_note,

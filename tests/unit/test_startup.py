@@ -16,13 +16,13 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import liveness
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import service
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import liveness
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import service
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import start as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.startup import check_start
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.startup import placeholders
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.startup import placeholders
 from fakes import start_of
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -14,7 +14,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     command_line,
     environment_lines,
     plain_value,

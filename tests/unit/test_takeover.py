@@ -16,8 +16,11 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import foreign_node, takeover
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.process import Process
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt import (
+    foreign_node,
+    takeover,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.process import Process
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root, to act for another user")
 CART = "org/shop/cart/1/cart-1.jar"

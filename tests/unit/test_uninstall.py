@@ -14,15 +14,19 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
-    installation,
-    relocation,
-    removal,
-    shared_jars,
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import relocation
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
+    with_lines,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.kept_states import add_states
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.unit import MARK
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.unit import MARK
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall import (
+    installation,
+    removal,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall.kept_states import (
+    add_states,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.uninstall import (
     uninstall_plan,

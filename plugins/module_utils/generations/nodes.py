@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..basics.release import RC4
-from ..host.node import Node
+from ..host.config.node import Node
 from .alpha import node as alpha
 from .rc4 import node as rc4
 

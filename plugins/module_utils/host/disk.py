@@ -24,10 +24,10 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from ..basics.errors import Data
-from .credentials import running_credentials
-from .file_access import as_user, hand_over, write_whole
-from .jar_folder import DAMAGED, LARGEST_TEXT, JarFolder, path_of
-from .notes import DRAINS, OF_JOBS
+from .installed.credentials import running_credentials
+from .jars.jar_folder import DAMAGED, LARGEST_TEXT, JarFolder, path_of
+from .notes.notes import DRAINS, OF_JOBS
+from .system.file_access import as_user, hand_over, write_whole
 
 MOST_STATES = 5  # of jobs; the newest ones stay
 MANIFESTS = ("META-INF/MANIFEST.MF", "META-INF/slice/")

@@ -21,28 +21,29 @@ from ..basics.errors import Data
 from ..basics.files import read_json
 from ..basics.host_state import HostState
 from ..basics.options import options
-from . import machine, notes
-from .belonging import node_id_of, peers_of
-from .booting import is_locked
-from .crashes import recent_crashes
-from .credentials import running_credentials
+from .config.sections import repositories_in
 from .disk import Disk
-from .liveness import hangs, keeper_hangs
-from .locking import DEFAULT_PATH, holder_of
-from .machine import read_text
-from .maintenance import MARK
-from .node_jar import installed
-from .obstacles import NEEDS, OF_NODE, obstacles_of
-from .ownership import RELEASE, known, name_of, shared_folders
-from .pending_files import invocation_of
-from .relocation import configured_ports, left_behind
-from .running import what_runs
-from .runtimes import find_java, find_python
-from .sections import repositories_in
-from .standby import read_note
-from .state_history import survey
-from .state_reports import state_reports
-from .unit import FENCE, UNIT, main_process, named_in, properties
+from .installed.belonging import node_id_of, peers_of
+from .installed.booting import is_locked
+from .installed.credentials import running_credentials
+from .installed.obstacles import NEEDS, OF_NODE, obstacles_of
+from .installed.ownership import RELEASE, known, name_of, shared_folders
+from .installed.relocation import configured_ports, left_behind
+from .installed.running import what_runs
+from .jars.node_jar import installed
+from .notes import notes
+from .notes.locking import DEFAULT_PATH, holder_of
+from .notes.maintenance import MARK
+from .notes.pending_files import invocation_of
+from .notes.standby import read_note
+from .states.state_history import survey
+from .states.state_reports import state_reports
+from .system import machine
+from .system.crashes import recent_crashes
+from .system.liveness import hangs, keeper_hangs
+from .system.machine import read_text
+from .system.runtimes import find_java, find_python
+from .system.unit import FENCE, UNIT, main_process, named_in, properties
 
 USER_GROUPS = re.compile(r"^\s*USERGROUPS_ENAB\s+yes\b", re.MULTILINE | re.IGNORECASE)
 COMMAND = re.compile(r"^ExecStart=.*", re.M)

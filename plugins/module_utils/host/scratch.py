@@ -33,15 +33,15 @@ from ..api.redaction import scrubbed
 from ..basics.errors import AetherError, Data
 from ..basics.options import options, required
 from ..basics.waiting import wait_for
-from .liveness import reacts
-from .machine import read_text
-from .running import text_of
-from .runtimes import old_systemd
-from .service import HEAD, secrets
-from .shared_file import with_lines
-from .systemd import read_environment, read_options
-from .unit import property_of
-from .written_files import FILE
+from .installed.running import text_of
+from .installed.service import HEAD, secrets
+from .installed.written_files import FILE
+from .system.liveness import reacts
+from .system.machine import read_text
+from .system.runtimes import old_systemd
+from .system.shared_file import with_lines
+from .system.systemd import read_environment, read_options
+from .system.unit import property_of
 
 Node = Mapping[str, Any]
 T = TypeVar("T")

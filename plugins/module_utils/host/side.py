@@ -15,14 +15,16 @@ from typing import Any
 
 from ..basics.errors import Data
 from ..basics.files import read_json
-from . import machine, notes, removal
-from .installation import Installation
-from .kept_states import add_states
-from .listening import open_port
-from .ownership import inside
-from .ports import KEEPER, Port, named_ports
-from .standby import PROOF, read_note
-from .unit import UNIT, foreign, is_own, properties
+from .installed.ownership import inside
+from .notes import notes
+from .notes.standby import PROOF, read_note
+from .preflight.listening import open_port
+from .system import machine
+from .system.ports import KEEPER, Port, named_ports
+from .system.unit import UNIT, foreign, is_own, properties
+from .uninstall import removal
+from .uninstall.installation import Installation
+from .uninstall.kept_states import add_states
 
 RUNNING = ("active", "activating", "reloading", "deactivating")
 

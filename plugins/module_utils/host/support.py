@@ -15,7 +15,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from ..basics.errors import Data, with_code
-from .clocks import clock_findings
+from .preflight.clocks import clock_findings
 
 LOW_DISK_MB, LOW_DISK = 200, 0.05  # a small disk may have less left
 LOW_MEMORY = 0.05  # of what the host has

@@ -21,7 +21,7 @@ from contextlib import contextmanager, suppress
 from glob import glob
 from types import SimpleNamespace
 
-from ..host.machine import read_text
+from ..host.system.machine import read_text
 
 STDOUT = 1
 SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT)

@@ -26,7 +26,7 @@ from ..cluster.plan import Plan, Step, Want
 from ..cluster.routes import Routing
 from ..cluster.serving_capacity import Room
 from ..cluster.slice_plan import Outcome, Policy, SlicePlan
-from ..host.node import Node
+from ..host.config.node import Node
 from ..saving import difference
 from ..saving.saved import Saved
 from ..saving.state import State

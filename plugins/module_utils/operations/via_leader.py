@@ -20,7 +20,7 @@ from ..basics.errors import AetherError, Data
 from ..basics.findings import Finding
 from ..cluster.look import Look
 from ..cluster.refusals import causes_first
-from ..host.config_rules import KEY_ROLES
+from ..host.config.config_rules import KEY_ROLES
 from .session import Question, Session
 
 # The product's words for errors in the request itself. Other members would answer the same.

@@ -12,8 +12,8 @@ from collections.abc import Iterator, Sequence
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
 from ...module_utils.basics.release import Release, refusal
-from ...module_utils.host.configuration import values, variable
-from ...module_utils.host.notes import COPIES
+from ...module_utils.host.config.configuration import values, variable
+from ...module_utils.host.notes.notes import COPIES
 from ...module_utils.operations.members.comparison import USE_PORT, port_change
 from ..inventory.cluster import member_of
 from ..inventory.variables import HostVariables, Variables, value_of

@@ -14,7 +14,7 @@ import yaml
 
 from ...module_utils.api.redaction import NAMED, credentials, is_secret_setting
 from ...module_utils.basics.errors import Data
-from ...module_utils.host.configuration import is_hidden
+from ...module_utils.host.config.configuration import is_hidden
 from ..inventory.variables import options
 from ..plain import plain
 

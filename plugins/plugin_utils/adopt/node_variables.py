@@ -16,9 +16,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from ...module_utils.basics.errors import Data
-from ...module_utils.host.belonging import LIST_ALL_IDS
-from ...module_utils.host.configuration import OWN, broken_rule, values
-from ...module_utils.host.foreign_node import option_value, problem
+from ...module_utils.host.adopt.foreign_node import option_value, problem
+from ...module_utils.host.config.configuration import OWN, broken_rule, values
+from ...module_utils.host.installed.belonging import LIST_ALL_IDS
 
 # Argument, environment variable and key of the file, of which the first that is set counts.
 SOURCES = {

@@ -12,10 +12,10 @@ from typing import Any
 from ...module_utils.basics.findings import Finding
 from ...module_utils.cluster.refusals import ROTATION
 from ...module_utils.generations.nodes import NODES, api_of, api_started_with
-from ...module_utils.host.config_rules import secret_findings
-from ...module_utils.host.description import digest
-from ...module_utils.host.node import tls_files
-from ...module_utils.host.node_jar import generation_on
+from ...module_utils.host.config.config_rules import secret_findings
+from ...module_utils.host.config.description import digest
+from ...module_utils.host.config.node import tls_files
+from ...module_utils.host.jars.node_jar import generation_on
 from ..inventory.cluster import Inventory
 from ..inventory.key_rotation import key_of_playbooks, lockout
 from ..render.generations import of_inventory

@@ -21,8 +21,8 @@ from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data, with_code
 from ...module_utils.basics.release import refusal
 from ...module_utils.generations.nodes import api_of
-from ...module_utils.host.node import Membership
-from ...module_utils.host.node_jar import generation_on, of_jar
+from ...module_utils.host.config.node import Membership
+from ...module_utils.host.jars.node_jar import generation_on, of_jar
 from ...module_utils.operations.members.steps import UPGRADES
 from ..inventory.cluster import Inventory, cluster_name, member_of, members_of, wrong_members
 from ..inventory.download_url import shown
@@ -253,7 +253,7 @@ def _jar_to_check(wants: Data, download: Mapping[str, Any]) -> Data:
 
 
 def for_preflight(inventory: Inventory) -> list[Data]:
-    """One dictionary per host of the cluster, see module_utils/host/preflight.py."""
+    """One dictionary per host of the cluster, see module_utils/host/preflight/preflight.py."""
     hosts = inventory.nodes
     wrong = wrong_members([member_of(host) for host in hosts])
     in_play = HostResults(inventory.here).hosts_to_plan or inventory.play_hosts()

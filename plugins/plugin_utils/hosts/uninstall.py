@@ -12,8 +12,8 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.generations.rc4.ids import name_in
-from ...module_utils.host.belonging import names_one_of
-from ...module_utils.host.running import NOT_OURS
+from ...module_utils.host.installed.belonging import names_one_of
+from ...module_utils.host.installed.running import NOT_OURS
 from ..inventory.cluster import Inventory, Member, members_of
 from ..inventory.monitoring import other_side
 from ..inventory.variables import as_list

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.host.writable import why_no_file
+from ...module_utils.host.system.writable import why_no_file
 from ..ansible_compat.variables import raw_variables
 from ..legacy.names import name_in_use
 from ..run_state import HostResults

@@ -11,8 +11,8 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from ...module_utils.host.config_rules import authority_key
-from ...module_utils.host.machine import read_text
+from ...module_utils.host.config.config_rules import authority_key
+from ...module_utils.host.system.machine import read_text
 
 # Variables of the environment. AWX runs ansible-runner, and then removes what that keeps.
 OF_AWX, OF_RUNNER = "AWX_PRIVATE_DATA_DIR", "AWX_ISOLATED_DATA_DIR"

@@ -28,9 +28,9 @@ from yaml import YAMLError
 from ...module_utils.api.redaction import is_secret_option
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.count_rule import read_rule
-from ...module_utils.host.configuration import values
-from ...module_utils.host.state_folder import checked_folder
-from ...module_utils.host.systemd import PLAIN, PLAIN_FORM
+from ...module_utils.host.config.configuration import values
+from ...module_utils.host.states.state_folder import checked_folder
+from ...module_utils.host.system.systemd import PLAIN, PLAIN_FORM
 from ..ansible_compat.variables import is_from_ansible, loader_of, raw_variables
 from ..plain import plain
 from .instance import instance_settings

@@ -17,8 +17,8 @@ from ansible.utils.display import Display
 
 from ...module_utils.api.application import checked_headers
 from ...module_utils.basics.errors import AetherError, Data
-from ...module_utils.host.systemd import environment_lines
-from ...module_utils.host.written_files import pack
+from ...module_utils.host.installed.written_files import pack
+from ...module_utils.host.system.systemd import environment_lines
 from ..ansible_compat.variables import loader_of
 from ..inventory.cluster import Inventory, members
 from ..inventory.dispensable import why_unusable

@@ -15,7 +15,7 @@ from typing import Any
 from ...module_utils.basics.errors import Data
 from ...module_utils.generations.nodes import NODES, api_of
 from ...module_utils.generations.rc4.ids import members_now, name_in
-from ...module_utils.host.node_jar import generation_on, of_jar
+from ...module_utils.host.jars.node_jar import generation_on, of_jar
 from ..inventory.variables import Variables, value_of
 
 Seen = Mapping[str, Any]  # of aether_host_info or aether_preflight_info

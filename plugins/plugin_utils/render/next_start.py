@@ -11,9 +11,9 @@ from ansible.errors import AnsibleError
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of, api_started_with
-from ...module_utils.host.node import Membership
-from ...module_utils.host.node_jar import generation_on
-from ...module_utils.host.running import NOT_OURS
+from ...module_utils.host.config.node import Membership
+from ...module_utils.host.installed.running import NOT_OURS
+from ...module_utils.host.jars.node_jar import generation_on
 from ..inventory.cluster import SERVICE_OPTIONS, Inventory, member_of, members_of
 from ..inventory.variables import value_of
 from ..run.build_step import repositories_of

@@ -21,12 +21,12 @@ from ...module_utils.api.redaction import is_secret_setting
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_of
-from ...module_utils.host.configuration import OF_VARIABLES, databases, values, variable
-from ...module_utils.host.node import Membership
-from ...module_utils.host.running import SECRET_OPTIONS
-from ...module_utils.host.sections import Database
-from ...module_utils.host.shared_file import with_lines
-from ...module_utils.host.systemd import environment_lines, option_lines, plain_value
+from ...module_utils.host.config.configuration import OF_VARIABLES, databases, values, variable
+from ...module_utils.host.config.node import Membership
+from ...module_utils.host.config.sections import Database
+from ...module_utils.host.installed.running import SECRET_OPTIONS
+from ...module_utils.host.system.shared_file import with_lines
+from ...module_utils.host.system.systemd import environment_lines, option_lines, plain_value
 from ..credentials.node_tls import has_tls_files, tls_texts
 from ..inventory.cluster import SERVICE_OPTIONS, variable_of
 from ..inventory.java_options import set_apart

@@ -16,10 +16,10 @@ from typing import Any
 
 from ...module_utils.api.minting import KEEPERS_LIFE, for_a_host
 from ...module_utils.basics.errors import Data
-from ...module_utils.host.maintenance import MARK
-from ...module_utils.host.state_folder import checked_folder
-from ...module_utils.host.systemd import plain_value
-from ...module_utils.host.written_files import pack
+from ...module_utils.host.installed.written_files import pack
+from ...module_utils.host.notes.maintenance import MARK
+from ...module_utils.host.states.state_folder import checked_folder
+from ...module_utils.host.system.systemd import plain_value
 from ..collection_version import collection_version
 from ..hosts.disks import jar_folder_of
 from ..inventory.cluster import Member

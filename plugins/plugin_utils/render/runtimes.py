@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from ...module_utils.host.runtimes import JAVA, PYTHON
+from ...module_utils.host.system.runtimes import JAVA, PYTHON
 from ..inventory.variables import Variables, value_of
 from ..run_state import HostResults
 

@@ -18,7 +18,7 @@ from typing import Any
 from ...module_utils.basics.errors import Data
 from ...module_utils.basics.findings import Finding
 from ...module_utils.cluster.member_step import MemberStep
-from ...module_utils.host.startup import KEY_DEMANDED, placeholders
+from ...module_utils.host.config.startup import KEY_DEMANDED, placeholders
 from ..inventory.variables import Variables
 from .node_files import NodeFiles
 from .units import HARDENING, unit

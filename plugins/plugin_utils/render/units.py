@@ -16,7 +16,7 @@ from typing import Any
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from jinja2.runtime import Context
 
-from ...module_utils.host.systemd import arguments, plain_value
+from ...module_utils.host.system.systemd import arguments, plain_value
 from ..inventory.paths import ROOT
 from ..inventory.variables import Variables, options, value_of
 

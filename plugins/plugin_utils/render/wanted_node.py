@@ -17,9 +17,14 @@ from typing import Any
 from ...module_utils.basics.errors import Data
 from ...module_utils.cluster.member_step import MemberStep
 from ...module_utils.generations.nodes import NODES, api_started_with
-from ...module_utils.host.description import digest, permissions, setting_digests, unit_digests
-from ...module_utils.host.node_jar import generation_on
-from ...module_utils.host.running import text_of, without_secrets
+from ...module_utils.host.config.description import (
+    digest,
+    permissions,
+    setting_digests,
+    unit_digests,
+)
+from ...module_utils.host.installed.running import text_of, without_secrets
+from ...module_utils.host.jars.node_jar import generation_on
 from ...module_utils.operations.members.comparison import USE_PORT
 from ..credentials.formats import BadCredential
 from ..credentials.node_tls import is_due, require_tls_files

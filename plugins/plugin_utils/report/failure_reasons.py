@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ...module_utils.basics.errors import with_code
-from ...module_utils.host.preflight import HOST_KEY, NO_HOST_KEY
+from ...module_utils.host.preflight.preflight import HOST_KEY, NO_HOST_KEY
 
 LONGEST = 8  # lines of a program's output, the last ones
 # Signs of a failed item. Callbacks of ansible-core 2.21 do not get "failed".

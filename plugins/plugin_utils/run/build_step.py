@@ -17,7 +17,7 @@ from ...module_utils.cluster.plan import Step
 from ...module_utils.cluster.serving_capacity import restores_counts
 from ...module_utils.cluster.unfinished_step import AFTER_HOOK, BALANCER, UnfinishedStep
 from ...module_utils.generations.nodes import api_of
-from ...module_utils.host.maintenance import MARK
+from ...module_utils.host.notes.maintenance import MARK
 from ..inventory.variables import Variables, value_of
 from ..run_state import HeldLock, HostResults, RunState
 from .steps_left import needs_window

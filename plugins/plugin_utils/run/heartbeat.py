@@ -23,8 +23,8 @@ from pathlib import Path
 from ansible import constants as C
 from ansible.errors import AnsibleError
 
-from ...module_utils.host.machine import read_text
-from ...module_utils.host.maintenance import EXPIRES_AFTER
+from ...module_utils.host.notes.maintenance import EXPIRES_AFTER
+from ...module_utils.host.system.machine import read_text
 from ..ansible_compat.remote_host import RemoteHost
 
 RENEW_EVERY = EXPIRES_AFTER / 4  # seconds

@@ -15,9 +15,9 @@ from ansible.utils.display import Display
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.generations.session import Session
-from ...module_utils.host.maintenance import MARK
-from ...module_utils.host.running import text_of
-from ...module_utils.host.written_files import unpacked
+from ...module_utils.host.installed.running import text_of
+from ...module_utils.host.installed.written_files import unpacked
+from ...module_utils.host.notes.maintenance import MARK
 from ...module_utils.saving.saved import newer_format
 from ..collection_version import collection_version, is_newer
 from ..inventory.cluster import Inventory, Member, cluster_name, members_of

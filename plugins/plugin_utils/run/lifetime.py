@@ -22,7 +22,7 @@ from functools import cache
 from pathlib import Path
 
 from ...module_utils.basics.waiting import wait_until
-from ...module_utils.host.machine import read_text
+from ...module_utils.host.system.machine import read_text
 from ...module_utils.operations.ending import end_on_signals, end_with_parent
 
 # Seconds. A task may have to wait for another leader, and for the start of a member.

@@ -19,7 +19,7 @@ from typing import Any
 
 from ...module_utils.basics.errors import Data, with_code
 from ...module_utils.cluster.quorum import majority
-from ...module_utils.host.locking import DEFAULT_PATH
+from ...module_utils.host.notes.locking import DEFAULT_PATH
 from ..ansible_compat.remote_host import RemoteHost
 from ..inventory.variables import HostVariables
 from ..run_state import HostResults

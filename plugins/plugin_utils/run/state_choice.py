@@ -13,7 +13,7 @@ from typing import NamedTuple
 from ...module_utils.basics.errors import AetherError, Data
 from ...module_utils.cluster.host import Host
 from ...module_utils.cluster.refusals import found
-from ...module_utils.host.state_reports import slices_in
+from ...module_utils.host.states.state_reports import slices_in
 from ...module_utils.saving import restoring
 from ...module_utils.saving.host_states import HostStates
 from ...module_utils.saving.restart_journal import OPTIONS, PLAYBOOKS, RestartRun, interrupted_run

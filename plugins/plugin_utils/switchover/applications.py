@@ -26,7 +26,7 @@ from ...module_utils.cluster.new_version import NewVersion
 from ...module_utils.cluster.report import short
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
-from ...module_utils.host.slice_jar import UnfitJar, read_slice
+from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.build import Build, read_build
 from ...module_utils.saving.blueprint_files import as_written, with_held_up_to
 from ...module_utils.saving.saved import Saved

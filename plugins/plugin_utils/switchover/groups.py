@@ -17,7 +17,7 @@ from typing import Any
 from ...module_utils.cluster.switchover.backups import repositories
 from ...module_utils.cluster.switchover.checks import collisions
 from ...module_utils.cluster.switchover.sides import Request, SideHost
-from ...module_utils.host.ports import GOSSIP_OFFSET
+from ...module_utils.host.system.ports import GOSSIP_OFFSET
 from ...module_utils.saving.fingerprint import checksum
 from ..inventory.cluster import Inventory, member_of
 from ..inventory.cluster_group import GROUP, cluster_group, given_by_command

@@ -29,8 +29,8 @@ from ...module_utils.cluster.switchover.plan import begun_earlier, phase_after, 
 from ...module_utils.cluster.switchover.sides import Expected, Proof, Side, SideHost, Survey
 from ...module_utils.generations.nodes import api_of
 from ...module_utils.generations.session import Session
-from ...module_utils.host.node import Membership
-from ...module_utils.host.slice_jar import UnfitJar, read_slice
+from ...module_utils.host.config.node import Membership
+from ...module_utils.host.jars.slice_jar import UnfitJar, read_slice
 from ...module_utils.operations.applications.predictions import refusals_and_warnings
 from ...module_utils.operations.state.restorable import not_restorable
 from ...module_utils.saving import saved

@@ -20,8 +20,8 @@ from pathlib import Path
 
 from aether.basics.checksums import checksum_of
 from aether.cluster.blueprints import coordinate_findings
-from aether.host.jar_folder import JarFolder, path_of
-from aether.host.shared_jars import separate
+from aether.host.jars.jar_folder import JarFolder, path_of
+from aether.host.jars.shared_jars import separate
 from aether.saving import saved, stored
 
 FORM = {"artifacts": {str: {"sha1": str}}}

@@ -12,7 +12,7 @@ aether__batch: "{{ undef('Run this without --start-at-task. [no_tasks]') }}"
 aether_member: "{{ aether__member_step.node }}"
 aether_action: "{{ aether__member_step.hook_action }}"
 
-# Notes on the host for a run that resumes, as in plugins/module_utils/host/notes.py.
+# Notes on the host for a run that resumes, as in plugins/module_utils/host/notes/notes.py.
 aether__restart_note: "{{ aether_data_dir }}/restart-since"
 aether__step_note: "{{ aether_install_dir }}/unfinished-step"
 aether__maintenance_note: "{{ aether_install_dir }}/maintained-at"

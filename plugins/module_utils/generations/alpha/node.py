@@ -15,10 +15,15 @@ from typing import Any
 from ...basics.findings import Finding
 from ...cluster.plan import Step
 from ...cluster.rollback import RollbackStep
-from ...host.config_rules import authority_key, key_file_findings, port_findings, secret_findings
-from ...host.configuration import HEAD, SIZES, Configuration, Tree, configure, values
-from ...host.node import Membership, Setup, tls_files
-from ...host.startup import Facts
+from ...host.config.config_rules import (
+    authority_key,
+    key_file_findings,
+    port_findings,
+    secret_findings,
+)
+from ...host.config.configuration import HEAD, SIZES, Configuration, Tree, configure, values
+from ...host.config.node import Membership, Setup, tls_files
+from ...host.config.startup import Facts
 from .startup import check_start
 
 JAVA_VARIABLES = ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
@@ -31,7 +36,7 @@ key_path = "{0}/node.key"
 
 
 class Node:
-    """See host/node.py."""
+    """See host/config/node.py."""
 
     UNIT = "aether_service/templates/node-alpha.service.j2"
     SIZES: Sequence[int] = SIZES
@@ -62,7 +67,7 @@ class Node:
         return ["--port=%d" % ports[0], "--management-port=%d" % ports[1]]
 
     def programs(self) -> Mapping[str, str]:
-        booting = Path(__file__).parents[2] / "host" / "booting.py"
+        booting = Path(__file__).parents[2] / "host" / "installed" / "booting.py"
         return {booting.name: booting.read_text(encoding="utf-8")}
 
     def can_be_asked(self, setup: Setup) -> bool:

@@ -23,7 +23,7 @@ from ...cluster.needs import (
     refusals_of,
 )
 from ...cluster.new_version import lost_messages
-from ...host.slice_jar import read_slice
+from ...host.jars.slice_jar import read_slice
 from ...operations.generation import JarStore
 from ...operations.session import Session
 from ...operations.via_leader import able, ask, ask_members

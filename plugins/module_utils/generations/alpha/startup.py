@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 """The builds of April also start without parts of their configuration, and say so only in their
-journal (docs/product.md 1). host/startup.py describes the arguments.
+journal (docs/product.md 1). host/config/startup.py describes the arguments.
 """
 
 from __future__ import annotations
@@ -13,8 +13,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from ...basics.findings import Finding
-from ...host import startup
-from ...host.startup import Facts, Journal, first_line, message_of
+from ...host.config import startup
+from ...host.config.startup import Facts, Journal, first_line, message_of
 
 STARTING = re.compile(r"Starting Aether node NodeId\[id=([^\]]*)\]")
 PEER = re.compile(r"NodeInfo\[id=NodeId\[id=([^\]]+)\], address=NodeAddress\[host=([^,\]]+)")

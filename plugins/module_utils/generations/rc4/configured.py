@@ -15,7 +15,7 @@ from contextlib import suppress
 
 from ...basics.text_files import toml
 from ...cluster.needs import MemberSettings, settings_in
-from ...host.configuration import values
+from ...host.config.configuration import values
 from ...operations.session import Session
 from ...operations.via_leader import able, ask
 

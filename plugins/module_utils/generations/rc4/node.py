@@ -19,12 +19,12 @@ from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...cluster.plan import Step
 from ...cluster.rollback import RollbackStep
-from ...host import startup
-from ...host.config_rules import SHORTEST_SECRET, port_findings, secret_findings
-from ...host.configuration import OWN, Configuration, Tree, configure, values
-from ...host.node import Membership, Setup, tls_files
-from ...host.notes import USED_IDS
-from ...host.startup import Facts
+from ...host.config import startup
+from ...host.config.config_rules import SHORTEST_SECRET, port_findings, secret_findings
+from ...host.config.configuration import OWN, Configuration, Tree, configure, values
+from ...host.config.node import Membership, Setup, tls_files
+from ...host.config.startup import Facts
+from ...host.notes.notes import USED_IDS
 from .ids import fresh_number, id_of, name_in
 
 NOTE_ID = rf"""# Runs in the node's folder before it starts. $1: its id.
@@ -83,7 +83,7 @@ EXIT_CODES = {
 
 
 class Node:
-    """See host/node.py."""
+    """See host/config/node.py."""
 
     UNIT = "aether_service/templates/node-rc4.service.j2"
     SIZES: Sequence[int] = (3, 5, 7, 9)

@@ -17,7 +17,7 @@ from contextlib import suppress
 from weakref import WeakKeyDictionary
 
 from ...cluster.report import short
-from ...host.slice_jar import UnfitJar, read_slice
+from ...host.jars.slice_jar import UnfitJar, read_slice
 from ...operations.session import Session
 from ...operations.via_leader import ask_members
 from ...saving.tasks import Task

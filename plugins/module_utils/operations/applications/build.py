@@ -12,7 +12,7 @@ from pathlib import Path
 
 from ...basics.text_files import read_text
 from ...cluster.blueprints import Blueprint, Floor, read_for
-from ...host.slice_jar import BlueprintJar, find_jars, read_blueprint, read_slice
+from ...host.jars.slice_jar import BlueprintJar, find_jars, read_blueprint, read_slice
 from ..via_leader import bad_input
 
 

@@ -22,7 +22,7 @@ from ...cluster.migrations import Schema, pending, still_migrating
 from ...cluster.needs import MemberSettings, Needs
 from ...cluster.report import short, some
 from ...cluster.slice_plan import ALLOWABLE, Policy, SlicePlan
-from ...host.slice_jar import BlueprintJar, UnfitJar
+from ...host.jars.slice_jar import BlueprintJar, UnfitJar
 from ..session import Session
 from ..via_leader import ask, bad_input
 from .build import read_build

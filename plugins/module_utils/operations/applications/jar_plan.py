@@ -13,7 +13,7 @@ from zipfile import is_zipfile
 
 from ...basics.findings import Finding
 from ...cluster.needs import Manifest
-from ...host.slice_jar import files_of, is_same_code, read_slice
+from ...host.jars.slice_jar import files_of, is_same_code, read_slice
 from .build import Build
 from .jars import Jars, sha1_of
 

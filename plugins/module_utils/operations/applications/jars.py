@@ -36,8 +36,8 @@ from ...cluster.refusals import found as refusals_for
 from ...cluster.refusals import not_in_inventory
 from ...cluster.slice_plan import SlicePlan
 from ...host.disk import Answers, OwnDisks
-from ...host.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
-from ...host.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
+from ...host.jars.jar_folder import BATCH, JarFacts, JarFolder, facts_of, path_of
+from ...host.jars.slice_jar import Jar, UnfitJar, read_dependencies, read_slice
 from ..disks import Disks
 from ..session import Session
 from ..via_leader import able, ask, ask_members, refused, write_through

@@ -17,7 +17,7 @@ from ...basics.errors import AetherError
 from ...basics.waiting import Lasting, Polled
 from ...cluster.migrations import COMPLETED, FAILED, Schema
 from ...cluster.slice_plan import Policy
-from ...host.slice_jar import BLUEPRINT, BlueprintJar, with_entry
+from ...host.jars.slice_jar import BLUEPRINT, BlueprintJar, with_entry
 from ..session import Session
 from ..via_leader import ask, write_through
 from .deployment import Deployment

@@ -18,7 +18,7 @@ from ...basics.findings import WARNING, Finding
 from ...cluster.needs import Manifest
 from ...cluster.new_version import NewVersion, topics_of
 from ...cluster.slice_plan import SlicePlan
-from ...host.slice_jar import UnfitJar, read_slice
+from ...host.jars.slice_jar import UnfitJar, read_slice
 from ..heap import heap_warnings
 from .jars import Jars
 

@@ -15,7 +15,7 @@ from dataclasses import replace
 
 from ...basics.findings import Finding
 from ...cluster.host import Host
-from ...host.jar_folder import path_of
+from ...host.jars.jar_folder import path_of
 
 
 def as_it_runs(host: Host) -> Host:

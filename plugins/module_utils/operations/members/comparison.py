@@ -15,10 +15,10 @@ from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.quorum import majority
 from ...cluster.setting_changes import OF_OTHER_PLAYS, setting_changes
-from ...host.belonging import peers_of
-from ...host.description import OF_PROCESS, option_name
-from ...host.node import EXIT_WHEN_OUT_OF_HEAP
-from ...host.running import NOT_OURS
+from ...host.config.description import OF_PROCESS, option_name
+from ...host.config.node import EXIT_WHEN_OUT_OF_HEAP
+from ...host.installed.belonging import peers_of
+from ...host.installed.running import NOT_OURS
 from ...saving.saved import newer_format
 from ..applications.slice_jars import Stock, stock_of
 from ..session import Session

@@ -16,8 +16,8 @@ from ...basics.errors import AetherError, Data, Options
 from ...basics.names import is_node_id
 from ...basics.options import options
 from ...basics.text_files import toml
-from ...host.config_rules import list_findings, peer_findings, port_findings
-from ...host.configuration import SIZES, broken_rule, values
+from ...host.config.config_rules import list_findings, peer_findings, port_findings
+from ...host.config.configuration import SIZES, broken_rule, values
 from ..generation import Generation
 from ..session import Session
 

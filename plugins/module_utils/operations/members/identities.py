@@ -16,7 +16,7 @@ from ...basics.findings import Finding
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.symptoms import wrong_identity
-from ...host.identity import Identity, explain
+from ...host.installed.identity import Identity, explain
 
 # Codes of findings and refusals that follow from another id in a unit.
 ABOUT_LISTS = {

@@ -23,7 +23,7 @@ from ...cluster.model import View
 from ...cluster.plan import Plan, Step, Want
 from ...cluster.refusals import found
 from ...cluster.symptoms import wrong_identity
-from ...host.belonging import names_one_of
+from ...host.installed.belonging import names_one_of
 from ...saving import restart_journal, saved
 from ..session import SHORTEST_LOOK, Session
 from .comparison import is_disk_full, merged

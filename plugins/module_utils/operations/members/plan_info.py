@@ -25,7 +25,7 @@ from ...cluster.plan import Plan, Want
 from ...cluster.report import slices_per_node
 from ...cluster.serving_capacity import worst_moment
 from ...cluster.standby import standby_notes, standby_of, standby_refusals
-from ...host.config_rules import KEY_ROLES
+from ...host.config.config_rules import KEY_ROLES
 from ..applications.count_plan import RULE_SPEC, rule_of
 from ..generation import Generation
 from ..legacy_results import of_plan

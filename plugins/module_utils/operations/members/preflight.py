@@ -14,8 +14,8 @@ from ...basics.causes import by_cause
 from ...basics.errors import AetherError, Data, Options
 from ...basics.findings import ERROR, NOTE, Finding
 from ...basics.options import options
-from ...host.config_rules import KEY_ROLES
-from ...host.preflight import check_hosts, lines
+from ...host.config.config_rules import KEY_ROLES
+from ...host.preflight.preflight import check_hosts, lines
 from ..session import Session
 from ..via_leader import key_refusals
 

@@ -18,7 +18,7 @@ from ...basics.causes import explain
 from ...basics.errors import AetherError
 from ...basics.waiting import Polled
 from ...cluster.model import LOCKED, Trouble
-from ...host.startup import KEY_DEMANDED
+from ...host.config.startup import KEY_DEMANDED
 from ..session import SHORTEST_LOOK, Session
 
 ANSWER_TIMEOUT = 10.0  # seconds; for a node that does not answer, only its journal counts
@@ -68,7 +68,7 @@ def verify_start(
 
     Returns whether the node has answered. If not, only its journal was checked.
 
-    ``start``: what aether_service returned. ``wanted``: fields of host/startup.py. A missing or
+    ``start``: what aether_service returned. ``wanted``: fields of host/config/startup.py. A missing or
     empty one is not checked.
     """
     endpoint, dialect = session.endpoint_of(name), session.dialect

@@ -22,7 +22,7 @@ from ...basics.options import with_defaults
 from ...basics.waiting import Polled
 from ...cluster.host import Host
 from ...cluster.plan import Plan, Step, Want
-from ...host.belonging import with_identity
+from ...host.installed.belonging import with_identity
 from ...host.scratch import Node, Runner, last_words
 from ..members import node as node_operation
 from ..members import quorum_check

@@ -16,7 +16,7 @@ from ...basics.errors import AetherError, Data
 from ...basics.options import options
 from ...basics.waiting import SOON, Polled, Waited
 from ...cluster.refusals import unsafe_to_write
-from ...host.config_rules import KEY_ROLES
+from ...host.config.config_rules import KEY_ROLES
 from ..session import Question, Session, common_result
 from ..via_leader import (
     able,

@@ -16,7 +16,7 @@ from typing import Any
 from ...api.client import Client, Endpoint, Write
 from ...basics.errors import Data, Options
 from ...basics.options import options
-from ...host.configuration import is_hidden
+from ...host.config.configuration import is_hidden
 from ..session import Session
 from ..via_leader import bad_input
 from .for_all import HIDDEN, SPEC, Shown, set_for_all

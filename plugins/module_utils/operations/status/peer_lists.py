@@ -15,7 +15,7 @@ from collections.abc import Sequence
 from ...cluster.host import Host
 from ...cluster.look import Look
 from ...cluster.model import View
-from ...host.belonging import LIST_ALL_IDS, node_id_of, peers_of
+from ...host.installed.belonging import LIST_ALL_IDS, node_id_of, peers_of
 from ..members.identities import ABOUT_HEALTH, ABOUT_LISTS
 from .attention import ToFix, of_nodes
 

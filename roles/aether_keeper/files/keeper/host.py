@@ -22,10 +22,10 @@ from aether.basics.waiting import wait_for
 from aether.cluster.look import Look
 from aether.generations.session import Session as AnySession
 from aether.generations.upkeep import Upkeeps
-from aether.host.booting import is_locked
 from aether.host.disk import Disk, OwnDisks
-from aether.host.node_jar import of_jar
-from aether.host.standby import read_note
+from aether.host.installed.booting import is_locked
+from aether.host.jars.node_jar import of_jar
+from aether.host.notes.standby import read_note
 from aether.operations.applications.jars import upload_through
 from aether.operations.session import Session
 from aether.operations.state import state

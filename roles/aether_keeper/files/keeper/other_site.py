@@ -13,8 +13,8 @@ import subprocess
 import threading
 
 from aether.cluster.look import Look
-from aether.host.machine import read_text
-from aether.host.notes import COPIED
+from aether.host.notes.notes import COPIED
+from aether.host.system.machine import read_text
 from aether.saving import stored
 
 from .host import Host, log

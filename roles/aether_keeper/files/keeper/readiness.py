@@ -11,7 +11,7 @@ import time
 
 from aether.basics.errors import AetherError
 from aether.basics.waiting import Lasting
-from aether.host.maintenance import is_marked
+from aether.host.notes.maintenance import is_marked
 from aether.operations.members.serving import HANGS, RouteCheck, why_not_serving
 from aether.operations.session import Session
 from aether.operations.state.upkeep import RENEWAL

@@ -13,9 +13,9 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from aether.basics.files import read_json
-from aether.host.booting import is_locked
-from aether.host.cgroups import cpu_limit
-from aether.host.machine import read_text
+from aether.host.installed.booting import is_locked
+from aether.host.system.cgroups import cpu_limit
+from aether.host.system.machine import read_text
 
 from .bounded_server import BoundedServer
 from .host import Host

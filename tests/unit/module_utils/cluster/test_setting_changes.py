@@ -10,7 +10,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.setting_
     OF_OTHER_PLAYS,
     of_next_start,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.description import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.description import (
     setting_digests,
 )
 

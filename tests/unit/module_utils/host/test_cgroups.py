@@ -10,11 +10,8 @@ import time
 from unittest.mock import Mock
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
-    cgroups,
-    foreign_node,
-    machine,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.adopt import foreign_node
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import cgroups, machine
 
 SERVICE = "system.slice/aether.service"
 PID = 7

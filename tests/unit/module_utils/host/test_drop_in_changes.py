@@ -8,11 +8,11 @@ import os
 from functools import partial
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import (
     drop_in_changes,
     running,
-    unit,
 )
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system import unit
 
 LIMIT = "[Service]\nLimitNOFILE=4321\n"
 

@@ -7,7 +7,9 @@
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.edited_files import keep_copies
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.edited_files import (
+    keep_copies,
+)
 
 
 @pytest.fixture

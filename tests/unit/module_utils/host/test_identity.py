@@ -7,7 +7,7 @@
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.identity import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.identity import (
     Identity,
     explain,
 )

@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import (
-    inspection,
-    pending_files,
-)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import pending_files
 from test_service import machine  # noqa: F401
 
 

@@ -7,7 +7,9 @@
 import json
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.state_history import survey
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.states.state_history import (
+    survey,
+)
 
 CART, WIKI, NEXT_WIKI = "a:cart:1", "a:wiki:1", "a:wiki:2"
 

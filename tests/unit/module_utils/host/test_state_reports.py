@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.state_reports import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.states.state_reports import (
     state_reports,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import saved

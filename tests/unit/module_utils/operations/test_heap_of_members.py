@@ -6,7 +6,9 @@
 
 import httpx
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.slice_jar import read_slice
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.slice_jar import (
+    read_slice,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     deploy,
 )

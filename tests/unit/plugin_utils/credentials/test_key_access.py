@@ -7,7 +7,9 @@
 from __future__ import annotations
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.description import digest
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.description import (
+    digest,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials import next_start
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.proof import Proof
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_plan

@@ -13,9 +13,13 @@ import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.host import running
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.belonging import peers_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.shared_file import with_lines
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
+    peers_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
+    with_lines,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     comparison,
     identities,

@@ -10,8 +10,12 @@ import hashlib
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.running import text_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.written_files import unpacked
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
+    text_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (
+    unpacked,
+)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.keeper_service import (
     keeper_service,

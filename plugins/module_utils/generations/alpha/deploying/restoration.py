@@ -12,7 +12,7 @@ from ....basics.errors import AetherError
 from ....basics.waiting import Lasting
 from ....cluster.look import Look
 from ....cluster.placement import GIVEN_UP_AFTER, left_alone
-from ....host.slice_jar import UnfitJar, read_slice
+from ....host.jars.slice_jar import UnfitJar, read_slice
 from ....operations.applications.follow import wait_until_removed
 from ....operations.applications.new_events import NewEvents
 from ....operations.session import Session

@@ -17,7 +17,7 @@ from ....basics.errors import AetherError
 from ....cluster.blueprint_text import renamed_in
 from ....cluster.blueprints import Blueprint, Slice, made_of
 from ....cluster.slice_plan import Policy, SlicePlan
-from ....host.slice_jar import HEAD, UnfitJar, read_slice, with_entry
+from ....host.jars.slice_jar import HEAD, UnfitJar, read_slice, with_entry
 from ....operations.applications.planning import layout_of
 from ....operations.applications.released import renamed
 from ....operations.generation import JarStore

@@ -18,9 +18,9 @@ from ....cluster.look import Look
 from ....cluster.membership import held_by
 from ....cluster.model import Trouble, View
 from ....cluster.stale_entries import below_minimum, harmful, shown_by_all
-from ....host.booting import is_locked
-from ....host.liveness import hangs
-from ....host.notes import RESTART_NODE
+from ....host.installed.booting import is_locked
+from ....host.notes.notes import RESTART_NODE
+from ....host.system.liveness import hangs
 from ....operations.applications.released import read_held_slices
 from ....operations.session import Session
 from ....operations.state.upkeep import RENEWAL, KeeperHost, log

@@ -16,7 +16,9 @@ import pytest
 from ansible.utils.display import Display
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import at_port
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.systemd import read_environment
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
+    read_environment,
+)
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     application_check,
     info,

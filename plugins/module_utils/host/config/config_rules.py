@@ -1,0 +1,148 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Checks what a node gets besides its ``aether.toml``: peer list, ports, keys and certificates.
+
+The product does not refuse a bad argument: it logs a line and runs with defaults, without keys and
+TLS, or with fewer peers (docs/product.md 1). Each function returns sentences.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Any
+
+from ...api.minting import AUTHORITY_KEY, open_keys
+from ...basics.names import NODE_ID
+from ..system.ports import GOSSIP_OFFSET
+
+SHORTEST_SECRET = 16
+KEY_ROLES = ("VIEWER", "OPERATOR", "ADMIN")
+APP_ROLE = re.compile(r"[^:;,\"\s]+")
+KEY_PART = re.compile(r"[^:;\"\s]+")
+
+
+def peer_findings(node: str, peers: Sequence[str], has_ids: bool = True) -> Iterator[str]:
+    """Errors in a peer list. ``node``: the id of the node itself, or its ``host:port``.
+
+    Without ids, as with the API of the runbook, the node itself is not in the list.
+    """
+    form, first = ("id:host:port", NODE_ID.pattern + ":") if has_ids else ("host:port", "")
+    for peer in peers:
+        if not re.fullmatch(first + r"[\w.-]+:[1-9][0-9]{0,4}", peer):
+            yield (
+                "peers: %r is not %s, with letters, digits, '.', '_' and '-' in each part."
+                % (peer, form)
+            )
+    names = {peer.partition(":")[0] if has_ids else peer for peer in peers}
+    places = {":".join(peer.split(":")[-2:]) for peer in peers}
+    if not len(names) == len(places) == len(peers):
+        yield "peers: two nodes have the same id or address. Give each node its own."
+    if node and (node in names) != has_ids:
+        yield (
+            "peers: the node itself (%s) must %sbe in the list, else the nodes count wrong."
+            % (node, "" if has_ids else "not ")
+        )
+
+
+def list_findings(
+    known: Collection[str], running_lists: Mapping[str, Sequence[str]]
+) -> Iterator[str]:
+    """Members that a running one has in its peer list, and that are not ``known``: ids that the
+    new list has, or that leave.
+    """
+    for member, ids in sorted(running_lists.items()):
+        lost = ", ".join(sorted(set(ids).difference(known)))
+        if lost:
+            yield (
+                "peers: %s has %s in its peer list, but the inventory does not. Add the missing"
+                " host to the group aether_nodes, or remove the member with remove_node."
+                % (member, lost)
+            )
+
+
+def port_findings(config: Any, nodes: int) -> Iterator[str]:
+    """Ports that are out of range or used twice.
+
+    The product counts a port for each of ``nodes`` (cluster.nodes) from those of management and
+    cluster on. The cluster and gossip use UDP, the others TCP, so they may have the same number.
+    """
+    cluster, management = config["cluster_port"], config["management_port"]
+    app, gossip = config["app_http_port"], cluster + GOSSIP_OFFSET
+    if not all(1 <= port <= 65535 for port in (cluster, management, app, gossip)):
+        yield (
+            "aether_cluster_port is %d, aether_management_port %d and aether_app_http_port %d. Use"
+            " ports from 1 to 65535. Gossip uses port %d, which follows from aether_cluster_port."
+            % (cluster, management, app, gossip)
+        )
+    if app == management:
+        yield (
+            "aether_app_http_port and aether_management_port are both %d. Choose another port."
+            % app
+        )
+    if abs(cluster - management) < nodes:
+        yield (
+            "aether_management_port is %d and aether_cluster_port %d. They must be %d or more"
+            " apart, else Aether drops its whole configuration." % (management, cluster, nodes)
+        )
+
+
+def authority_key(own_ca: str) -> str:
+    """``own_ca``: the folder of a private authority, empty without one."""
+    return os.path.expanduser(os.path.join(own_ca, AUTHORITY_KEY)) if own_ca else ""
+
+
+def key_file_findings(config: Any, own_ca: str) -> Iterator[str]:
+    """Private keys on the controller that others can read."""
+    keys = open_keys([config["tls_key"], config["client_key"], authority_key(own_ca)])
+    for path, mode in sorted(keys.items()):
+        yield f"{path} has a private key, and other users can read it (mode {mode}). Run chmod 600."
+
+
+def secret_findings(config: Any, own_ca: str, files: Sequence[str]) -> Iterator[str]:
+    """Errors in the options for TLS and keys (docs/product.md 7 and 10), without secrets.
+
+    For nodes that make their certificates from the secret. ``files``: certificates and key that
+    the inventory has for the node.
+    """
+    yield from key_file_findings(config, own_ca)
+    secret, api_keys = config["cluster_secret"] or "", config["api_keys"]
+    if own_ca or any(files):
+        yield (
+            "aether_tls_own_ca, aether_tls_ca, aether_tls_cert or aether_tls_key is set, but with"
+            " the API v1 Aether ignores such files. Remove them: certificates come from"
+            " aether_cluster_secret. For nodes with the runbook's API, set aether_api to runbook."
+        )
+    if secret and (len(secret) < SHORTEST_SECRET or re.search(r"\$\{|\n", secret)):
+        yield (
+            "aether_cluster_secret needs %d characters or more, else it can be guessed, without"
+            " line breaks and placeholders, which Aether does not replace." % SHORTEST_SECRET
+        )
+    yield from ("aether_api_keys: %s." % wrong for wrong in _of_keys(api_keys))
+
+
+def _of_keys(api_keys: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    keys = set()
+    for number, entry in enumerate(api_keys, 1):
+        key = str(entry.get("key"))
+        if len(key) < SHORTEST_SECRET or key in keys:
+            text = "entry %d needs a key of its own with %d characters or more"
+            yield text % (number, SHORTEST_SECRET)
+        keys.add(key)
+        if not all(map(KEY_PART.fullmatch, (key, str(entry.get("name") or "")))):
+            yield "entry %d needs a key and a name without ':', ';', '\"' and white space" % number
+        if entry.get("role", "VIEWER") not in KEY_ROLES:
+            yield "entry %d needs one of the roles %s" % (number, ", ".join(KEY_ROLES))
+        roles = entry.get("app_roles") or []
+        if not all(map(_is_app_role, roles if isinstance(roles, list) else [roles])):
+            text = "entry %d needs app_roles as a list of names without %s and white space"
+            yield text % (number, "',', ':', ';', '\"'")
+    if api_keys and not any(entry.get("role") == "ADMIN" for entry in api_keys):
+        yield "it has no key with the role ADMIN, so none could apply a blueprint"
+
+
+def _is_app_role(name: object) -> bool:
+    return isinstance(name, str) and APP_ROLE.fullmatch(name) is not None

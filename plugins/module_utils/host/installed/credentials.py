@@ -1,0 +1,36 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The certificates and API keys that this host's node runs with, without any secret."""
+
+from __future__ import annotations
+
+import re
+
+from ...basics.errors import Data
+from ..config.description import digest
+from ..notes.pending_files import invocation_of, originals
+from ..system.machine import read_text
+from ..system.systemd import read_environment
+
+# A private key may be in the same file.
+CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----")
+
+
+def running_credentials(service: str, config_dir: str) -> Data:
+    """``authorities`` and ``chain`` as PEM, and ``key_digests``. Empty if no node runs."""
+    if not invocation_of(service):
+        return {}
+    replaced = originals(service)
+
+    def at_start(name: str) -> str:
+        path = f"{config_dir}/{name}"
+        return (replaced[path] or {}).get("content", "") if path in replaced else read_text(path)
+
+    keys = read_environment(at_start("secrets.env")).get("AETHER_API_KEYS", "")
+    return {
+        "authorities": "\n".join(CERTIFICATE.findall(at_start("ca.pem"))),
+        "chain": "\n".join(CERTIFICATE.findall(at_start("node.pem"))),
+        "key_digests": [digest(entry.partition(":")[0]) for entry in keys.split(";") if entry],
+    }

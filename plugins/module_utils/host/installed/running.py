@@ -1,0 +1,134 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What really runs on this host, and which files decide that. Runs on the host.
+
+The result is compared with the inventory in operations/members/comparison.py.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from base64 import b64decode
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from ...api.redaction import is_secret_option
+from ...basics.errors import Data, with_code
+from ..config.description import digest, permissions_of, setting_digests, unit_digests
+from ..notes.notes import RUNNING, USED_IDS
+from ..notes.pending_files import originals
+from ..system.machine import read_text
+from ..system.process import DELETED, jar_in
+from ..system.shared_file import own_lines
+from ..system.unit import MARK, UNIT, Unit, UnitFiles, drop_ins, foreign, is_foreign, main_process
+from .drop_in_changes import changed_since_note, read_at_start
+
+NOT_OURS = (
+    "the collection has not written %s. The playbook adopt takes over a cluster that was installed"
+    " by hand. If no node needs such a file, move it away."
+)
+SECRET_ARGUMENT = re.compile(r"((?:secret|passw|token|key)[\w.-]*=).+", re.I)
+SECRET_OPTIONS = "secrets.options"  # of Java, which reads them with @FILE
+# What a process gets at its start. In each, the collection's lines stand between markers.
+ENVIRONMENT_FILES = ("aether.env", "secrets.env", SECRET_OPTIONS)
+CERTIFICATES = ("ca.pem", "node.pem", "node.key")
+START_PROGRAMS = ("booting.py", "note-id.sh")  # in aether_install_dir
+SECRET_VARIABLES = {"AETHER_CLUSTER_SECRET", "AETHER_API_KEYS"}
+
+
+def what_runs(given: Mapping[str, Any], unit: Unit) -> Data:
+    """These results of aether_host_info. ``given``: its options. ``unit``: from systemd."""
+    service, folder, process = given["service"], given["config_dir"], main_process(unit)
+    toml, shared = folder + "/aether.toml", [folder + "/" + name for name in ENVIRONMENT_FILES]
+    command, secret = process.command, process.environment.get("AETHER_CLUSTER_SECRET")
+    settings = drop_ins(service)
+    unit_text = read_text(UNIT % service)
+    texts = {toml: read_text(toml), **{path: own_lines(read_text(path)) for path in shared}}
+    certificates = [f"{folder}/{name}" for name in CERTIFICATES]
+    texts.update({path: read_text(path) for path in certificates if path in texts[toml]})
+    programs = [f"{given['install_dir']}/{name}" for name in START_PROGRAMS]
+    files = [UNIT % service, *texts, *(path for path in programs if path in unit_text)]
+    changed = _changed_since_start(given, files, settings) if command else []
+    replaced = _replaced_texts(service, shared) if command else {}
+    at_start = {UNIT % service: unit_text, **texts, **replaced}
+    if _has_removed_secrets(process.environment, unit_text, settings):
+        changed = list(dict.fromkeys([*changed, f"{folder}/secrets.env"]))
+    return {
+        "foreign": foreign(UNIT % service, unit["FragmentPath"], toml),
+        "command": without_secrets(command),
+        "running_jar": process.open_file(jar_in(command))[1].removesuffix(DELETED),
+        "last_id": "".join(read_text(given["data_dir"] + "/" + USED_IDS).split()[-1:]),
+        "drop_ins": settings,
+        "digests": {path: digest(text) for path, text in texts.items()},
+        "secret_digest": digest(secret) if secret else "",
+        "unit_digests": unit_digests(unit_text),
+        "setting_digests": {path: setting_digests(path, text) for path, text in at_start.items()},
+        "permissions": {
+            path: permissions_of(path, given["user"], given["group"]) for path in files
+        },
+        "changed_since_start": changed,
+    }
+
+
+def _changed_since_start(
+    given: Mapping[str, Any], files: Sequence[str], settings: Sequence[Data]
+) -> list[str]:
+    start_mark = f"{given['data_dir']}/{RUNNING}"
+    paths = read_at_start(settings)
+    changed_drop_ins = changed_since_note(given["service"], paths)
+    if changed_drop_ins is None:
+        changed_drop_ins = newer(paths, start_mark)
+    return [*newer(files, start_mark), *changed_drop_ins]
+
+
+def _replaced_texts(service: str, shared: Sequence[str]) -> dict[str, str]:
+    """Return what the process has read from those files that role aether_tls has replaced."""
+    replaced = originals(service)
+    return {
+        path: own_lines((replaced[path] or {}).get("content", ""))
+        for path in shared
+        if path in replaced
+    }
+
+
+def _has_removed_secrets(in_process: Iterable[str], unit: str, settings: Sequence[Data]) -> bool:
+    """Whether the process has a secret that no file sets any more. A removed file has no date."""
+    in_drop_ins = [name for drop_in in settings for name in drop_in["environment"]]
+    in_files = {*UnitFiles({"": unit}).variables(), *in_drop_ins}
+    return bool(SECRET_VARIABLES.intersection(in_process) - in_files)
+
+
+def overwritten(files: Iterable[Mapping[str, Any]]) -> list[str]:
+    """Foreign files where these, of aether_service, have a unit or configuration of ours."""
+    ours = [file["path"] for file in files if text_of(file).startswith(MARK)]
+    return [path for path in ours if is_foreign(path)]
+
+
+def text_of(file: Mapping[str, Any]) -> str:
+    return file.get("content") or b64decode(file.get("secret_content") or "").decode("utf-8")
+
+
+def refuse_foreign(module: Any, paths: Sequence[str]) -> None:
+    """Let the module fail if there are any."""
+    if paths:
+        text = "No changes were made on this host: " + NOT_OURS % " and ".join(paths)
+        module.fail_json(msg=with_code(text, "not_ours"), foreign=paths)
+
+
+def newer(paths: Iterable[str], than: str) -> list[str]:
+    """Those that were written after the file ``than``."""
+    found = []
+    for path in paths:
+        with suppress(OSError):
+            if os.path.getmtime(path) > os.path.getmtime(than):
+                found.append(path)
+    return found
+
+
+def without_secrets(command: Iterable[str]) -> list[str]:
+    words = (f"{w.partition('=')[0]}=***" if is_secret_option(w) else w for w in command)
+    return [SECRET_ARGUMENT.sub(r"\1***", word) for word in words]

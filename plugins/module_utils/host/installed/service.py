@@ -1,0 +1,215 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Facts about the last start of a node, on its host: process, ports, journal and JAR."""
+
+from __future__ import annotations
+
+import os
+import re
+import signal
+import time
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from typing import Any
+
+from ...api.redaction import (
+    SHORTEST,
+    is_secret_option,
+    is_secret_setting,
+    scrubbed,
+    secret_values,
+)
+from ...basics.errors import Data
+from ...basics.waiting import wait_for
+from ..config.sections import settings_in
+from ..config.startup import placeholders
+from ..system.liveness import reacts
+from ..system.machine import read_text
+from ..system.ports import GOSSIP_OFFSET
+from ..system.process import Process, config_in, jar_in, processes
+from ..system.systemd import read_environment, read_options
+from ..system.unit import Unit, UnitFiles, main_process, properties
+from .running import SECRET_OPTIONS, without_secrets
+
+HEAD = 128 * 1024  # bytes
+TAIL = 200  # lines
+IN_USE = {"tcp": "0A", "udp": "07"}  # states of sockets as /proc/net has them
+KILLED = ("2", "3")  # ExecMainCode of a process that a signal ended
+KEY_TABLE = re.compile(r"^\s*\[\s*app-http\.api-keys\.\s*[\"']?([^\"'\]\n]+)", re.M)
+SECRET_VALUE = re.compile(r"^\s*(?:cluster_secret|[\w.-]*password)\s*=\s*[\"']?([^\"'\n]+)", re.M)
+KILL_AFTER = 30.0  # seconds; a node stops within 4 (docs/product.md 1)
+SHORTEST_SECRET = 4  # shorter texts occur in ordinary words
+
+
+def ended(unit: Unit) -> bool:
+    is_waiting = unit["SubState"].startswith("auto-restart")
+    return unit["ActiveState"] in ("inactive", "failed") or is_waiting
+
+
+def exit_code(unit: Unit) -> int | None:
+    """The process's exit code, as a shell shows it. None if it runs or never ran."""
+    if not ended(unit) or unit["ExecMainCode"] in ("", "0"):
+        return None
+    return int(unit["ExecMainStatus"]) + (128 if unit["ExecMainCode"] in KILLED else 0)
+
+
+def use_of(protocol: str, port: int, unit: Unit) -> Data:
+    """The process that uses a port: ``process``, ``pid`` and its ``unit``.
+
+    ``state``: free, service if it belongs to the service of the node, or other.
+    """
+    # Its own address, the other one, the state, five other fields, the inode.
+    row = r": \w+:%04X \S+ %s(?: +\S+){5} +(\d+)" % (port, IN_USE[protocol])
+    table = read_text("/proc/net/" + protocol) + read_text("/proc/net/%s6" % protocol)
+    links = {"socket:[%s]" % inode for inode in re.findall(row, table)}
+    main = main_process(unit)
+    candidates = [main, *processes()] if links else []
+    holder = next((p for p in candidates if links & {link for _at, link in p.opened()}), Process(0))
+    units = holder.units
+    is_own = holder.pid and (holder == main or unit.get("Id") in units)
+    return {
+        "state": "free" if not links else "service" if is_own else "other",
+        "process": holder.name,
+        "pid": holder.pid,
+        "unit": units[-1] if units else "",
+    }
+
+
+def wait(module: Any, timeout: float, settle: float) -> dict[str, str]:
+    """The properties of the service ``settle`` seconds after it has reacted.
+
+    Or as soon as it has ended, or ``timeout`` is over.
+    """
+    port = module.params["management_port"]
+
+    def is_decided() -> bool:
+        unit = properties(module)
+        if ended(unit):
+            return True
+        has_reacted = use_of("tcp", port, unit)["state"] == "service" and reacts(port) is not False
+        time.sleep(settle if has_reacted else 0)
+        return has_reacted
+
+    if timeout > 0:
+        wait_for(is_decided, timeout)
+    return properties(module)
+
+
+def end(identity: str) -> None:
+    """End the process with this identity as systemd would, if it still runs."""
+    process = Process(int(identity.partition(":")[0]))
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        if process.identity == identity:
+            with suppress(ProcessLookupError):
+                os.kill(process.pid, number)
+        wait_for(lambda: process.identity != identity, KILL_AFTER)
+
+
+def journal(module: Any, invocation: str) -> tuple[list[str], bool]:
+    """(lines of this start, whether lines in the middle are left out)."""
+    if not invocation:
+        return [], False
+    command = "journalctl --no-pager --quiet --output cat _SYSTEMD_INVOCATION_ID=%s " % invocation
+    run = {"use_unsafe_shell": True, "errors": "replace"}
+    head = module.run_command(command + "| head -c %d" % HEAD, **run)[1]
+    if len(head.encode()) < HEAD:
+        return head.splitlines(), False
+    tail = module.run_command(command + "--lines %d" % TAIL, **run)[1]
+    return head.splitlines()[:-1] + tail.splitlines(), True
+
+
+def command_of(unit: Unit) -> list[str]:
+    """The arguments of the running process, else those of the unit."""
+    found = re.search(r"argv\[\]=(.*?) ; ignore_errors", unit["ExecStart"])
+    return main_process(unit).command or (found[1].split() if found else [])
+
+
+def jar_of(module: Any, unit: Unit, command: list[str]) -> tuple[str, str]:
+    """(path, sha256) of the JAR that runs, each empty if unknown."""
+    named = jar_in(command)
+    if not named:
+        return "", ""
+    path, target = main_process(unit).open_file(named)
+    return target or os.path.realpath(named), module.sha256(path or named) or ""
+
+
+def secrets(text: str, environment: Mapping[str, str], options: Iterable[str] = ()) -> set[str]:
+    """All secrets in an aether.toml, an environment and options of Java."""
+    found = KEY_TABLE.findall(text) + SECRET_VALUE.findall(text)
+    found += [key.split(":")[0] for key in environment.get("AETHER_API_KEYS", "").split(";")]
+    found += [v for name, v in environment.items() if re.search("SECRET|PASSWORD|TOKEN", name)]
+    settings = [*environment.items(), *settings_in(text).items()]
+    found += _secret_settings((name, str(value)) for name, value in settings)
+    in_environment = [word for value in environment.values() for word in value.split()]
+    for option in filter(is_secret_option, [*options, *in_environment]):
+        name, _equals, value = option.partition("=")
+        found += _secret_settings([(name.removeprefix("-D"), value)])
+        found += [option] if len(value) < SHORTEST else []
+    return {s.strip() for s in found if len(s.strip()) >= SHORTEST_SECRET and s[:2] != "${"}
+
+
+def _secret_settings(settings: Iterable[tuple[str, str]]) -> list[str]:
+    """A short value is left out: it may be a word of a line by which the start is judged."""
+    found: list[str] = []
+    for name, value in settings:
+        if name != "PWD" and is_secret_setting(name, value):
+            found += list(secret_values("", value)) or [value]
+    return [secret for secret in found if len(secret) >= SHORTEST]
+
+
+def secrets_of_node(unit: Unit) -> set[str]:
+    """Those of the node's process. If it has ended, those of the files that it starts with."""
+    command = command_of(unit)
+    files = UnitFiles({"": read_text(unit["FragmentPath"])}).environment_files()
+    written = read_environment("\n".join(map(read_text, files)))
+    found = secrets(read_text(config_in(command)), written, [*command, *_in_files(command)])
+    return found | secrets("", main_process(unit).environment)
+
+
+def _in_files(command: Sequence[str]) -> list[str]:
+    paths = [word[1:] for word in command if word[:1] == "@" and word.endswith(SECRET_OPTIONS)]
+    return read_options("\n".join(map(read_text, paths)))
+
+
+def _held(use: Mapping[str, Any]) -> dict[str, str]:
+    if use["state"] != "other":
+        return {"held_by": "nobody" if use["state"] == "free" else "service", "holder": ""}
+    # Only root sees the process.
+    held_by = "other" if use["pid"] else "unknown"
+    return {"held_by": held_by, "holder": "%(process)s (%(pid)d)" % use}
+
+
+def last_start(module: Any, timeout: float, settle: float) -> Data:
+    """What module aether_service returns as ``start``.
+
+    Waits up to ``timeout`` seconds until the node answers on its management port or has ended, and
+    ``settle`` seconds after that. The journal comes without the secrets of the node.
+    """
+    unit, port = wait(module, timeout, settle), module.params["cluster_port"]
+    command, running = command_of(unit), not ended(unit)
+    is_listening = use_of("tcp", module.params["management_port"], unit)["state"] == "service"
+    jar, digest = jar_of(module, unit, command)
+    config = config_in(command)
+    text, environment = read_text(config), main_process(unit).environment
+    lines, truncated = journal(module, unit["InvocationID"])
+    return {
+        "running": running,
+        "exit_code": exit_code(unit),
+        "invocation": unit["InvocationID"],
+        "listening": running and is_listening,
+        "ports": {
+            "cluster": _held(use_of("udp", port, unit)),
+            "gossip": _held(use_of("udp", port + GOSSIP_OFFSET, unit)),
+        },
+        "lines": scrubbed(lines, secrets_of_node(unit)),
+        "truncated": truncated,
+        "command": without_secrets(command),
+        "jar": jar,
+        "sha256": digest,
+        "release": os.path.basename(os.path.dirname(jar)),
+        "config": config,
+        "placeholders": placeholders(text),
+        "keys": bool(KEY_TABLE.search(text) or environment.get("AETHER_API_KEYS")),
+    }

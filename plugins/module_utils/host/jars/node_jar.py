@@ -1,0 +1,80 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Which release a JAR is (docs/product.md 1). For the controller and for hosts."""
+
+from __future__ import annotations
+
+import mmap
+import os
+import re
+import struct
+import zlib
+from collections.abc import Mapping
+from glob import escape, glob
+from typing import Any
+
+from ...basics.errors import Data
+from ...basics.release import APRIL_CANDIDATE, Release, of_version
+
+MANIFEST = "META-INF/MANIFEST.MF"
+POM = "META-INF/maven/org.pragmatica-lite.aether/node/pom.properties"
+MAIN_CLASS = "org.pragmatica.aether.Main"
+LARGEST = 65536  # bytes that are read of each
+ENTRY = re.compile(r"^([\w-]+)[:=] *(\S+)", re.M)
+# What stands before the name of a file in a ZIP archive. Read are its mark, whether it is
+# compressed, its size, and the lengths of the name and of what follows that.
+HEADER, MARK = struct.Struct("<4s4xH8xI4xHH"), b"PK\x03\x04"
+
+
+def of_jar(path: str) -> Release | None:
+    """None if the file is missing, is no node of Aether, or shows no version."""
+    try:
+        with open(path, "rb") as file, mmap.mmap(file.fileno(), 0, access=mmap.ACCESS_READ) as jar:
+            manifest, pom = _entries(jar, MANIFEST), _entries(jar, POM)
+    except (OSError, ValueError, zlib.error):
+        return None
+    if not pom and manifest.get("Main-Class") != MAIN_CLASS:
+        return None
+    published = of_version(manifest.get("Implementation-Version", ""))
+    # Only the manifest tells the April candidate from the release that got its version later.
+    if not published and pom.get("version") == "1.0.0-rc1":
+        return APRIL_CANDIDATE
+    return published or of_version(pom.get("version", ""))
+
+
+def installed(install_dir: str) -> dict[str, Data]:
+    """The releases on a host that show a version, as plain data, by the name of their folder."""
+    folders = [*glob(escape(install_dir) + "/releases/*"), install_dir + "/current"]
+    found = {os.path.basename(f): of_jar(f + "/aether-node.jar") for f in folders}
+    return {name: release._asdict() for name, release in found.items() if release}
+
+
+def generation_on(seen: Mapping[str, Any]) -> str:
+    """That of the current release, empty if unknown. ``seen``: of aether_host_info."""
+    return str((seen.get("jar_releases") or {}).get("current", {}).get("generation", ""))
+
+
+def _entries(jar: mmap.mmap, name: str) -> dict[str, str]:
+    """Those of a manifest or a file of properties. The first one of a name counts."""
+    text = _content(jar, name.encode()).decode("utf-8", "replace")
+    return dict(reversed(ENTRY.findall(text)))
+
+
+def _content(jar: mmap.mmap, name: bytes) -> bytes:
+    """The beginning of a file in the archive. Empty without one.
+
+    zipfile would first read a list of more than 20,000 files, which takes ten times as long. A
+    change of members asks several times.
+    """
+    at = jar.find(name, HEADER.size)
+    while at >= 0:
+        mark, is_compressed, size, length, extra = HEADER.unpack_from(jar, at - HEADER.size)
+        if mark == MARK and length == len(name):
+            data = jar[at + length + extra : at + length + extra + LARGEST]
+            if is_compressed:
+                return zlib.decompressobj(-zlib.MAX_WBITS).decompress(data, LARGEST)
+            return data[:size]
+        at = jar.find(name, at + 1)
+    return b""

@@ -1,0 +1,8 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Finds what the collection has put on a host, and removes it.
+
+Begin with installation.py. removal.py deletes only what that has found.
+"""
