@@ -28,8 +28,8 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    folders = ("plays", "faults", "gates", "unit", "sandbox", "sandbox/node", "tools")
-    for path in (COLLECTIONS, *(ROOT / "tests" / folder for folder in folders)):
+    folders = ("plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
+    for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
         if str(path) not in sys.path:
             sys.path.insert(0, str(path))
     for plugin in ("unit_clock", "retries", "without_sandbox"):

@@ -89,7 +89,7 @@ jobs:
             3.12
             3.13
       - name: Install the test tools
-        run: sudo env "PATH=$PATH" bin/test tests/unit/test_quorum.py
+        run: sudo env "PATH=$PATH" bin/test tests/unit/module_utils/cluster/test_quorum.py
       - name: Install the newest pre-release of ansible-core
         run: sudo .dev/venv/bin/pip install --upgrade --pre ansible-core
       - name: Run the unit tests

@@ -19,7 +19,7 @@ from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-for folder in (".dev/collections", "tests/unit"):
+for folder in (".dev/collections", "tests"):
     sys.path.insert(0, str(ROOT / folder))
 
 ID, CART, SHOP = "org.example:all:1.0.0", "org.example:cart:1.0.0", "org.example:checkout:1.0.0"
@@ -76,7 +76,7 @@ class Moment:
 
 def measure(say) -> dict:
     from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
-    from fakes import run
+    from support.clusters.fakes import run
     from simnode.api import Api
     from simnode.testing import SimCluster
 

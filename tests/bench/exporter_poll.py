@@ -19,10 +19,10 @@ from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from itertools import product
 
-from builders import member
-from fakes import spoken
 from prometheus_client import generate_latest
-from watching import load
+from support.clusters.builders import member
+from support.clusters.fakes import spoken
+from support.hosts.watching import load
 
 MEMBERS = [f"n{number}" for number in range(1, 16)]
 BLUEPRINT = "org.example:shop:1.0.0"

@@ -32,7 +32,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from built import Application
 from client import Ask
 from database import served
-from fakes import parameters
+from support.clusters.fakes import parameters
 
 BAR = 0.3
 INTERVALS = 6

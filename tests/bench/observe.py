@@ -27,9 +27,9 @@ BAR_SECONDS, BAR_GROWTH = 1.0, 5.0
 # Runs until its standard input is closed; says the endpoints, and afterwards how many requests came, for each line that it reads.
 CLUSTER = """
 import asyncio, json, sys
-sys.path.insert(0, %(unit)r)
-from builders import member
-from fakes import spoken
+sys.path.insert(0, %(tests)r)
+from support.clusters.builders import member
+from support.clusters.fakes import spoken
 from simnode.testing import free_ports
 
 names = ["n%%d" %% number for number in range(1, %(size)d + 1)]
@@ -74,7 +74,7 @@ OBSERVE = """
 import json, re, sys, time
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import quorum_check
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from fakes import parameters
+from support.clusters.fakes import parameters
 def peak_kib():  # ru_maxrss would begin at the peak of the parent process
     return int(re.search(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[1])
 given = parameters(quorum_check, endpoints=json.loads(sys.argv[1]))
@@ -92,7 +92,7 @@ print(json.dumps({"seconds": seconds, "cpu_seconds": processor, "memory_mb": (pe
 @contextlib.contextmanager
 def members(size, environment):
     """(their endpoints, a function that says how often they were asked so far)."""
-    code = CLUSTER % {"size": size, "unit": str(ROOT / "tests" / "unit")}
+    code = CLUSTER % {"size": size, "tests": str(ROOT / "tests")}
     with subprocess.Popen([sys.executable, "-c", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, env=environment) as cluster:
         told = cluster.stdout.readline()
         if not told:
@@ -115,7 +115,7 @@ def observe(endpoints, environment) -> dict:
 
 
 def measure(say) -> dict:
-    paths = [ROOT / "tests" / "sandbox" / "node", ROOT / "tests" / "unit", ROOT / ".dev" / "collections"]
+    paths = [ROOT / "tests" / "sandbox" / "node", ROOT / "tests", ROOT / ".dev" / "collections"]
     environment = dict(os.environ, PYTHONPATH=os.pathsep.join(map(str, paths)))
     took, reads = {}, {}
     for size in SIZES:

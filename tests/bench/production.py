@@ -16,7 +16,7 @@ from pathlib import Path
 
 from client import Requests, failure
 from lab import ROOT, Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 USER = "ansible"  # of the sandbox hosts, with sudo
 ARTIFACT = "org.example:cart:1.0.0"

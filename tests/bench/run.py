@@ -14,7 +14,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-for folder in (".dev/collections", "tests/real", "tests/unit", "tests/plays", "tests/sandbox", "tests/sandbox/node", "tests/bench"):  # the last comes first
+for folder in (".dev/collections", "tests/real", "tests", "tests/plays", "tests/sandbox", "tests/sandbox/node", "tests/bench"):  # the last comes first
     sys.path.insert(0, str(ROOT / folder))
 
 import blueprint  # noqa: E402

@@ -21,7 +21,7 @@ from pathlib import Path
 
 import hosts as sandbox
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 HOSTS = ["n1", "n2", "n3"]
 ROUNDS, JARS, MIB = 3, 5, 90

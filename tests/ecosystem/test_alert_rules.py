@@ -20,7 +20,7 @@ from pathlib import Path
 
 import prometheus_programs
 import pytest
-import watching
+from support.hosts import watching
 import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import alert_rules
 from simnode.testing import SimCluster, free_ports

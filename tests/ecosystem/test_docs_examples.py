@@ -21,7 +21,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from loopback_hosts import Systemd, host
+from support.hosts.loopback_hosts import Systemd, host
 from simnode.testing import SimCluster
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -21,7 +21,7 @@ from urllib.parse import parse_qs, urlencode
 import pytest
 import yaml
 from environments import CORES, ROOT, core
-from example_files import SHOP, make_files
+from support.files.example_files import SHOP, make_files
 from simnode.http import Response
 from simnode.testing import SimCluster, with_application
 

@@ -140,11 +140,11 @@ def test_what_is_installed_shows_the_slices_and_scales_them(installed, members):
 
 def test_the_oldest_python_of_a_host_imports_everything_and_runs_a_module(installed, members, shipped):
     old = Environment("python-" + TARGET, ["ansible-core", "pytest", "pytest-timeout", "hypothesis", *requirements(ROOT / "requirements.txt")], python(TARGET))
-    place, tests = shipped.parents[2], ROOT / "tests" / "unit"
+    place, tests = shipped.parents[2], ROOT / "tests"
     code, text = old.run("python", "-W", "error", "-c", IMPORTS, str(place), str(shipped.relative_to(place)), cwd=place, PYTHONPATH=str(place))
     assert code == 0 and "imported by %s." % TARGET in text, text
     # What the collection decides there, and how its client takes what it is answered.
-    files = [str(tests / ("test_%s.py" % name)) for name in PURE]
+    files = [str(next(tests.glob("unit/**/test_%s.py" % name))) for name in PURE]
     only = ("-c", os.devnull, "--rootdir", str(tests), "--noconftest", "-p", "no:cacheprovider", "-q")
     code, text = old.run("python", "-m", "pytest", *only, *files, cwd=old.path, PYTHONPATH=os.pathsep.join([str(place), str(tests), str(ROOT / "tests" / "sandbox" / "node")]))
     assert code == 0 and re.search(r"^\d{3,} passed", text, re.M), text[-4000:]

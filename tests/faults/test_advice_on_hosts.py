@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""The findings of ``status`` that need hosts. tests/unit/test_advice.py has all others."""
+"""The findings of ``status`` that need hosts. tests/unit/module_utils/operations/status/test_advice.py has all others."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ import re
 import time
 
 import pytest
-from advice_cases import Cases
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import ALPHA
+from support.plays.advice_cases import Cases
 
 THREE = ["n1", "n2", "n3"]
 

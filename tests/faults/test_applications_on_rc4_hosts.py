@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 import httpx
-import lending_library
 from lab_rc4 import CART, Rc4Lab
+from support.files import lending_library
 
 THREE = ["n1", "n2", "n3"]
 FIVE = [*THREE, "n4", "n5"]

@@ -5,7 +5,7 @@
 """Faults while members change. Every play that changes members takes the same path, so each fault meets one of them.
 
 In each test the majority is kept unless the fault itself takes it, and the same command ends well when it is run again.
-What the plan decides by itself is tested in tests/unit/test_changes.py.
+What the plan decides by itself is tested in tests/unit/module_utils/generations/alpha/order/test_changes.py.
 """
 
 from __future__ import annotations

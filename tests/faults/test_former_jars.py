@@ -10,7 +10,7 @@ import subprocess
 
 import pytest
 from lab import ROOT, Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 FORMER = "df76dc8"
 THREE = ["n1", "n2", "n3"]

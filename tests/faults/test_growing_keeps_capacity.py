@@ -11,7 +11,7 @@ from collections import defaultdict
 import pytest
 from client import Repeated, Requests
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 RESTARTS = ["restart n1", "restart n2", "restart n3"]

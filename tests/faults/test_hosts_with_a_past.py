@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 from lab import Lab
 from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 from test_former_release import former_release
 from test_scheduled_tasks_on_rc4 import MANIFEST, TASKS
 

@@ -23,7 +23,7 @@ from habits import keeps
 from lab import BLUEPRINT, SLICES, Lab, slice_jar
 from lab_rc4 import SHOP, Rc4Lab
 from readme import CART, commands
-from slice_jars import slice_jar as jar_with_routes
+from support.files.slice_jars import slice_jar as jar_with_routes
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 REFUSES = "reject with tcp reset"

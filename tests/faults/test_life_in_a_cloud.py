@@ -15,7 +15,7 @@ import pytest
 from alerting import WATCHER, said
 from client import Requests
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 # The lowest id leads. It is never the first in the inventory, and each change brings a lower one.
 FIRST = ["i-0c7e51d2", "i-04b90a6f", "i-0e52a8c3"]

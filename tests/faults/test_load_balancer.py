@@ -10,7 +10,7 @@ import balancer
 import pytest
 from client import failure
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 from test_maintenance import CART, SHOP, THREE, Asking, boots, differ, starts
 
 CLOSED_PORT = """table inet f {

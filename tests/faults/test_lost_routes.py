@@ -9,7 +9,7 @@ import json
 import pytest
 from client import failure
 from lab import Lab
-from routed import artifact, blueprint
+from support.clusters.routed import artifact, blueprint
 
 THREE = ["n1", "n2", "n3"]
 TO_TWO = ("-e", f"aether_artifact={artifact('cart')}", "-e", "aether_instances=2")

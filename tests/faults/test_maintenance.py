@@ -11,7 +11,7 @@ import time
 import pytest
 from client import Repeated, failure
 from lab import ROOT, Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 THREE, BALANCER = ["n1", "n2", "n3"], "lb"
 CART = "org.example:cart:1.0.0"

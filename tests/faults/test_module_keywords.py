@@ -15,9 +15,9 @@ from pathlib import Path
 
 import pytest
 from lab import ROOT
-from loopback_hosts import Systemd, host
 from sampler import Sampler
 from simnode.testing import SimCluster
+from support.hosts.loopback_hosts import Systemd, host
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import core, oldest_core

@@ -7,7 +7,7 @@
 import pytest
 from client import Requests
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 THREE = ["n1", "n2", "n3"]
 FACTOR = 0.2

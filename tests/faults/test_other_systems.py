@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 from habits import keeps
 from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 THREE, PASSWORD = ["n1", "n2", "n3"], "Pw-4711"
 USER = {"ansible_user": "ansible", "ansible_become_password": PASSWORD}

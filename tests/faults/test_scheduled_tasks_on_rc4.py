@@ -9,7 +9,7 @@ import json
 from blue_green import MANAGEMENT, BlueGreen, direction
 from client import send
 from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 THREE = ["n1", "n2", "n3"]
 TASKS = "/api/v1/scheduled-tasks"

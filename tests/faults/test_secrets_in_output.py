@@ -17,7 +17,7 @@ from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 from lab import Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 KEY = "Sesame-key-of-the-operators"
 STORE = "-Djavax.net.ssl.trustStorePassword="

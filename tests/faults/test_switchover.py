@@ -18,7 +18,7 @@ from blue_green import KEEPER, MANAGEMENT, BlueGreen, direction, printed_options
 from client import Requests, failure, send
 from lab import Lab
 from lab_rc4 import Rc4Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 THREE = FIVE[:3]

@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes.notes
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     read_environment,
 )
-from fakes import start_of
+from support.clusters.fakes import start_of
 
 UNIT = "/etc/systemd/system/aether.service"
 PID = 5_000_000  # above those of Linux

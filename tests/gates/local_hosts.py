@@ -33,8 +33,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
 )
 from host_folder import FOLDER_VARIABLE, PORT_VARIABLE
 from host_services import Host
-from node_jars import node_jar
 from simnode.testing import SimCluster, free_ports
+from support.files.node_jars import node_jar
 
 HERE = Path(__file__).resolve().parent
 # The unit tests run meanwhile, and would take the ports of a stopped node in the first spans.

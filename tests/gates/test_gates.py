@@ -13,7 +13,7 @@ from functools import partial
 
 import pytest
 from local_hosts import LocalHosts, play
-from routed import blueprint
+from support.clusters.routed import blueprint
 
 OTHER_HEAP = {"aether_heap": "300m"}
 API_KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}

@@ -9,7 +9,7 @@ from __future__ import annotations
 from contextlib import closing
 
 import pytest
-from routed import blueprint
+from support.clusters.routed import blueprint
 
 pytestmark = pytest.mark.slow
 

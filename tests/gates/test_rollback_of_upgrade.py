@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 
 import pytest
-from node_jars import node_jar
-from routed import blueprint, without_jars
+from support.clusters.routed import blueprint, without_jars
+from support.files.node_jars import node_jar
 
 UPGRADE = "pragmatica.aether.upgrade"
 

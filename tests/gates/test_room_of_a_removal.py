@@ -9,7 +9,7 @@ from functools import partial
 
 import pytest
 from local_hosts import LocalHosts
-from routed import blueprint
+from support.clusters.routed import blueprint
 
 pytestmark = pytest.mark.slow
 REMOVAL = ("pragmatica.aether.remove_node", "-e", "aether_remove=n5,n4 aether_yes=true")

@@ -10,7 +10,7 @@ Each request to posts publishes a message, which tags must get.
 
 from __future__ import annotations
 
-from slice_jars import slice_jar, topic_lines
+from support.files.slice_jars import slice_jar, topic_lines
 
 SWITCHES = {"time_factor": 0.2, "formation": "ok", "routed": "org.example"}
 BLUEPRINT = """id = "org.example:blog:1.0.0"

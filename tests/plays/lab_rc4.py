@@ -14,7 +14,7 @@ import hosts as sandbox
 from lab import Lab
 from simrc4.switches import OWN_FILE
 from simrc4.witness import Watcher
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 CART, ROUTE = "org.example:cart:1.0.0", "/notes/count"
 SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = %d\n'

@@ -13,10 +13,10 @@ import subprocess
 import sys
 
 import pytest
-from disks import LocalDisks, start
 from lab import ROOT
 from simnode.testing import SimCluster
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
+from support.hosts.disks import LocalDisks, start
 
 sys.path.insert(0, str(ROOT / "tests" / "tools"))
 from environments import CORES, core

@@ -13,7 +13,7 @@ import signal
 
 import pytest
 from lab_rc4 import ROUTE, SHOP, Rc4Lab
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 THREE = FIVE[:3]

@@ -20,7 +20,7 @@ from inventories import make_untidy
 from lab import Lab
 from messages import publish_through_each
 from readme import CART, commands
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
 
 MEMBERS = ["app-01", "app-02", "app-03"]
 WATCHER = "m1"

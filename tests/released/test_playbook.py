@@ -19,8 +19,8 @@ from pathlib import Path
 
 import pytest
 import yaml
-from example_files import make_files
 from simnode.testing import SimCluster, with_application
+from support.files.example_files import make_files
 
 pytestmark = pytest.mark.processes
 

@@ -12,8 +12,8 @@ import tomllib
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.append(str(HERE.parent / "unit"))
-from slice_jars import slice_jar, topic_lines
+sys.path.append(str(HERE.parent))
+from support.files.slice_jars import slice_jar, topic_lines
 
 
 def build_shop(folder: Path, blueprint: str = "blueprint.toml", section: str = "") -> list[str]:

@@ -4,7 +4,7 @@
 
 """Saves the state of a simulated cluster as save_state.yml and a keeper do.
 
-    PYTHONPATH=tests/unit:tests/sandbox/node:.dev/collections python tests/stored/record.py FOLDER
+    PYTHONPATH=tests:tests/sandbox/node:.dev/collections python tests/stored/record.py FOLDER
 
 Run it when the stored form changes, before the release, and commit FOLDER under the name of the
 release. test_stored_states.py restores the states of every folder here. None is ever changed.
@@ -27,8 +27,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
     store,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.saved import writing
-from fakes import parameters, run
 from simnode.testing import SimCluster
+from support.clusters.fakes import parameters, run
 
 NODE = '[slice]\nrepositories = ["local", "builtin"]\n'
 GREETER = "com.example:greeter:1.0.0"

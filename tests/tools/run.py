@@ -40,19 +40,19 @@ SCENARIOS = (
     "--deselect=" + ROLES,
     "--ignore=" + QUICKSTART,
 )
-LARGE = "tests/unit/test_large_cluster.py"
+LARGE = "tests/unit/module_utils/generations/alpha/test_large_cluster.py"
 # They take long, and the safety gates have quicker tests.
 LENGTHY = (
-    "tests/unit/test_several_slices.py",
-    "tests/unit/test_option_names.py",
-    "tests/unit/test_monitoring.py",
-    "tests/unit/test_monitoring_rules.py",
-    "tests/unit/test_capacity.py",
-    "tests/unit/test_command.py",
-    "tests/unit/test_fuzz.py",
-    "tests/unit/test_hostile.py",
-    "tests/unit/test_rehearsal.py",
-    "tests/unit/module_utils/generations/alpha/test_runbook_mocks.py",
+    "tests/unit/module_utils/generations/alpha/deploying/test_several_slices.py",
+    "tests/unit/plugin_utils/report/test_option_names.py",
+    "tests/unit/roles/aether_monitoring/test_monitoring.py",
+    "tests/unit/roles/aether_monitoring/test_monitoring_rules.py",
+    "tests/unit/module_utils/cluster/test_capacity.py",
+    "tests/unit/plugin_utils/inventory/test_command.py",
+    "tests/unit/module_utils/api/test_fuzz.py",
+    "tests/unit/module_utils/api/test_hostile.py",
+    "tests/unit/module_utils/operations/rehearsal/test_rehearsal.py",
+    "tests/unit/module_utils/generations/alpha/dialect/test_runbook_mocks.py",
     "tests/unit/module_utils/operations/applications/test_recorded_writes.py",
     "tests/unit/roles/aether_monitoring/test_exporter_members.py",
 )
@@ -312,7 +312,9 @@ def set_environment(is_all: bool) -> None:
     if sys.version_info >= (3, 12):
         os.environ.setdefault("COVERAGE_CORE", "sysmon")  # the default costs a third of the time
     if is_all:
-        os.environ.setdefault("AETHER_SEQUENCES", "1000")  # tests/unit/test_sequences_of_rc4.py
+        os.environ.setdefault(
+            "AETHER_SEQUENCES", "1000"
+        )  # tests/unit/module_utils/generations/rc4/test_sequences_of_rc4.py
 
 
 def main(argv: list[str]) -> int:

@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.legacy.names imp
     OPTIONS,
     VARIABLES,
 )
-from watching import load, rules
+from support.hosts.watching import load, rules
 
 ROOT = Path(__file__).resolve().parents[2]
 PLUGINS = "ansible_collections.pragmatica.aether.plugins."

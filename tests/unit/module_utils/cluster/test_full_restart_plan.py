@@ -6,7 +6,7 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import full_restart
-from builders import cluster, gone, member
+from support.clusters.builders import cluster, gone, member
 from test_restarting import FIVE, THREE, codes, healthy, plan_restart, started
 
 LOST = ["n4", "n5"]

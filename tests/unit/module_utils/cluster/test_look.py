@@ -12,7 +12,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look imp
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.quorum import Standing
-from builders import cluster, gone, member, stateless
+from support.clusters.builders import cluster, gone, member, stateless
 
 FIVE = ("n1", "n2", "n3", "n4", "n5")
 THREE = FIVE[:3]

@@ -21,8 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     quorum_check,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from fakes import run
-from routed import artifact
+from support.clusters.fakes import run
+from support.clusters.routed import artifact
 from test_subscriptions import connect, keeper_of, quick, shop, tend, unload_unnoticed  # noqa: F401
 
 

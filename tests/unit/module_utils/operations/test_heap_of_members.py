@@ -16,9 +16,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     capacity_info,
     info,
 )
-from disks import LocalDisks, run, start
 from simnode.testing import SimCluster
-from slice_jars import slice_jar
+from support.files.slice_jars import slice_jar
+from support.hosts.disks import LocalDisks, run, start
 
 BLUEPRINT = """\
 id = "org.example:shop:{0}"

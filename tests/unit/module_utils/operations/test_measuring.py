@@ -20,9 +20,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
     capacity_info,
     info,
 )
-from fakes import host, run
 from simnode.testing import SimCluster, with_application
 from simrc4.testing import Cluster
+from support.clusters.fakes import host, run
 
 WORK = "org.example:work:1.0.0"
 BLUEPRINT = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = %d\n'

@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import last_notes
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
-from simulated_plays import April
+from support.plays.simulated_plays import April
 
 GRACEFUL = {"graceful": {"mark": "/mark", "timeout": 2}}
 

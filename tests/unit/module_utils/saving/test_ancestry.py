@@ -12,8 +12,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.ancestry 
     lineage_of,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.saved import Saved
-from cluster_life import Memory
-from saved_states import hosts_with, state
+from support.clusters.cluster_life import Memory
+from support.files.saved_states import hosts_with, state
 
 SAVED = Saved(state(5, cart=2).version, Memory({"cart": 2}, level=1).state)
 

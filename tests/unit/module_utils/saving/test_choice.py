@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import choice
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.choice import choose
-from saved_states import FIVE, SILENT, THREE, discarded, hosts_with, state
+from support.files.saved_states import FIVE, SILENT, THREE, discarded, hosts_with, state
 
 OLD = state(5, cart=1)
 NEW = state(6, cart=2)

@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions 
     Report,
     report_from,
 )
-from saved_states import FIVE, SILENT, THREE, hosts_with, state
+from support.files.saved_states import FIVE, SILENT, THREE, hosts_with, state
 
 OLD = state(5, cart=1)
 NEW = state(6, cart=2)

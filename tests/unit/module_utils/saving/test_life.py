@@ -15,7 +15,6 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import choice
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.lineage import Copy
-from cluster_life import KEPT_VERSIONS, USUAL_COUNT, Life, memory_in
 from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import (
@@ -26,6 +25,7 @@ from hypothesis.stateful import (
     rule,
     run_state_machine_as_test,
 )
+from support.clusters.cluster_life import KEPT_VERSIONS, USUAL_COUNT, Life, memory_in
 
 APPS = st.sampled_from(["cart", "pay"])
 PLACES = st.integers(0, 6)

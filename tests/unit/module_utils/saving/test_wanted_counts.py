@@ -6,7 +6,7 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk
-from keeper_hosts import CART, QUICK, Hosts, keeper_program
+from support.hosts.keeper_hosts import CART, QUICK, Hosts, keeper_program
 
 
 @pytest.fixture(scope="module")

@@ -20,7 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.host_stat
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.paths import INPUTS
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
-from node_jars import node_jar
+from support.files.node_jars import node_jar
 from test_inventory_in_a_play import NOWHERE, ROOT, Play
 
 OURS = "pragmatica.aether."

@@ -13,8 +13,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import state_choice
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import build_run_end
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
-from builders import cluster, gone
-from saved_states import SILENT, THREE, hosts_with, state
+from support.clusters.builders import cluster, gone
+from support.files.saved_states import SILENT, THREE, hosts_with, state
 
 OLD = state(5, cart=1)
 NEW = state(6, cart=2)

@@ -15,7 +15,7 @@ import pytest
 from ansible.module_utils.common.yaml import yaml_dump, yaml_load
 from ansible.utils.display import Display
 from prometheus_programs import promtool_or_skip
-from watching import rules
+from support.hosts.watching import rules
 
 NODES = ("n1", "n2", "n3")
 CART = 'artifact="a:cart:1"'

@@ -9,11 +9,11 @@ from __future__ import annotations
 import time
 
 import pytest
-from routed import artifact, routed_cluster
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
+from support.clusters.routed import artifact, routed_cluster
+from support.hosts.watching import load
 from test_monitoring import scrape, watch
-from watching import load
 
 CART = {"artifact": artifact("cart"), "slice": "org.example:cart"}
 

@@ -13,8 +13,8 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from simnode.testing import SimCluster
+from support.hosts.watching import load
 from test_monitoring import asking, scrape
-from watching import load
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 

@@ -12,7 +12,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Report
-from watching import load
+from support.hosts.watching import load
 
 DOWN = None
 ALONE = View("url", "n1", "n1", cluster_size=1, lifecycle={"n1": "ON_DUTY"})

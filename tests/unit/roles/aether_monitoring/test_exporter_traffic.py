@@ -5,7 +5,7 @@
 """The exporter follows the traffic of a blue-green pair."""
 
 import pytest
-from watching import load
+from support.hosts.watching import load
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,6 @@
 from contextlib import closing
 
 import pytest
-import routed
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.extra_instances import (
     NOTE,
@@ -23,8 +22,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
     plan_info,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
-from fakes import run
-from simulated_plays import CART, April, Rc4
+from support.clusters import routed
+from support.clusters.fakes import run
+from support.plays.simulated_plays import CART, April, Rc4
 
 SHOP = routed.blueprint("shop", cart=3).replace("minAvailable = 1\n", "")
 WITH_SECTIONS = SHOP + '[deployment]\nstrategy = "rolling"\n'

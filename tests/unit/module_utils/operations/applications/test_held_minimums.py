@@ -10,7 +10,6 @@ from contextlib import closing
 from dataclasses import replace
 
 import pytest
-import routed
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.blueprints import from_toml
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_rule import (
@@ -31,8 +30,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     note_of,
     with_held_up_to,
 )
-from fakes import run
-from simulated_plays import CART, April
+from support.clusters import routed
+from support.clusters.fakes import run
+from support.plays.simulated_plays import CART, April
 
 ID = "org.example:shop:1.0.0"
 SHOP = f'id = "{ID}"\n[[slices]]\nartifact = "{CART}"\ninstances = 3\n'

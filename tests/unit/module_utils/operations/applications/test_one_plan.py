@@ -12,12 +12,12 @@ import threading
 from pathlib import Path
 
 import pytest
-import routed
-import slice_histories
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
-from slice_histories import SHOP, History
+from support.clusters import routed
+from support.plays import slice_histories
+from support.plays.slice_histories import SHOP, History
 
 
 @pytest.fixture(autouse=True)

@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
-from slice_histories import SERIES, History
+from support.plays.slice_histories import SERIES, History
 
 RECORDED = Path(__file__).with_name("writes")
 

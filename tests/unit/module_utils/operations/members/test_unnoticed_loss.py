@@ -14,8 +14,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
-from fakes import host, run
 from simnode.testing import SimCluster
+from support.clusters.fakes import host, run
 
 THREE = ["n1", "n2", "n3"]
 LOST = ["n1", "n2"]

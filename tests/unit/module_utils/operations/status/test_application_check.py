@@ -26,12 +26,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
     exporter_files,
 )
-from fakes import run
-from routed import routed_cluster
 from simnode.testing import SimCluster, free_ports
+from support.clusters.fakes import run
+from support.clusters.routed import routed_cluster
+from support.hosts.watching import load
 from test_monitoring import TIMEOUT, configuration, scrape
 from test_monitoring_role import written
-from watching import load
 
 TOKEN = "token-of-the-probe"
 HEADERS = {"Authorization": f"Bearer {TOKEN}"}

@@ -10,10 +10,10 @@ import time
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from fakes import host, run
 from simnode import testing
 from simnode.settings import Settings
 from simnode.testing import SimCluster
+from support.clusters.fakes import host, run
 
 BY_HAND = ["/etc/systemd/system/aether.service"]
 

@@ -1,0 +1,189 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""bin/test retries no verdict, and counts what it has retried or skipped."""
+
+from __future__ import annotations
+
+import os
+import re
+import runpy
+import shutil
+import subprocess
+import sys
+from collections import Counter
+from pathlib import Path
+
+import pytest
+import yaml
+from outcome import read_outcome
+from retries import ACCELERATED
+from simnode.testing import SimCluster
+
+ROOT = Path(__file__).resolve().parents[3]
+SAMPLE = """
+import pytest
+from hosts_rootfs import NoSandbox
+from messages import Messages
+from sampler import Sampler
+
+racing = pytest.mark.retry("it races")
+
+@pytest.fixture
+def at_first(request):
+    def fail(error):
+        if getattr(request.node, "execution_count", 1) == 1:
+            raise error
+    return fail
+
+@pytest.fixture
+def slow_hosts(at_first):
+    at_first(AssertionError("they have not booted"))
+
+@pytest.fixture
+def judged_afterwards(at_first):
+    yield
+    at_first(AssertionError("lost"))
+
+@pytest.fixture
+def watched_set_up(at_first):
+    Sampler({})
+    at_first(AssertionError("lost"))
+
+@pytest.fixture
+def hosts():
+    raise NoSandbox("Sandbox hosts need more.")
+
+@racing
+def test_set_up(slow_hosts):
+    pass
+
+@racing
+def test_timeout(at_first):
+    at_first(TimeoutError())
+
+@racing
+def test_two_timeouts():
+    raise TimeoutError()
+
+def test_timeout_without_a_mark(at_first):
+    at_first(TimeoutError())
+
+@racing
+def test_verdict(at_first):
+    at_first(AssertionError("lost"))
+
+@racing
+def test_verdict_in_the_set_up(watched_set_up):
+    pass
+
+@racing
+def test_verdict_after_a_timeout(at_first, judged_afterwards):
+    at_first(TimeoutError())
+
+@racing
+def test_verdict_in_the_teardown(judged_afterwards):
+    pass
+
+@racing
+def test_timeout_before_messages_are_judged(at_first):
+    Messages(["127.0.0.1:1"], "/").close()
+    at_first(TimeoutError())
+
+def test_on_hosts(hosts):
+    pass
+"""
+
+
+def outcome_of_sample(folder, *options, **more_settings):
+    (folder / "test_it.py").write_text(SAMPLE)
+    plugins = ["-ppytest_rerunfailures", "-pretries", "-pwithout_sandbox"]
+    settings = {
+        "AETHER_RETRY": "1",
+        "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1",
+        "PYTHONPATH": os.pathsep.join(sys.path),
+        **more_settings,
+    }
+    command = [sys.executable, "-m", "pytest", *plugins, *options, "--junitxml=report.xml"]
+    done = subprocess.run(command, cwd=folder, env=settings)
+    return read_outcome(folder / "report.xml", done.returncode)
+
+
+def test_only_set_ups_and_timeouts_are_retried_and_named(tmp_path):
+    outcome = outcome_of_sample(tmp_path, "--tb=line")
+    assert str(outcome) == "2 passed, 7 failed, 3 retried, 1 skipped"
+    assert outcome.remarks() == [
+        "Retried 3: it races",
+        "  test_it::test_set_up, test_it::test_timeout, test_it::test_two_timeouts",
+        "Skipped 1: Sandbox hosts need more.",
+        "  test_it",
+    ]
+
+
+@pytest.mark.processes
+def test_ci_may_not_skip_the_sandbox(tmp_path):
+    exported = re.findall(r"^export (\w+)=(\w+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    outcome = outcome_of_sample(tmp_path, "-k", "on_hosts", **dict(exported))
+    assert str(outcome) == "0 passed, 1 failed, 0 retried, 0 skipped"
+
+
+def test_a_run_without_a_report_has_failed(tmp_path):
+    assert read_outcome(tmp_path / "report.xml", 0).failed == 1
+
+
+def test_every_part_runs_for_each_change_or_weekly():
+    jobs = yaml.safe_load((ROOT / ".github/workflows/test.yml").read_text())["jobs"]
+    weekly = jobs["long-parts"]["strategy"]["matrix"]["part"]
+    parts = runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]
+    (in_ci,) = re.findall(r"^run (.+)", (ROOT / ".ci/run").read_text(), re.MULTILINE)
+    longer = [part.name for part in parts if not part.always]
+    longer.remove("mutants")  # a person has to judge its survivors
+    assert in_ci.split() + weekly == longer
+
+
+@pytest.mark.parametrize(
+    ("first", "last_line"),
+    [
+        ("echo 3 passed, 0 failed", "7 passed, 0 failed"),
+        ("echo 3 passed, 2 failed; exit 1", "7 passed, 2 failed"),
+        ("echo no Python; exit 1", "4 passed, 1 failed"),
+    ],
+)
+def test_ci_counts_both_of_its_runs(tmp_path, first, last_line):
+    shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
+    (tmp_path / "bin").mkdir()
+    script = f"if [ $# = 0 ]; then {first}; else echo 4 passed, 0 failed; fi"
+    (tmp_path / "bin/test").write_text(script)
+    done = subprocess.run(["bash", tmp_path / ".ci/run"], capture_output=True, text=True)
+    assert done.stdout.splitlines()[-1] == last_line
+    assert (done.returncode == 0) == last_line.endswith(" 0 failed")
+
+
+@pytest.fixture
+def make_cluster():
+    return lambda: SimCluster(3)
+
+
+@pytest.mark.processes
+@pytest.mark.usefixtures("make_cluster")
+def test_a_simulated_cluster_on_the_real_clock_has_the_mark(request):
+    assert request.node.get_closest_marker("retry").args == (ACCELERATED,)
+
+
+@pytest.mark.usefixtures("make_cluster")
+def test_one_in_virtual_time_has_none(request):
+    assert request.node.get_closest_marker("retry") is None
+
+
+@pytest.mark.processes
+def test_a_pure_test_in_the_same_file_has_none(request):
+    assert request.node.get_closest_marker("retry") is None
+
+
+def test_no_part_has_two_test_files_of_the_same_name():
+    """pytest cannot import both, and a part that CI does not run would stay broken unnoticed."""
+    for part in runpy.run_path(str(ROOT / "tests/tools/run.py"))["PARTS"]:
+        folders = [ROOT / word for word in part.arguments if word.startswith("tests/")]
+        names = Counter(file.name for folder in folders for file in folder.rglob("test_*.py"))
+        assert [name for name, count in names.items() if count > 1] == [], part.name

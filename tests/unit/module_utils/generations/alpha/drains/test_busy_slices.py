@@ -1,0 +1,41 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A member that drains gets requests until its busy slices have their replacements."""
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.counters import (
+    Calls,
+    Counters,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
+    busy_slices,
+    eviction,
+)
+from support.clusters.routed import artifact
+from test_subscriptions import connect, quick, shop  # noqa: F401
+
+
+def test_a_slice_is_busy_with_more_than_half_of_the_longest_time():
+    calls = {"cart": Calls(1, 10.0), "mail": Calls(900, 5.0), "tax": Calls(2, 6.0)}
+    assert busy_slices.busiest(calls) == {"cart", "tax"}
+    assert busy_slices.busiest({"cart": Calls()}) == set()
+
+
+@pytest.mark.parametrize(("busy", "still_loaded"), [("cart", ["cart", "mail"]), ("mail", ["mail"])])
+def test_it_leaves_between_the_replacement_and_the_unload(monkeypatch, busy, still_loaded):
+    def leave_balancer():
+        loaded.append(cluster.get("n2", "/api/node/slices").get("slices"))
+
+    counters = Counters(0.0, {artifact(busy): Calls(100, 10.0), artifact("gone"): Calls(1, 99.0)})
+    monkeypatch.setattr(api.V1, "read_counters", lambda *_arguments: counters)
+    loaded = []
+    with (
+        shop(3, {"cart": 3, "mail": 3}, time_factor=0.4, unloads="cart=n3 mail=n3") as cluster,
+        connect(cluster) as session,
+    ):
+        session.observe()
+        assert eviction.Eviction(session, "n2", session.members, 0).run(leave_balancer) == ""
+    assert sorted(loaded[0]) == [artifact(name) for name in still_loaded]

@@ -1,0 +1,224 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The files of a node of 1.0.0-rc4, as the simulated node reads them."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import subprocess
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.member_step import (
+    MemberStep,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.nodes import NODES
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.config.node import Membership
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.belonging import (
+    peers_of,
+    with_identity,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
+    digest,
+    text_of,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    comparison,
+    start_check,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
+    for_plan,
+    for_preflight,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
+    NodeFiles,
+    node_findings,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
+    wanted_node,
+)
+from simrc4.testing import Cluster
+from simrc4.world import World
+from support.clusters.fakes import run
+from support.files.node_jars import node_jar
+from support.plays.rc4_plays import environment_of
+from test_host_facts import inventory
+
+NAMES = ["n1", "n2", "n3"]
+ENTRIES = ["%s-4:%s:8090" % (name, name) for name in NAMES]
+SECRET = {"aether_cluster_secret": "a secret of the cluster"}
+KEYS = {"aether_api_keys": [{"key": "0123456789abcdef", "name": "ops", "role": "ADMIN"}]}
+JWT = {"aether_app_access": "jwt", "aether_config": {"app-http": {"jwks_url": "https://a/b"}}}
+
+
+def files_of(name, variables, **of_step):
+    step = {"node": name, "node_id": name + "-4", "api": "rc4", "action": "form"}
+    step.update(entries=ENTRIES, endpoints=[], repositories=["local"], **of_step)
+    service = NodeFiles({**SECRET, **variables}, MemberStep.from_data(step)).service()
+    assert service["enabled"] is False
+    return {file["path"]: text_of(file) for file in service["files"]}
+
+
+def command_of(files):
+    unit = files["/etc/systemd/system/aether.service"]
+    return shlex.split(re.search("^ExecStart=(.*)", unit, re.M)[1])
+
+
+def start(world, name, variables):
+    files = files_of(name, variables)
+    world.disks[name].files.update({path: text.encode() for path, text in files.items()})
+    world.disks[name].read_only = ["/data"]
+    lines = files["/etc/aether/aether.env"] + files["/etc/aether/secrets.env"]
+    environment = environment_of(files["/etc/systemd/system/aether.service"])
+    environment.update(word.split("=", 1) for word in shlex.split(lines))
+    world.start(name, command_of(files), environment)
+
+
+@pytest.mark.parametrize(
+    "variables, without_key",
+    [
+        ({}, 200),
+        ({"aether_app_access": "public", "aether_group": "Shop_nodes"}, 200),
+        ({"aether_extra_env": {"CORE_MAX": 5, "AETHER_ROLE": "worker"}}, 200),
+        (KEYS, 401),
+        ({**KEYS, "aether_app_access": "public"}, 401),
+        ({**KEYS, **JWT}, 401),
+    ],
+)
+def test_they_form_a_cluster_that_wants_keys_if_the_inventory_has_some(variables, without_key):
+    world = World(reads_management_mode=True)
+    for name in NAMES:
+        start(world, name, variables)
+    world.advance(60)
+    path, key = "/api/v1/nodes/status/n1-4", {"X-API-Key": "0123456789abcdef"}
+    assert world.request("n1", "GET", path, headers={}).status == without_key
+    assert "STABLE" in str(world.request("n1", "GET", path, headers=key).body)
+
+
+@pytest.mark.parametrize("reads_management_mode", [True, False])
+def test_an_open_api_is_noticed_before_there_is_a_leader(reads_management_mode):
+    with Cluster(time_factor=0.01, reads_management_mode=reads_management_mode) as cluster:
+        toml = 'security_mode = "none"\n[management]\nsecurity_mode = "api-key"\n'
+        cluster.start_node("n1", "n1-1", {name + "-1": name for name in NAMES}, toml)
+        cluster.advance(10)
+        given = {"name": "n1", "start": {"running": True}, "keys_configured": True, "api": "rc4"}
+        if reads_management_mode:
+            assert run(start_check, cluster, ids=["n1"], **given)["answered"]
+            return
+        with pytest.raises(AetherError, match="Set aether_app_access to api_key"):
+            run(start_check, cluster, ids=["n1"], **given)
+
+
+def test_a_replacement_is_absent_from_its_peer_list_and_its_host_still_knows_it():
+    files = files_of("n3", {}, action="join", seats=5)
+    unit = files["/etc/systemd/system/aether.service"]
+    assert command_of(files)[-1] == "--peers=" + ",".join(ENTRIES[:2])
+    wanted = {"AETHER_ROLE": "core", "AETHER_ADVERTISE_HOST": "n3", "CORE_MAX": "5"}
+    assert environment_of(unit) == wanted and peers_of(unit) == ENTRIES
+    assert environment_of(with_identity(unit, "n3-9", ENTRIES))["CORE_MAX"] == "3"
+    assert "=/var/lib/aether/storage/ids/n3-4/data " in unit and "TimeoutStopSec=40\n" in unit
+
+
+def test_a_node_with_the_shared_storage_root_of_version_0_5_needs_no_restart():
+    wanted = command_of(files_of("n1", {}))
+    new = ("-Daether.", "--advertise-host")
+    command = [word for word in wanted if not word.startswith(new)]
+    command.insert(1, "-Daether.storage.defaultRoot=/var/lib/aether/storage")
+    seen = {"command": command, "peers": ENTRIES, "release": "", "changed_since_start": []}
+    host = Host.from_data({"seen": seen, "wanted": {"arguments": wanted[1:]}})
+    assert not list(comparison.not_applied(host))
+
+
+def test_systemd_never_starts_it_by_itself():
+    unit = files_of("n1", {})["/etc/systemd/system/aether.service"]
+    assert "\nRestart=no\n" in unit and "[Install]" not in unit
+    assert "\nExecStartPre=/bin/sh /opt/aether/note-id.sh n1-4\n" in unit
+
+
+def test_a_host_starts_once_with_each_id_and_keeps_the_folder_of_the_last(tmp_path):
+    script, folders = (
+        files_of("n1", {})["/opt/aether/note-id.sh"],
+        tmp_path / "storage/ids",
+    )
+
+    def starts(node_id):
+        command = ["sh", "-c", script, "note-id", node_id]
+        return subprocess.run(command, cwd=tmp_path, capture_output=True).returncode == 0
+
+    for node_id in ("n1-10", "n1-1", "n1-12"):
+        assert starts(node_id)
+        (folders / node_id / "wal").mkdir(parents=True)
+    assert not starts("n1-12") and not starts("n1-10")
+    assert sorted(path.name for path in folders.iterdir()) == ["n1-1", "n1-12"]
+    (tmp_path / "used-ids").unlink()
+    (tmp_path / "used-ids").mkdir()
+    assert not starts("n1-13")  # it cannot be noted
+
+
+@pytest.mark.parametrize(
+    "variables, members, part",
+    [
+        ({"aether_cluster_secret": ""}, Membership(NAMES), "aether_cluster_secret is not set"),
+        ({"aether_cluster_name": "Shop"}, Membership(NAMES), "name is 'Shop'"),
+        ({"aether_extra_env": {"AETHER_CLUSTER_NAME": "a_"}}, Membership(NAMES), "name is 'a_'"),
+        ({}, Membership(["db", "db-2", "n3"]), "db-2 has a name that a process of db"),
+        ({"aether_config": {"backup": {"enabled": True}}}, Membership(NAMES, 5), "[backup]"),
+        ({"aether_config": {"storage": {"a": {"disk_path": "/a"}}}}, Membership(NAMES), "previous"),
+    ],
+)
+def test_what_the_product_would_refuse_is_found(variables, members, part):
+    (sentence,) = node_findings({**SECRET, **variables}, "rc4", members)
+    assert part in sentence
+
+
+def test_backup_and_numbered_names_are_fine():
+    variables = {**SECRET, "aether_config": {"backup": {"enabled": True}}}
+    assert node_findings(variables, "rc4", Membership(["n-1", "n-2", "n-3"], 3)) == []
+
+
+def test_the_release_that_starts_decides_what_is_wrong(tmp_path):
+    jar = node_jar(tmp_path / "a.jar", "1.0.0-rc4", "1.0.0-rc4")
+    april = {"active": True, "jar_releases": {"current": {"generation": "alpha"}}}
+    new = inventory({name: {"aether_jar": str(jar)} for name in NAMES})
+    running = inventory({name: {"aether_jar": str(jar), "aether__host": april} for name in NAMES})
+    for hosts in (for_preflight(new), for_plan(new, True), for_plan(running, True, "upgrade")):
+        assert "aether_cluster_secret is not set" in hosts[0]["errors"][0]
+    (first, *_others) = for_plan(running, True, "restart")
+    assert (first["errors"], first["wanted_generation"]) == ([], "rc4")
+
+
+def test_the_preflight_knows_members_by_their_names():
+    look = {"clock": {}, "node_id": "n1-4", "peers": ENTRIES, "active": True}
+    look["jar_releases"] = {"current": {"generation": "rc4"}}
+    (entry,) = for_preflight(inventory({"n1": {"aether__look": look}}))
+    assert (entry["facts"]["node_id"], entry["facts"]["peers"][1]) == ("n1", "n2:n2:8090")
+
+
+def test_a_running_node_is_compared_with_its_own_id():
+    files = files_of("n1", {})
+    seen = {"peers": ENTRIES, "node_id": "n1-4", "default_group": "aether"}
+    seen.update(repositories=["local"], jar_releases={"current": {"generation": "rc4"}})
+    digests = {path: digest(text) for path, text in files.items() if "/etc/aether" in path}
+    wanted = wanted_node(SECRET, "n1", {**seen, "digests": digests})
+    assert (wanted["arguments"], wanted["digests"]) == (command_of(files)[1:-1], digests)
+    assert wanted["enabled"] is False
+
+
+@pytest.mark.parametrize(
+    "code, lines, part",
+    [
+        (65, ["FATAL: refusing to start: config file 'a' (--config=)"], "Correct aether_config"),
+        (1, ["FATAL: stream WAL directory a is not writable"], "folder storage"),
+        (2, ["DrainProcedure: DRAINING (reason=QUORUM_LOSS)", "Bye"], "has halted"),
+        (2, ["SWIM failed to start on UDP port 8190"], "uses that port"),
+        (78, [], "from another process"),
+    ],
+)
+def test_the_end_of_a_process_has_a_reason(code, lines, part):
+    start = {"running": False, "exit_code": code, "lines": lines}
+    (finding,) = NODES["rc4"].check_start(start, {"node": "n1"})
+    assert part in finding.sentence

@@ -1,0 +1,240 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""What status.yml names as needing attention, and that the play it names has something to do."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (
+    plan_changes,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status.attention import (
+    Advised,
+    attention_lines,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
+from support.clusters.builders import cluster, gone, member, stateless
+
+THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
+OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}
+SAVED = {
+    "cluster": "aether",
+    "number": 7,
+    "at": "2026-12-17T18:20:16Z",
+    "digest": "a",
+    "confirmed_seconds_ago": 3,
+}
+
+
+def of(everyone, ids=None, **differs):
+    """A healthy cluster, but for the views or fields that differ."""
+    views = [
+        member(i, everyone, **d) if isinstance(d := differs.get(i, {}), dict) else d
+        for i in everyone
+    ]
+    return cluster(*views, *(gone(i) for i in ids or () if i not in everyone), ids=ids)
+
+
+def to_fix(observation, slices=(), keepers=None, workers=()):
+    members = advice.of_members(observation, workers)
+    return advised(attention.needs_attention(observation, members, slices, (), keepers))
+
+
+def advised(found):
+    return attention.with_remedies(found, "", in_standby=False)
+
+
+def of_slices(observation, old_entries=()):
+    return attention.of_slices(observation, old_entries, {}, {}, False, advice.Advice())
+
+
+def plays(observation, **more):
+    """Each play that is named, with the words of its sentences that are ids."""
+    found = {}
+    for finding in to_fix(observation, **more):
+        found.setdefault(finding.play, set()).update(re.findall(r"\bn\d\b", finding.sentence))
+    return found
+
+
+@pytest.mark.parametrize(
+    ("observation", "named", "want"),
+    [
+        (of(THREE, n3=gone("n3")), {"site": {"n3"}}, Want("start")),
+        (of(THREE, n3=stateless("n3", THREE)), {"site": {"n1", "n2", "n3"}}, Want("start")),
+        (of(THREE, n3={"ready": False}), {"site": {"n3"}}, Want("start")),
+        (of(FIVE, n4=gone("n4"), n5={"ready": False}), {"site": {"n4", "n5"}}, Want("start")),
+        (of(THREE, ids=FIVE), {"add_node": {"n4", "n5"}}, Want("add")),
+        (
+            of(THREE, **{i: {"lifecycle": OFF_DUTY} for i in THREE}),
+            {"rolling_restart": {"n3"}},
+            Want("restart"),
+        ),
+        (of(FIVE, **{i: gone(i) for i in FIVE}), {"site": set(FIVE)}, Want("start")),
+    ],
+)
+def test_the_play_that_is_named_has_something_to_do(observation, named, want):
+    assert plays(observation) == named
+    assert plan_changes(observation, want).steps
+
+
+def test_a_lost_majority_is_started_or_recovered():
+    lost = of(FIVE, n3=gone("n3"), n4=gone("n4"), n5=gone("n5"))
+    assert plays(lost) == {
+        "site": {"n3", "n4", "n5"},
+        "recover": {"n3", "n4", "n5"},
+    }
+    third_is_up = advised(advice.of_members(lost, (), hosts_up=["n3"]))
+    assert third_is_up[-1].play == "recover -e aether_remove=n4,n5 -e aether_remove_dead=true"
+    assert plan_changes(lost, Want("start")).steps
+    # Only the leader is missing: the members elect another one.
+    assert plays(of(THREE, n1=gone("n1"))) == {"site": {"n1"}}
+    # The members may run: nobody can tell.
+    hidden = of(THREE, n2=gone("n2", "unauthorized"), n3=gone("n3", "unauthorized"))
+    assert plays(hidden) == {"": {"n2", "n3"}}
+
+
+def test_an_interrupted_change_and_a_host_that_left_the_inventory_too_early():
+    assert plays(of(FIVE, n1={"core_nodes": frozenset(THREE), "cluster_size": 3})) == {
+        "add_node": {"n4", "n5"}
+    }
+    early = cluster(*(member(i, FIVE) for i in THREE), ids=THREE)
+    assert plays(early) == {"": {"n4", "n5"}}
+
+
+def test_keepers_that_do_not_save_and_nodes_with_a_short_sync_interval():
+    healthy, saved = of(THREE), {i: report_from(SAVED) for i in THREE}
+    assert plays(healthy, keepers=saved) == plays(healthy) == {}
+    assert plays(healthy, keepers=dict(saved, n2=report_from(dict(SAVED, trouble=True)))) == {
+        "keeper": {"n2"}
+    }
+    assert plays(
+        healthy, keepers=dict(saved, n2=report_from(dict(SAVED, confirmed_seconds_ago=900)))
+    ) == {"keeper": {"n2"}}
+    assert plays(healthy, keepers={"n1": saved["n1"]}) == {"keeper": {"n2", "n3"}}
+    assert plays(healthy, keepers={i: report_from({"cluster": "aether"}) for i in THREE}) == {}, (
+        "an empty cluster has nothing to save"
+    )
+    urgent = dict(saved, n3=report_from(dict(SAVED, short_interval=True)))
+    assert plays(healthy, keepers=urgent) == {}, "the keepers restore what it may cost"
+    assert plays(healthy, keepers={"n3": urgent["n3"]}) == {"keeper": {"n1", "n2", "n3"}}
+    # A host that is down has no keeper either, and without a majority no member may restart.
+    assert plays(of(THREE, n2=gone("n2")), keepers={i: saved[i] for i in ("n1", "n3")}) == {
+        "site": {"n2"}
+    }
+    lost = of(THREE, n1=gone("n1"), n2=gone("n2"))
+    assert not {"rolling_restart", "keeper"} & set(plays(lost, keepers=urgent))
+
+
+CART = "org.example:cart:1.0.0"
+
+
+def running(states, wanted, ids=THREE, **differs):
+    """A cluster with instances of the cart: node -> state."""
+    placed = tuple(Instance(CART, n, state, "no database") for n, state in states.items())
+    of_slice = {"instances": placed, "targets": {CART: wanted}, **differs}
+    return of(ids, **{i: of_slice for i in ids})
+
+
+@pytest.mark.parametrize(
+    ("observation", "play", "part"),
+    [
+        (running({"n1": "ACTIVE"}, 3), "site", "1 of 3 instances active"),
+        (running({"n1": "ACTIVE", "n2": "LOADED"}, 2), "site", "(LOADED on n2)"),
+        (running({"n1": "ACTIVE", "n2": "LOADING"}, 2), "", "Run status again then."),
+        (
+            running(dict.fromkeys(THREE, "ACTIVE"), 5),
+            "scale_slices -e aether_artifact=%s -e aether_instances=3" % CART,
+            "Add nodes, or want fewer.",
+        ),
+    ],
+)
+def test_slices_have_the_play_that_helps(observation, play, part):
+    (found,) = advised(of_slices(observation))
+    assert found.play == play and part in found.sentence
+
+
+def test_slices_count_when_the_members_are_well():
+    waiting = of_slices(running({"n1": "ACTIVE"}, 2))
+    assert [*plays(of(THREE), slices=waiting)] == ["site"]
+    assert plays(of(THREE, n3=gone("n3")), slices=waiting) == {"site": {"n3"}}
+    assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3)) == []
+
+
+def test_an_old_entry_matters_only_where_an_instance_is_missing():
+    old = ["The cluster shows %s on n2 as ACTIVE. This is old." % CART]
+    assert of_slices(running(dict.fromkeys(THREE, "ACTIVE"), 3), old) == []
+    (found,) = advised(of_slices(running({"n1": "ACTIVE"}, 2), old))
+    assert found.play == "site" and old[0] in found.sentence
+
+
+def test_worker_is_named_with_the_way_to_make_it_a_member():
+    found = to_fix(of(THREE, n3={"ready": False}), workers=["n3"])
+    assert [entry.play for entry in found] == ["site"]
+    assert "n3 is a worker" in found[0].sentence and "Take core_max out" in found[0].sentence
+    joined = to_fix(of(THREE, ids=["n1", "n2", "n3", "n4"]), workers=["n4"])
+    assert [entry.play for entry in joined] == ["add_node"]
+
+
+def test_keepers_that_are_about_to_restore_the_state():
+    late = {i: report_from(dict(SAVED, confirmed_seconds_ago=900)) for i in THREE}
+    (found,) = to_fix(of(THREE, **{i: {"evidence": ()} for i in THREE}), keepers=late)
+    assert found.play == "restore_state" and "restore it" in found.sentence
+
+
+def test_summary_of_fifteen_members_has_a_line_for_each():
+    fifteen = ["n%d" % n for n in range(1, 16)]
+    named = dict(n4=gone("n4"), n9=gone("n9"), n12={"ready": False})
+    table = status_table(of(fifteen, **named))
+    assert len(table) == 1 + 15 + 2 and max(map(len, table)) < 80
+    assert table[17:] == ["12 of 15 healthy, 8 needed; can lose 4; leader n1"]
+
+
+def test_each_command_stands_once_below_what_it_fixes():
+    found = [
+        Advised("down", "n2 is down.", "site"),
+        Advised("unauthorized", "The key is wrong.", ""),
+        Advised("down", "n3 is down.", "site"),
+    ]
+    assert attention_lines(found, "ansible-playbook -i x") == [
+        "",
+        "Needs attention:",
+        "- n2 is down.",
+        "- n3 is down.",
+        "    ansible-playbook -i x pragmatica.aether.site",
+        "- The key is wrong.",
+        "    No playbook fixes this.",
+    ]
+    assert attention_lines([], "ansible-playbook") == []
+
+
+def test_a_long_sentence_is_wrapped_and_its_command_is_not():
+    sentence = (
+        "org.example:" + "a-long-name-" * 4 + "x:1.0.0 does not start. " + "It says why. " * 9
+    )
+    _empty, _head, *lines, command = attention_lines([Advised("", sentence, "site")], "x" * 100)
+    assert len(lines) == 3 and max(map(len, lines)) <= 78
+    assert " ".join(lines).split() == ["-", *sentence.split()]
+    assert command.endswith("x pragmatica.aether.site")
+
+
+@pytest.mark.parametrize(
+    ("kinds", "said"),
+    [
+        (["tls"] * 3, "MAJORITY UNKNOWN: 3 cannot be asked"),
+        (["unauthorized", "unauthorized", "down"], "MAJORITY UNKNOWN: 2 cannot be asked"),
+        (["out_of_reach", "tls", "hanging"], "MAJORITY UNKNOWN: 2 cannot be asked"),
+        (["tls", "down", "down"], "NO MAJORITY"),
+    ],
+)
+def test_members_that_cannot_be_asked_are_not_taken_for_down(kinds, said):
+    look = cluster(*(gone("n%d" % number, kind) for number, kind in enumerate(kinds, 1)))
+    assert "(%s)" % said in status_table(look)[-1]

@@ -1,0 +1,144 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A gate that gets no answers has failed."""
+
+from __future__ import annotations
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import application
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_plan import (
+    Policy,
+    SlicePlan,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+    v1,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
+    check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    drain,
+    node,
+    plan_checks,
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from simnode.testing import SimCluster
+from support.clusters.fakes import parameters, run
+
+QUICK = {"min_healthy_time": 0.0, "revert_after": 60.0, "healthy_deadline": 0.5}
+
+
+@pytest.fixture(scope="module")
+def three():
+    with SimCluster(3) as made:
+        made.start_all()
+        yield made
+
+
+@pytest.fixture
+def judge(three, monkeypatch):
+    """Judges a new version. The management ports stand for the application."""
+    monkeypatch.setattr(check, "SPARE", 0.0)
+
+    def judged(path="/health/live", headers=None, members=3, **more):
+        given = {**QUICK, "check_path": path, "check_headers": headers, **more}
+        session = Session(parameters(node, endpoints=three.endpoint_list()))
+        with session, check.Check(session, session.endpoints[:members], given) as asking:
+            asking.begin_change(runs=False)
+            asking.judge_new_version()
+            return asking.as_data()["after"]
+
+    return judged
+
+
+@pytest.mark.parametrize("value", [42, 1.5, True, "token\n"])
+def test_a_header_need_not_be_text(judge, value):
+    after = judge(headers={"X-Tenant": value}, healthy_deadline=10.0)
+    assert after["requests"] >= 3 and after["failed"] == 0
+
+
+@pytest.mark.parametrize(
+    "headers", [{"X-A": None}, {"X-A": ["b"]}, {"X-A": "größe"}, {"X-A": "b\nc"}, {"X A": "b"}]
+)
+def test_a_header_that_cannot_be_sent_is_refused(judge, headers):
+    with pytest.raises(AetherError, match="The header 'X.A' of check_headers cannot be sent"):
+        judge(headers=headers)
+
+
+def test_a_wrong_path_is_refused_before_a_member_is_touched(three):
+    with pytest.raises(AetherError, match="Give only the path"):
+        run(node, three, name="n2", state="restarted", check_path="a b", on_host=pytest.fail)
+
+
+def test_a_version_is_not_healthy_if_no_request_can_be_sent(judge, monkeypatch):
+    monkeypatch.setattr(application.Client, "probe", lambda *_given, **_more: 1 / 0)
+    with pytest.raises(AetherError, match="not healthy.*ZeroDivisionError"):
+        judge()
+
+
+def test_a_version_is_not_healthy_without_answers(judge, monkeypatch):
+    monkeypatch.setattr(application.Requests, "_ask", lambda _self, _endpoint: None)
+    with pytest.raises(AetherError, match="n1 has given no answer to /health/live"):
+        judge()
+
+
+def test_a_version_is_not_healthy_if_no_member_is_asked(judge):
+    with pytest.raises(AetherError, match="could not be asked on any member"):
+        judge(members=0)
+
+
+@pytest.mark.parametrize(
+    ("operation", "given"),
+    [
+        (quorum_check, {"require": "majority"}),
+        (quorum_check, {"require": "complete"}),
+        (quorum_check, {"without": ["n2"]}),
+        (node, {"name": "n2", "state": "present", "timeout": 0.1}),
+        (node, {"name": "n2", "state": "absent", "timeout": 0.1}),
+        (node, {"name": "n2", "state": "connected", "earlier": ["n1"], "timeout": 0.1}),
+        (node, {"name": "n2", "state": "restarted"}),
+        (node, {"name": "n2", "state": "stopped", "step": {"running": ["n1", "n2", "n3"]}}),
+        (drain, {"name": "n2", "state": "drained"}),
+        (drain, {"name": "n2", "state": "active", "timeout": 0.1}),
+    ],
+)
+def test_no_gate_opens_while_no_member_answers(operation, given, monkeypatch, tmp_path):
+    monkeypatch.setattr(node_change, "GATE_TIMEOUT", 0.1)
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    with SimCluster(3) as silent, pytest.raises(AetherError) as caught:
+        run(operation, silent, on_host=pytest.fail, **given)
+    assert caught.value.kind != "bad_input"
+
+
+def test_a_former_version_that_nobody_shows_is_not_unloaded():
+    with SimCluster(3) as silent:
+        options = parameters(info, endpoints=silent.endpoint_list())
+        with Session(options) as asking:
+            rollout = asking.slices.rollout(SlicePlan(policy=Policy(timeout=0.1)))
+            rollout.retire(None)
+    assert rollout.outcome.remarks[0].startswith("No member tells whether")
+
+
+def test_slices_that_nobody_shows_are_not_active():
+    with SimCluster(3) as silent:
+        assert run(info, silent)["settled"] is False
+        with Session(parameters(node, endpoints=silent.endpoint_list())) as session:
+            assert "It is unknown" in quorum_check.make_whole(session, 0.1)
+
+
+@pytest.mark.parametrize(("trouble", "codes"), [("hanging", ["migrating"]), ("not_aether", [])])
+def test_no_member_restarts_while_migrations_are_unknown(three, monkeypatch, trouble, codes):
+    def silent(_client, _member):
+        raise EndpointTrouble(trouble, "It does not answer.")
+
+    monkeypatch.setattr(v1, "schemas", silent)
+    with Session(parameters(node, endpoints=three.endpoint_list())) as session:
+        session.observe()
+        assert [finding.code for finding in plan_checks.migrating(session)] == codes

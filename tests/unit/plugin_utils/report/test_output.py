@@ -1,0 +1,197 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""One cause is said once, a change ends with what it did, and lines fit a terminal."""
+
+from __future__ import annotations
+
+import time
+
+import pytest
+from ansible import constants
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.causes import once_each
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
+    quorum_check,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state_info
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
+    capacity_info,
+    info,
+)
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
+from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_notes import (
+    closing_table,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.terminal import fitted
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_results import (
+    results_of,
+)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
+from simnode.testing import SimCluster
+from support.clusters.fakes import run
+from test_attention import SAVED
+
+FIVE = ["n1", "n2", "n3", "n4", "n5"]
+EITHER = "1.0.0-alpha or the April candidate"
+
+
+@pytest.mark.parametrize(
+    ("form", "subjects", "merged"),
+    [
+        ("{0} knows no leader.", FIVE[:2], "n1, n2: each knows no leader."),
+        ("{0}: http://{0}:80 hangs.", FIVE[:2], "n1, n2: each hangs."),
+        ("{0}: no way to http://{0}.", FIVE[:2], "n1, n2: no way to http://n1, http://n2."),
+        ("The disk of {0} is full.", FIVE[:3], "The disk of n1, n2, n3 is full."),
+        ("org.shop:{0}:1.0.0 was autoscaled.", "abcd", "a, b, c, d: each was autoscaled."),
+        ("a.b:c:{0}.0.0 fails.", "12", "a.b:c:1.0.0, a.b:c:2.0.0: each fails."),
+        ("{0}: http://{0}:80 hangs.", ["n1", "n1"], "n1: http://n1:80 hangs."),
+    ],
+)
+def test_one_cause_is_said_once(form, subjects, merged):
+    assert once_each(map(form.format, subjects), FIVE) == [merged]
+
+
+def test_different_causes_stay_apart():
+    sentences = ["n1 follows n3.", "n2 follows n4.", "Start n1 first.", "Stop n1 first."]
+    assert once_each(sentences, FIVE) == sentences
+
+
+@pytest.fixture(scope="module")
+def locked():
+    with SimCluster(5, api_keys={"sesame": "ADMIN"}) as cluster:
+        cluster.key = "sesame"
+        cluster.start_all()
+        yield cluster
+
+
+@pytest.mark.parametrize(
+    ("operation", "options"),
+    [(quorum_check, {}), (capacity_info, {"window": 0.1}), (state_info, {}), (info, {})],
+)
+def test_a_wrong_key_is_said_once_and_is_no_outage(locked, operation, options):
+    try:
+        text = "\n".join(run(operation, locked, api_key="tremendous", **options)["table"])
+    except AetherError as error:
+        text = error.message
+    assert "n1, n2, n3, n4, n5: each refuses the API key" in text and text.count("(403") == 1
+    assert "with site" not in text and "has no majority" not in text
+
+
+def test_members_with_one_endpoint_are_all_named():
+    with pytest.raises(AetherError, match=r"^n1 and n3 have the same address") as caught:
+        parse_endpoints(["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2", "n3=http://127.0.0.1:1"])
+    assert "endpoints" not in caught.value.message
+
+
+@pytest.fixture(autouse=True)
+def folder_of_the_run(tmp_path, monkeypatch):
+    monkeypatch.setattr(constants, "DEFAULT_LOCAL_TMP", str(tmp_path))
+
+
+def ending(actions, release="old", is_paused=False, skipped=(), **variables):
+    """n1 to n3 ran 1.0.0-alpha before these steps."""
+    jars = {"old": {"name": "1.0.0-alpha"}, "new": {"name": "the April candidate"}}
+    seen = {"active": True, "jar_releases": {**jars, "current": jars["old"]}}
+    hostvars = {host: {"aether__host": seen if host < "n4" else {}} for host in FIVE}
+    status = {"release": EITHER, "table": ["MEMBER", "Aether version: %s." % EITHER]}
+    hostvars["n1"].update(variables, aether__status=status)
+    steps = [Step(n, a, host=n, new=n > "n3", release=release).as_data() for n, a in actions]
+    members = [node for node in FIVE if (node, "stop") not in actions]
+    plan = {"change": "add", "steps": steps, "members": members, "everyone": FIVE}
+    time.sleep(0.01)  # the steps of the last call are older than this plan
+    hostvars["n1"]["aether__plan"] = {"plan": {**plan, "at": time.time()}}
+    for step in steps:
+        if step["node"] not in skipped:
+            StepLog(constants.DEFAULT_LOCAL_TMP).note_done(Step.from_data(step))
+    return closing_table(RunState(hostvars, "n1"), variables, is_paused)
+
+
+def test_a_change_ends_with_what_changed_and_the_exact_version():
+    steps = [("n2", "restart"), ("n4", "join"), ("n4", "restart"), ("n1", "restart")]
+    assert ending([*steps, ("n3", "stop")], "new") == [
+        "Changed: added n4; removed n3; restarted n1, n2.",
+        "MEMBER",
+        "Aether version: the April candidate.",
+    ]
+    assert ending(steps, "new")[-1] == "Aether version: 1.0.0-alpha; the April candidate."
+
+
+def test_a_step_that_a_play_has_skipped_is_not_reported():
+    steps = [(name, "restart") for name in ("n3", "n2", "n1")]
+    assert ending(steps, "new", skipped=["n2"]) == [
+        "Changed: restarted n1, n3.",
+        "MEMBER",
+        "Aether version: 1.0.0-alpha; the April candidate.",
+    ]
+
+
+def test_a_run_that_only_updates_keepers_says_so():
+    results = {
+        "aether__plan": {"plan": {"steps": [], "everyone": ["n1", "n2"]}},
+        "aether__status": {"table": ["MEMBER"], "release": ""},
+        "aether__kept": {"changed_files": ["/opt/aether-keeper/aether_keeper.py"]},
+    }
+    run = RunState({"n1": results, "n2": {}}, "n1")
+    assert closing_table(run, {}, False) == ["Changed: updated the keepers of n1.", "MEMBER"]
+    assert closing_table(run, {"ansible_check_mode": True}, False) == ["MEMBER"]
+
+
+def test_steps_that_did_not_run_are_not_reported():
+    steps = [("n1", "restart")]
+    dry_run = ending(steps, "new", ansible_check_mode=True)
+    assert dry_run == ["This was a dry run. n1 would be restarted."]
+    growth = [("n4", "join"), *steps, ("n4", "restart")]
+    dry_run = ending(growth, "new", ansible_check_mode=True)
+    assert dry_run == ["This was a dry run. n4 would be started. n1 would be restarted."]
+    assert ending(steps, "new", is_paused=True) == ["MEMBER", "Aether version: %s." % EITHER]
+
+
+@pytest.mark.parametrize(("named", "lines"), [("1.0.0-alpha", 1), ("1.0.0-rc4", 2)])
+def test_the_version_is_not_repeated_after_the_preflight(named, lines):
+    finding = {"code": "release", "message": "The JAR of the inventory is %s." % named}
+    assert len(ending([], aether__ready={"findings": [finding]})) == lines
+
+
+def test_only_notes_that_still_hold_end_the_play():
+    plan = {"change": "start", "steps": [], "notes": ["Copies.", "Left."], "remaining": ["Left."]}
+    assert results_of({"n1": {"aether__plan": {"plan": plan}}}, "n1")["closing_notes"] == ["Left."]
+
+
+def test_slices_that_lack_the_same_share_a_line():
+    lacks = ["org.example:%s:1.0.0 has 1 of 3 instances active." % name for name in ("cart", "tax")]
+    found = results_of({"n1": {"aether__status": {"unsettled": lacks}}}, "n1")
+    assert found["unsettled"] == ["cart, tax: each has 1 of 3 instances active."]
+
+
+def test_a_keeper_gets_a_moment_to_confirm_the_state(locked, monkeypatch):
+    ages = iter([900.0, 1.0])
+
+    def ask_keepers(*_where):
+        said = dict(SAVED, confirmed_seconds_ago=next(ages))
+        return dict.fromkeys(FIVE, report_from(said))
+
+    monkeypatch.setattr(info, "ask_keepers", ask_keepers)
+    run(quorum_check, locked, api_key="sesame", require="complete", timeout=20)
+    assert run(info, locked, api_key="sesame", keeper_port=1, settle_timeout=5)["attention"] == []
+    assert next(ages, None) is None
+
+
+def test_a_terminal_gets_whole_words_and_a_line_for_each_reason():
+    line = "        5. n1 does not answer on its management-port. [down] n2 hangs. [hanging]"
+    assert fitted(line, 48).splitlines() == [
+        "        5. n1 does not answer on its",
+        "           management-port. [down]",
+        "           n2 hangs. [hanging]",
+    ]
+    assert fitted(line, 0) == line
+
+
+@pytest.mark.parametrize("start", ["    ansible-playbook", "  scale_slices", "  n1 *  yes"])
+def test_commands_and_tables_stay_whole(start):
+    line = start + " -e name=value" * 9
+    assert fitted(line, 100) == line

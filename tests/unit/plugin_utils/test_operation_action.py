@@ -1,0 +1,313 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The two ways to run an operation: on the controller by the action plugin, and as a module that is sent to a host.
+
+Both are asked the same and must answer the same.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from importlib import import_module
+from pathlib import Path
+from types import SimpleNamespace
+from unittest import mock
+
+import pytest
+import yaml
+from ansible.errors import AnsibleActionFail
+from ansible.module_utils.common.parameters import PASS_VARS
+from ansible.parsing.dataloader import DataLoader
+from ansible.template import Templar
+from ansible_collections.pragmatica.aether.plugins.doc_fragments.connection import ModuleDocFragment
+from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection import CONNECTION_SPEC
+from ansible_collections.pragmatica.aether.plugins.plugin_utils import operation_action
+from ansible_collections.pragmatica.aether.plugins.module_utils.api.redaction import HIDDEN, scrubbed
+from support.hosts.modules import call
+from simnode.testing import SimCluster
+
+ROOT = Path(__file__).resolve().parents[3]
+PLUGINS = "ansible_collections.pragmatica.aether.plugins."
+BLUEPRINT = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "org.example:cart:1.0.0"\ninstances = 2\n'
+# Each connection option: what its environment variable says, and what the operation gets.
+FROM_THE_ENVIRONMENT = {
+    "endpoints": ("n1=http://127.0.0.1:1,n2=http://127.0.0.1:2", ["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2"]),
+    "members": ("n1,n2", ["n1", "n2"]),
+    "retired": ("n9", ["n9"]),
+    "api": ("v1", "v1"),
+    "api_key": ("sesame", "sesame"),
+    "connect_timeout": ("0.5", 0.5),
+    "read_timeout": ("0.75", 0.75),
+    "ca_path": ("/ca.pem", "/ca.pem"),
+    "client_cert": ("/cert.pem", "/cert.pem"),
+    "client_key": ("/key.pem", "/key.pem"),
+    "cluster_secret": ("a secret of the cluster", "a secret of the cluster"),
+    "minted_certificates": ("bWludGVk Y2hhaW4=", "bWludGVk Y2hhaW4="),
+    "validate_certs": ("false", False),
+    "use_proxy": ("true", True),
+}
+ENVIRONMENT = {"AETHER_" + name.upper(): text for name, (text, _value) in FROM_THE_ENVIRONMENT.items()}
+
+
+@pytest.fixture(autouse=True)
+def nothing_in_the_environment(monkeypatch):
+    for name in ENVIRONMENT:
+        monkeypatch.delenv(name, raising=False)
+
+
+# Before ansible-core 2.21, every result has the module's arguments.
+WITH_INVOCATION = {"_ansible_inject_invocation": True} if "inject_invocation" in PASS_VARS else {}
+
+
+def module(name, /, check_mode=False, environ=None, stub=None, **options):
+    """(exit code, answer) of a module that runs as a program of its own, its options as JSON; ``stub``: a folder that its imports come from first."""
+    given = json.dumps({"ANSIBLE_MODULE_ARGS": dict(options, _ansible_check_mode=check_mode, **WITH_INVOCATION)})
+    path = [str(stub)] if stub else []
+    done = subprocess.run(
+        [sys.executable, "-m", PLUGINS + "modules." + name], input=given, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
+        env=dict(os.environ, PYTHONPATH=os.pathsep.join([*path, str(ROOT / ".dev" / "collections")]), **(environ or {})),
+    )
+    assert len(done.stdout.strip().splitlines()) == 1, (done.stdout, done.stderr)
+    return done.returncode, as_shown(json.loads(done.stdout))
+
+
+def as_shown(answer):
+    """Since ansible-core 2.22 a module names its secrets, and the controller hides them."""
+    return scrubbed(answer, answer.pop("_ansible_new_secrets", []))
+
+
+def shipped(name, /, environ=None, **options):
+    """The same as ``module``, without a program of its own."""
+    with mock.patch.dict(os.environ, environ or {}):
+        code, answer = call(name, **WITH_INVOCATION, **options)
+    return code, as_shown(answer)
+
+
+def action(module_name, /, check_mode=False, environ=None, transport="ssh", delegate_to=None, async_val=0, **options):
+    """The action plugin of a task, with a connection of this transport."""
+    task = SimpleNamespace(
+        action="pragmatica.aether." + module_name, args=options, async_val=async_val, check_mode=check_mode, environment=[environ or {}],
+        delegate_to=delegate_to, run_once=False,
+    )
+    connection = SimpleNamespace(transport=transport, become=object(), _shell=SimpleNamespace(tmpdir="/nowhere", env_prefix=lambda **_environment: ""), option_definitions={})
+    made = import_module(PLUGINS + "action." + module_name).ActionModule(task, connection, None, None, Templar(loader=DataLoader()))
+    made.shipped = []
+    made._execute_module = lambda _module, **how: made.shipped.append(how) or {"changed": False}
+    return made
+
+
+def inside(name, /, **options):
+    """(exit code, answer) of the same on the controller."""
+    made = action(name, **options)
+    answer = made.run(task_vars={})
+    assert made.shipped == []
+    return int(answer.get("failed", False)), answer
+
+
+WAYS = pytest.mark.parametrize("through", [shipped, inside])
+
+
+@pytest.fixture
+def three():
+    with SimCluster(3) as cluster:
+        cluster.start_all()
+        assert cluster.request("POST", "n1", "/api/blueprint", BLUEPRINT)[0] == 200
+        yield cluster
+
+
+def told(cluster):
+    return {"endpoints": cluster.endpoint_list(), "connect_timeout": 0.5, "read_timeout": 0.7}
+
+
+def test_both_ways_answer_the_same(three):
+    def same(what, code, /, **options):
+        answers = [through(what, **told(three), **options) for through in (shipped, inside)]
+        for _code, answer in answers:
+            for own in ("invocation", "failed", "waited"):  # what only one of them says, and what the clock does
+                answer.pop(own, None)
+        assert answers[0][0] == answers[1][0] == code and answers[0][1] == answers[1][1]
+        return answers[0][1]
+
+    healthy = same("aether_quorum_check", 0)
+    assert healthy["quorum"]["have"] == 3 and healthy["cluster"]["leader"] == "n1" and healthy["changed"] is False and healthy["api"] == "v1"
+    member = same("aether_node", 0, name="n2")
+    assert member["node"] == {"id": "n2", "state": "ON_DUTY", "healthy": True, "sound": True, "in_sync": True, "has_state": True} and "n2 is a member in sync" in member["msg"]
+    for node in three.ids:
+        three.set(node, cpu=0.0)  # any other share differs a little between two measurements
+    three.wait(lambda: all(str(three.get(n, "/api/slices")).count("ACTIVE") == 2 for n in three.ids), "the instances")
+    measured = same("aether_capacity_info", 0, window=0.2, profile="development")
+    assert [(m["cpu"], m["heap"]) for m in measured["members"]] == [(0.0, 0.25)] * 3 and measured["table"]
+    assert measured["advice"]["action"] == "hold"  # a slice has two instances
+    above = same("aether_threshold", 1, metric="cpu.usage", warning=0.9, critical=0.1)
+    assert above["failure"]["kind"] == "bad_input" and "above the critical level" in above["msg"]
+    assert same("aether_threshold", 0, metric="cpu.usage")["threshold"] == {"metric": "cpu.usage", "warning": 0.7, "critical": 0.9}
+    three.kill("n3")
+    three.wait(lambda: all(three.connected(n) == 1 for n in ("n1", "n2")), "the others have noticed")
+    refused = same("aether_quorum_check", 1, without=["n2"])
+    assert refused["failure"]["kind"] == "quorum" and "would_not_survive" in refused["failure"]["codes"] and "Without n2" in refused["msg"]
+    missing = same("aether_node", 1, name="n9", members=["n1", "n2", "n3"])
+    assert missing["failure"] == {"kind": "bad_input", "kinds": ["bad_input"]} and missing["msg"] == "'n9' is not a member of the cluster (n1, n2, n3). [bad_input]"
+
+
+@WAYS
+def test_a_state_is_saved_and_put_back_either_way(three, through, tmp_path):
+    path, secret = str(tmp_path / "state"), {"my.key": "a word of its own"}
+    assert three.request("POST", "n1", "/api/config", {"key": "my.key", "value": secret["my.key"]})[0] == 200
+    options = dict(told(three), path=path, overrides=secret, allow=["blueprint"])
+    known = lambda: ["my.key" in three.get(n, "/api/config/overrides") for n in three.ids]
+    three.wait(lambda: all(known()), "all to have it")
+    for changed in (True, False):
+        code, answer = through("aether_state", state="saved", **options)
+        assert (code, answer["changed"], answer["path"]) == (0, changed, path), answer
+    assert three.request("DELETE", "n1", "/api/config/my.key")[0] == 200
+    three.wait(lambda: not any(known()), "all to have lost it")
+    _code, differs = through("aether_state_info", path=path, **told(three))
+    assert not differs["equal"] and differs["difference"] == ["configuration override my.key: none, not set"]
+    code, answer = through("aether_state", timeout=40, stable_for=0.1, **options)
+    assert code == 0, answer["msg"]
+    assert answer["changed"] and all(known()) and secret["my.key"] not in json.dumps(dict(answer, invocation=None))
+
+
+@WAYS
+def test_check_mode_reaches_the_operation(three, through):
+    three.wait(lambda: all(i["state"] == "ACTIVE" for s in three.get("n1", "/api/slices")["slices"] for i in s["instances"]), "active")
+    three.post("n1", "/api/node/drain/n3")
+    three.wait(lambda: three.get("n2", "/api/node/lifecycle/n3")["state"] == "DECOMMISSIONED", "n3 drained")
+    for check_mode, state, sent in ((True, "DECOMMISSIONED", False), (False, "ON_DUTY", True)):
+        code, answer = through("aether_node", check_mode=check_mode, name="n3", timeout=10, **told(three))
+        assert code == 0 and answer["changed"] and [a["sent"] for a in answer["actions"]] == [sent]
+        assert three.get("n2", "/api/node/lifecycle/n3")["state"] == state
+    assert through("aether_node", name="n3", timeout=10, **told(three))[1]["changed"] is False
+
+
+@WAYS
+def test_options_that_are_wrong_are_refused_before_anybody_is_asked(through):
+    def sentence(**options):
+        try:
+            code, answer = through("aether_quorum_check", **options)
+        except AnsibleActionFail as error:  # which Ansible shows as the task's failure
+            return str(error)
+        assert code == 1
+        return answer["msg"]
+
+    assert "value of require must be one of: majority, complete, got: everything" in sentence(require="everything", endpoints=["n1=http://127.0.0.1:1"])
+    assert "witout" in sentence(witout=["n1"], endpoints=["n1=http://127.0.0.1:1"])
+    assert "AETHER_ENDPOINTS" in sentence() or "aether_group" in sentence()
+
+
+# --- the environment ------------------------------------------------------------------------------------------------
+
+def test_every_connection_option_has_its_variable_and_the_documentation_says_so():
+    documented = yaml.safe_load(ModuleDocFragment.DOCUMENTATION)["options"]
+    assert set(FROM_THE_ENVIRONMENT) == set(CONNECTION_SPEC) == set(documented)
+    for name, option in documented.items():
+        assert "the environment variable E(AETHER_%s) is used" % name.upper() in " ".join(option["description"]), name
+
+
+def test_a_module_takes_its_connection_from_the_environment_and_an_option_goes_before_it():
+    """Nobody listens there; what the module was given stands in its answer, secrets hidden."""
+    _code, answer = module("aether_quorum_check", environ=ENVIRONMENT)
+    taken = answer["invocation"]["module_args"]
+    for name, (_text, value) in FROM_THE_ENVIRONMENT.items():
+        assert taken[name] in ([HIDDEN, "VALUE_SPECIFIED_IN_NO_LOG_PARAMETER"] if CONNECTION_SPEC[name].get("no_log") else [value]), name
+    assert answer["failure"]["codes"] == ["down", "lost_majority"] and "127.0.0.1:1" in answer["msg"]
+    _code, answer = shipped("aether_quorum_check", environ=ENVIRONMENT, endpoints=["n1=http://127.0.0.1:3"], members=["n1"])
+    assert [m["endpoint"] for m in answer["cluster"]["members"]] == ["http://127.0.0.1:3"]
+    taken = shipped("aether_quorum_check", endpoints=["n1=http://127.0.0.1:3"])[1]["invocation"]["module_args"]
+    assert (taken["members"], taken["api"], taken["connect_timeout"], taken["validate_certs"]) == (None, "auto", 2.0, True)
+
+
+@pytest.mark.parametrize("name", FROM_THE_ENVIRONMENT)
+def test_the_task_comes_before_its_environment_and_that_before_the_controllers(monkeypatch, name):
+    text, value = FROM_THE_ENVIRONMENT[name]
+    variable = "AETHER_" + name.upper()
+    endpoints = {} if name == "endpoints" else {"endpoints": ["n1=http://127.0.0.1:1"]}
+
+    def taken(environ=None, **options):
+        given = []
+        monkeypatch.setattr(operation_action, "run_operation", lambda _operation, options, **_more: given.append(options) or {})
+        action("aether_quorum_check", environ=environ, **dict(endpoints, **options)).run(task_vars={})
+        return given[0][name]
+
+    if endpoints:
+        assert taken() == CONNECTION_SPEC[name].get("default") != value
+    assert taken({variable: text}) == value
+    monkeypatch.setenv(variable, text)
+    assert taken() == value
+    other = {"api": "runbook", "validate_certs": "true", "use_proxy": "false"}.get(name, "0")
+    if CONNECTION_SPEC[name].get("no_log"):
+        other = "another secret"  # Ansible hides it in all that this process shows from now on
+    assert taken({variable: other}) != value
+    monkeypatch.setenv(variable, "?")
+    assert taken(**{name: value}) == value
+
+
+def test_a_secret_from_the_environment_is_hidden_as_one_from_an_option_is():
+    answer = inside("aether_quorum_check", environ=dict(ENVIRONMENT, AETHER_ENDPOINTS="n1=http://sesame.invalid:1", AETHER_MEMBERS="n1"))[1]
+    assert "sesame" not in json.dumps(answer) and "http://********.invalid:1" in answer["msg"]
+
+
+@WAYS
+def test_the_endpoints_alone_may_come_from_the_environment(three, through):
+    code, answer = through("aether_quorum_check", require="complete", timeout=5, environ={"AETHER_ENDPOINTS": ",".join(three.endpoint_list())})
+    assert code == 0 and answer["cluster"]["ids"] == ["n1", "n2", "n3"]
+
+
+# --- where it runs --------------------------------------------------------------------------------------------------
+
+@pytest.mark.parametrize(
+    ("how", "ships"),
+    [
+        ({}, False),
+        ({"delegate_to": "localhost", "transport": "ansible.builtin.local"}, False),
+        ({"delegate_to": "elsewhere"}, True),
+        ({"async_val": 30}, True),
+    ],
+)
+def test_the_module_is_sent_to_a_host_only_where_the_task_says_so(how, ships):
+    made = action("aether_node", name="n1", endpoints=["n1=http://127.0.0.1:1"], timeout=0, **how)
+    answer = made.run(task_vars={})
+    assert len(made.shipped) == ships
+    if ships:
+        assert made.shipped[0]["wrap_async"] is ("async_val" in how) and answer == {"changed": False}
+        assert made.shipped[0]["module_args"]["endpoints"] == ["n1=http://127.0.0.1:1"]
+    else:
+        assert answer["failure"]["kind"] == "not_present"
+
+
+def test_a_controller_without_httpx_is_told_what_to_install(monkeypatch):
+    monkeypatch.setattr(client, "HTTPX_ERROR", ImportError("No module named 'httpx'"))
+    with pytest.raises(AnsibleActionFail) as told:
+        action("aether_quorum_check", endpoints=["n1=http://127.0.0.1:1"]).run(task_vars={})
+    assert "%s -m pip install 'httpx<1'" % sys.executable in str(told.value)
+    assert inside("aether_config_check", node_id="n1", peers=["n1:10.0.0.1:8090"], cluster_port=8090, management_port=8080)[0] in (0, 1)
+
+
+@pytest.mark.parametrize("httpx", ["raise ModuleNotFoundError('httpx')", "__version__ = '0.22.0'", pytest.param("__version__ = '1.0.dev3'", marks=pytest.mark.slow)])
+def test_a_module_needs_httpx_only_for_a_proxy(tmp_path, three, httpx):
+    (tmp_path / "httpx.py").write_text(httpx, encoding="utf-8")
+    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list())
+    assert (code, answer["quorum"]["needed"]) == (0, 2)
+    code, answer = module("aether_quorum_check", stub=tmp_path, endpoints=three.endpoint_list(), use_proxy=True)
+    assert code == 1 and answer["failed"]
+    assert "httpx is missing on " in answer["msg"] and "%s -m pip install 'httpx<1'" % sys.executable in answer["msg"]
+
+
+# --- progress -------------------------------------------------------------------------------------------------------
+
+def test_inside_the_process_a_wait_says_live_what_it_waits_for(three, capfd):
+    """On stderr, while it waits: what callbacks print on stdout stays as it is."""
+    three.kill("n3")
+    seen = []
+    made = action("aether_quorum_check", require="complete", timeout=3, **told(three))
+    say = made._progress
+    made._progress = lambda line: (say(line), seen.append(capfd.readouterr()))
+    assert made.run(task_vars={})["failed"]
+    assert seen and all(shown.err == "    Waiting for n3 to be healthy.\n" for shown in seen), seen
+    assert all(shown.out == "" for shown in seen)
