@@ -10,17 +10,29 @@ import os
 import sys
 from pathlib import Path
 
+import pytest
 from hypothesis import HealthCheck, settings
 
 ROOT = Path(__file__).resolve().parent.parent
 COLLECTIONS = ROOT / ".dev" / "collections"
 
 
-def pytest_configure(config):
+def make_importable():
     link = COLLECTIONS / "ansible_collections" / "pragmatica" / "aether"
     link.parent.mkdir(parents=True, exist_ok=True)
     if not link.is_symlink():
         link.symlink_to(os.path.relpath(ROOT, link.parent))
+    folders = ("plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
+    for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
+        if str(path) not in sys.path:
+            sys.path.insert(0, str(path))
+    pytest.register_assert_rewrite("support")
+
+
+make_importable()  # now, because pytest reads the other conftest.py files before it configures
+
+
+def pytest_configure(config):
     os.environ.setdefault("ANSIBLE_COLLECTIONS_PATH", str(COLLECTIONS))
     # Ansible loses a local async job where HOME is not the account's home, as in some containers.
     os.environ.setdefault("ANSIBLE_ASYNC_DIR", str(COLLECTIONS.parent / "async"))
@@ -28,10 +40,6 @@ def pytest_configure(config):
     # In a job, the plays write to other places, and warn.
     for name in ("CI", "JENKINS_URL", "TF_BUILD", "KUBERNETES_SERVICE_HOST", "container"):
         os.environ.pop(name, None)
-    folders = ("plays", "faults", "gates", "sandbox", "sandbox/node", "tools")
-    for path in (COLLECTIONS, ROOT / "tests", *(ROOT / "tests" / folder for folder in folders)):
-        if str(path) not in sys.path:
-            sys.path.insert(0, str(path))
     for plugin in ("unit_clock", "retries", "without_sandbox"):
         config.pluginmanager.import_plugin(plugin)
     # An example may take long on a busy machine.

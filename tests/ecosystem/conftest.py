@@ -17,7 +17,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tools"))
 import environments  # noqa: E402
 from environments import GATES, ROOT  # noqa: E402
 
-# What a network without the rest of the world lacks: ansible-test fetches get-pip.py, and ensurepip does the same.
+# What a network without the rest of the world lacks: ansible-test fetches its installer of pip, and ensurepip does the same.
 # It is put into the user's own home, as CONTRIBUTING.md says: there alone ansible-test looks for it, and another home would hide the settings of pip and pyenv from it.
 GET_PIP = "import ensurepip; ensurepip.bootstrap()\n"
 

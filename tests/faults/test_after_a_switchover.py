@@ -16,7 +16,7 @@ from alerting import WATCHER, clears, fires, quiet, said
 from blue_green import BlueGreen, printed_options
 from client import Requests
 from lab import Lab
-from test_switchover import ROUTE, THREE, form_blue, on, switch, version
+from support.plays.switchovers import ROUTE, THREE, form_blue, on, switch, version
 
 WATCHED = {
     "monitoring": [WATCHER],

@@ -15,7 +15,7 @@ import urllib.request
 import pytest
 from lab import Lab
 from pki import Issued, private_file
-from test_tls import VAULT_WORDS, vaulted
+from support.files.vaulted import VAULT_WORDS, vaulted
 
 THREE = ["n1", "n2", "n3"]
 A = Issued("Authority A")

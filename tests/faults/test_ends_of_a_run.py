@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 from simnode.testing import SimCluster
-from test_how_a_run_ends import NEWEST, OLDEST, Controller, core, heed_signals
+from support.plays.controllers import NEWEST, OLDEST, Controller, core, heed_signals
 
 THREE = ["n1", "n2", "n3"]
 SIGNALS = [signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGKILL]

@@ -11,14 +11,18 @@ from __future__ import annotations
 
 import json
 import re
-import subprocess
 from functools import partial
 
 import pytest
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_files import (
+    EXPORTER,
+    KEEPER,
+    program_files,
+)
 from lab import ROOT, Lab
 from lab_rc4 import Rc4Lab
+from support.plays.former_release import former_release
 
-RELEASE = "d242e35"
 THREE = ["n1", "n2", "n3"]
 OPTION = "-XX:OnOutOfMemoryError=curl -X POST http://alerts.example/oom"
 SAVED = "org.example:shop"
@@ -27,15 +31,6 @@ FORMER_UNIT = "n1, n2, n3: the node hangs when it is out of heap"  # until its n
 
 def proxies(name):
     return {variable: "http://%s:3128" % name for variable in ("HTTP_PROXY", "HTTPS_PROXY")}
-
-
-def former_release(collections, release=RELEASE):
-    """Put it into this folder. Returns the environment in which plays use it."""
-    packed = subprocess.run(["git", "archive", release], cwd=ROOT, check=True, capture_output=True)
-    folder = collections / "ansible_collections/pragmatica/aether"
-    folder.mkdir(parents=True, exist_ok=True)
-    subprocess.run(["tar", "--no-same-permissions", "-xC", folder], input=packed.stdout, check=True)
-    return {"ANSIBLE_COLLECTIONS_PATH": str(collections)}
 
 
 @pytest.fixture(scope="module")
@@ -221,3 +216,36 @@ def test_keepers_of_0_11_0_work_beside_new_ones(tmp_path):
         lab.play("undeploy", THREE, given={"aether_blueprint": "org.example:shop:1.0.0"})
         lab.play("restore_state", THREE, given={**state, "aether_state_overwrite": True})
         assert lab.serves(THREE)
+
+
+def programs_on(lab, host):
+    """The paths of all Python files of the keeper and the exporter on a host."""
+    search = "find /opt/aether-* -name '*.py' -not -path '*/venv/*' -not -path '*/tomli/*'"
+    return set(lab.pool.exec(host, "sh", "-c", search).stdout.split())
+
+
+def test_site_replaces_the_programs_of_0_12_0_and_that_release_can_return(tmp_path):
+    with Rc4Lab("t-0-12-0", THREE, tmp_path, 0.2) as lab:
+        lab.jar = lab.april
+        lab.variables["aether_cluster_secret"] = ""
+        previous = former_release(tmp_path / "collections", "4c2833ed")
+
+        def run_site_and_save(environment, warning):
+            lab.more = environment
+            lab.play("site", THREE, monitoring=["n1"])
+            threshold = {"metric": "cpu.usage", "warning": warning, "critical": 0.9}
+            lab.request("POST", "n1", "/api/thresholds", json.dumps(threshold))
+            lab.wait(partial(lab.has_saved, str(warning), *THREE), "all keepers to save")
+            lab.pool.exec("n1", "systemctl", "is-active", "aether-monitoring")
+
+        run_site_and_save(previous, 0.31)
+        before = [lab.started(host) for host in THREE]
+        run_site_and_save({}, 0.32)
+        keeper = {f"/opt/aether-keeper/{name}" for name in program_files(KEEPER)}
+        exporter = {f"/opt/aether-monitoring/{name}" for name in program_files(EXPORTER)}
+        assert [programs_on(lab, host) for host in THREE] == [keeper | exporter, keeper, keeper]
+
+        run_site_and_save(previous, 0.33)
+        run_site_and_save({}, 0.34)
+        assert programs_on(lab, "n2") == keeper
+        assert [lab.started(host) for host in THREE] == before

@@ -10,47 +10,11 @@ There is no majority to keep here, so no witness watches. The tests read the sta
 from __future__ import annotations
 
 import json
-import os
 import shutil
-import signal
 
 import hosts as sandbox
 import pytest
-from lab import ROOT
-
-THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-CART = "org.example:cart:1.0.0"
-BLUEPRINT = str(ROOT / "tests" / "sandbox" / "blueprint.toml")
-
-
-def states(lab):
-    """The directory of saved states."""
-    return lab.folder / "states"
-
-
-def given(lab, **more):
-    return dict(dict(aether_yes=True, aether_state_dir=str(states(lab)), aether_blueprint_files=[BLUEPRINT]), **more)
-
-
-def whole(lab, host):
-    """Everything that the cluster was given, as ``host`` shows it."""
-    slices = lab.get(host, "/api/slices").get("slices", [])
-    blueprints = [b["id"] for b in lab.get(host, "/api/blueprints").get("blueprints", [])]
-    return {
-        "blueprints": {i: sorted((s["artifact"], s["instances"]) for s in lab.get(host, "/api/blueprint/" + i)["slices"]) for i in blueprints},
-        "counts": {s["artifact"]: (s["targetInstances"], s["minInstances"]) for s in slices},
-        "thresholds": lab.get(host, "/api/thresholds"), "levels": lab.get(host, "/api/logging/levels"),
-    }
-
-
-def scaled(lab):
-    """``lab``, with a slice that was scaled and a logging level; ``lab.was`` is what there is."""
-    shutil.rmtree(states(lab), ignore_errors=True)
-    lab.request("POST", "n1", "/api/scale", json.dumps({"artifact": CART, "instances": 3}))
-    lab.request("POST", "n1", "/api/logging/levels", json.dumps({"logger": "org.example", "level": "DEBUG"}))
-    lab.wait(lambda: all(lab.active(h) == 6 and whole(lab, h) == whole(lab, "n1") for h in lab.members), "every member to have all of it")
-    lab.was = whole(lab, "n1")
-    return lab
+from support.plays.full_restarts import CART, FIVE, THREE, back, given, kill, scaled, states, whole
 
 
 @pytest.fixture
@@ -63,18 +27,6 @@ def full(lab):
 def full_five(five):
     """The same with five members, of whom two can leave."""
     return scaled(five)
-
-
-def back(lab, hosts=THREE):
-    """Everything is back on these members and active, the others are stopped, and nothing is left on the controller."""
-    assert not states(lab).exists()
-    assert all(lab.runs(h) == (h in hosts) for h in FIVE)
-    assert {h: whole(lab, h) for h in hosts} == {h: lab.was for h in hosts} and lab.lists(hosts) == {h: list(hosts) for h in hosts}
-    assert all(lab.active(h) == 6 for h in hosts)
-
-
-def kill(process):
-    os.killpg(process.pid, signal.SIGKILL)
 
 
 def test_members_tls_and_release_change_at_once(full_five):

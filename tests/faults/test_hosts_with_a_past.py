@@ -15,9 +15,9 @@ from pathlib import Path
 import pytest
 from lab import Lab
 from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
+from support.files.scheduled_tasks import MANIFEST, TASKS
 from support.files.slice_jars import slice_jar
-from test_former_release import former_release
-from test_scheduled_tasks_on_rc4 import MANIFEST, TASKS
+from support.plays.former_release import former_release
 
 THREE = ["n1", "n2", "n3"]
 FIVE = [*THREE, "n4", "n5"]

@@ -11,7 +11,7 @@ import pytest
 from client import failure
 from lab import Lab
 from support.files.slice_jars import slice_jar
-from test_maintenance import CART, SHOP, THREE, Asking, boots, differ, starts
+from support.plays.maintenance import CART, SHOP, THREE, Asking, boots, differ, starts
 
 CLOSED_PORT = """table inet f {
   chain i {

@@ -9,13 +9,11 @@ import re
 import time
 
 import pytest
-from client import Repeated, failure
+from client import failure
 from lab import ROOT, Lab
 from support.files.slice_jars import slice_jar
+from support.plays.maintenance import BALANCER, CART, SHOP, THREE, Asking, boots, differ, starts
 
-THREE, BALANCER = ["n1", "n2", "n3"], "lb"
-CART = "org.example:cart:1.0.0"
-SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 3\n' % CART
 SITE = ROOT / "docs" / "site"
 OLD, NEW = (
     {"key": age + "-key-0123456789", "name": age, "role": "ADMIN"} for age in ("old", "new")
@@ -39,29 +37,8 @@ def tasks(lab, *given):
     return "tasks.yml"
 
 
-def starts(lab):
-    return [lab.started(host) for host in THREE]
-
-
-def boots(lab):
-    return [lab.pool.init_pid(host) for host in THREE]
-
-
-def differ(before, now):
-    return [host for host, first, second in zip(THREE, before, now) if first != second]
-
-
 def all_are_ready(lab):
     return not any(failure(lab.ips[host] + ":9186", "GET", "/ready") for host in THREE)
-
-
-class Asking(Repeated):
-    def __init__(self, address, path):
-        super().__init__([address], every=0.05)
-        self.path, self.answers = path, set()
-
-    def once(self):
-        self.answers.add(failure(self.members[0], "GET", self.path))
 
 
 def test_health_checks_wait_while_a_keeper_restarts(shop):

@@ -9,7 +9,6 @@ from __future__ import annotations
 import pytest
 from habits import GROUP, USER, habits, keeps
 from lab import Lab
-from test_former_release import saves
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 
@@ -53,4 +52,4 @@ def test_add_node(lab):
         assert "5 of 5 healthy" in lab.play("add_node", FIVE).text
     lab.judge(witness)
     assert lab.lists() == dict.fromkeys(FIVE, FIVE) and lab.active("n5") == 5
-    lab.wait(lambda: all(saves(lab, host) for host in FIVE), "every keeper to save the state")
+    lab.wait(lambda: lab.has_saved("org.example:shop", *FIVE), "every keeper to save the state")

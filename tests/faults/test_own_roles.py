@@ -19,7 +19,7 @@ from environments import CORES, core
 from lab import Lab
 from lab_rc4 import Rc4Lab
 from role_examples import example_of
-from test_window import CLOSED
+from support.plays.windows import CLOSED
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 # For speed only. The Molecule scenario roles runs without pipelining.

@@ -2,7 +2,10 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Members of 1.0.0-rc4 are replaced on hosts. tests/unit/module_utils/generations/rc4/test_members_of_rc4.py has the faults."""
+"""Members of 1.0.0-rc4 are replaced on hosts.
+
+tests/unit/module_utils/generations/rc4/test_members_of_rc4.py has the faults.
+"""
 
 from __future__ import annotations
 

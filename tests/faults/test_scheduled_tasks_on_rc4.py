@@ -9,15 +9,10 @@ import json
 from blue_green import MANAGEMENT, BlueGreen, direction
 from client import send
 from lab_rc4 import CART, ROUTE, SHOP, Rc4Lab
+from support.files.scheduled_tasks import MANIFEST, TASKS
 from support.files.slice_jars import slice_jar
 
 THREE = ["n1", "n2", "n3"]
-TASKS = "/api/v1/scheduled-tasks"
-MANIFEST = [
-    f"reactive.{number}.{key}={value}"
-    for number, method in enumerate(["bill", "sweep"])
-    for key, value in (("category", "scheduled"), ("method", method), ("config", "jobs"))
-]
 
 
 def paused(pair):

@@ -19,50 +19,16 @@ from client import Requests, failure, send
 from lab import Lab
 from lab_rc4 import Rc4Lab
 from support.files.slice_jars import slice_jar
+from support.plays.switchovers import FIVE, ROUTE, THREE, form_blue, on, switch, version
 
-FIVE = ["n1", "n2", "n3", "n4", "n5"]
-THREE = FIVE[:3]
-ROUTE = "/cart"
-VARIABLES = {
-    "aether_keeper": True,
-    "aether_yes": True,
-    "aether_check_path": ROUTE,
-    "aether_min_healthy_time": 1,
-    "aether_observe_seconds": 4,
-}
 KEEP = ("-e", "aether_keep_source=true")
 PAUSE = ("-e", "aether_stop_before_switch=true")
 THRESHOLD = json.dumps({"metric": "during.pause", "warning": 0.5, "critical": 0.9})
 
 
-def version(lab, number):
-    """Write a version of the application, and return the options that name it."""
-    artifact = f"org.example:cart:{number}"
-    text = f'id = "org.example:shop:{number}"\n[[slices]]\nartifact = "{artifact}"\ninstances = 3\n'
-    (lab.folder / f"shop-{number}.toml").write_text(text)
-    routes = [("GET", ROUTE, "public")]
-    jar = lab.folder / f"cart-{number}.jar"
-    slice_jar(jar, artifact, routes=routes, more=["scheduled.tasks.count=1"])
-    return "-e", f"aether_blueprint=shop-{number}.toml"
-
-
-def on(pair, side, play, *options, **more):
-    return pair.lab.play(play, None, "-e", f"aether_group={side}", *options, **more)
-
-
-def switch(pair, target, *options, **more):
-    return pair.lab.play("switchover", None, *direction(target), *options, **more)
-
-
 def switch_until(pair, target, line, then, **variables):
     given = dict(option.split("=") for option in direction(target)[1::2])
     return pair.lab.play_until("switchover", THREE, line, then, given=given, **variables)
-
-
-def form_blue(pair):
-    pair.lab.variables.update(VARIABLES)
-    on(pair, "blue", "site")
-    on(pair, "blue", "deploy", *version(pair.lab, "1.0.0"))
 
 
 def sides(pair):

@@ -14,14 +14,13 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
-from ansible.parsing.vault import VaultLib, VaultSecret
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from lab import PASSPHRASE, Lab
+from support.files.vaulted import VAULT_WORDS, vaulted
 
 THREE, FOUR = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4"]
 SECRET, ANOTHER = "sesame-of-the-cluster-4711", "sesame-of-another-one-4712"
-VAULT_WORDS = "words-that-open-the-vault"
 
 
 @pytest.fixture(scope="module")
@@ -96,12 +95,6 @@ class Passing:
                 with contextlib.suppress(OSError):
                     if path.is_file():
                         self.files[path, path.stat().st_mtime_ns] = path.read_bytes()
-
-
-def vaulted(text):
-    """What ansible-vault makes of a text; plays get it open with VAULT_WORDS in a file."""
-    secret = VaultSecret(VAULT_WORDS.encode())
-    return VaultLib([("default", secret)]).encrypt(text, secret)
 
 
 @pytest.fixture

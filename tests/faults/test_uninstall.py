@@ -13,8 +13,8 @@ from blue_green import MANAGEMENT, BlueGreen
 from client import Requests, failure
 from lab import Lab
 from lab_rc4 import SECRET, Rc4Lab
-from test_former_release import former_release
-from test_switchover import ROUTE, VARIABLES, form_blue, on, switch, version
+from support.plays.former_release import former_release
+from support.plays.switchovers import ROUTE, VARIABLES, form_blue, on, switch, version
 
 THREE = ["n1", "n2", "n3"]
 # All that has the product's name, but for the switches of the simulated node and the lock's guard.

@@ -12,7 +12,7 @@ import re
 import hosts as sandbox
 import pytest
 from lab import examples_of
-from test_full_restart import FIVE, THREE, back, given, kill, scaled, whole
+from support.plays.full_restarts import FIVE, THREE, back, given, kill, scaled, whole
 
 FILES = "cat /etc/systemd/system/aether.service /etc/aether/*; readlink /opt/aether/current"
 SCRATCH = "ls -d /run/aether-scratch*; systemctl list-units --all --no-legend 'aether-scratch*'"

@@ -11,7 +11,7 @@ from functools import partial
 
 import pytest
 from local_hosts import LocalHosts, play
-from test_gates import OTHER_HEAP, assert_stopped, deploy_cart
+from support.plays.gate_checks import OTHER_HEAP, assert_stopped, deploy_cart
 
 pytestmark = pytest.mark.processes
 COMPLETE = "Wait until the cluster is complete"

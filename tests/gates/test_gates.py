@@ -14,31 +14,14 @@ from functools import partial
 import pytest
 from local_hosts import LocalHosts, play
 from support.clusters.routed import blueprint
+from support.plays.gate_checks import OTHER_HEAP, active_instances, assert_stopped, deploy_cart
 
-OTHER_HEAP = {"aether_heap": "300m"}
 API_KEY = {"key": "a-key-for-the-playbooks", "name": "plays", "role": "ADMIN"}
 SECRETS = "/etc/aether/secrets.env"
 QUORUM_BEFORE = "Check the quorum before the change"
 CHANGE = "Change the member and wait for sync"
 QUORUM_AFTER = "Check the quorum after the change"
 SLICES = "Check that every slice is active"
-
-
-def assert_stopped(run, host, task, started=()):
-    assert [(failure.host, failure.task) for failure in run.failures] == [(host, task)]
-    assert run.code != 0
-    assert set(run.started) == set(started)
-    assert not run.locked
-
-
-def active_instances(cluster):
-    slices = cluster.get("n1", "/api/slices/status")["slices"]
-    return sum(each["state"] == "ACTIVE" for entry in slices for each in entry["instances"])
-
-
-def deploy_cart(cluster, instances):
-    cluster.post("n1", "/api/blueprint", blueprint("shop", cart=instances))
-    cluster.wait(lambda: active_instances(cluster) == instances, "the instances")
 
 
 @pytest.mark.slow

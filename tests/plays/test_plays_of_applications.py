@@ -8,13 +8,10 @@ from __future__ import annotations
 
 import json
 import re
-import sys
+from pathlib import Path
 
 import blog
 import pytest
-import test_adopt
-import test_plays_of_members
-import test_recover
 from client import Requests
 from inventories import make_untidy
 from lab import Lab
@@ -180,6 +177,7 @@ def test_uninstall(lab, play):
 
 def test_no_play_of_readme_lacks_a_test():
     """A switchover needs two clusters, and is in tests/faults/test_switchover.py."""
-    modules = (test_adopt, test_plays_of_members, test_recover, sys.modules[__name__])
-    tests = {name for m in modules for name, value in vars(m).items() if callable(value)}
+    names = ("adopt", "plays_of_members", "recover", "plays_of_applications")
+    texts = [Path(__file__).with_name(f"test_{name}.py").read_text("utf-8") for name in names]
+    tests = set(re.findall(r"(?m)^def (test_\w+)", "\n".join(texts)))
     assert {"test_" + play for play in commands()} - tests == {"test_switchover"}

@@ -9,7 +9,7 @@ from __future__ import annotations
 import shutil
 
 import pytest
-from test_playbook import NEW_ORDER, ROOT, cluster_in, results
+from support.plays.released_playbook import NEW_ORDER, ROOT, cluster_in, results
 
 ARTIFACT, BLUEPRINT, STATE = (
     "pragmatica.aether.aether_" + name for name in ("artifact", "blueprint", "state")

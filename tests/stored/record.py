@@ -17,7 +17,7 @@ import sys
 import zipfile
 from pathlib import Path
 
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (  # noqa: E501
     Intents,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session

@@ -41,22 +41,6 @@ SCENARIOS = (
     "--ignore=" + QUICKSTART,
 )
 LARGE = "tests/unit/module_utils/generations/alpha/test_large_cluster.py"
-# They take long, and the safety gates have quicker tests.
-LENGTHY = (
-    "tests/unit/module_utils/generations/alpha/deploying/test_several_slices.py",
-    "tests/unit/plugin_utils/report/test_option_names.py",
-    "tests/unit/roles/aether_monitoring/test_monitoring.py",
-    "tests/unit/roles/aether_monitoring/test_monitoring_rules.py",
-    "tests/unit/module_utils/cluster/test_capacity.py",
-    "tests/unit/plugin_utils/inventory/test_command.py",
-    "tests/unit/module_utils/api/test_fuzz.py",
-    "tests/unit/module_utils/api/test_hostile.py",
-    "tests/unit/module_utils/operations/rehearsal/test_rehearsal.py",
-    "tests/unit/module_utils/generations/alpha/dialect/test_runbook_mocks.py",
-    "tests/unit/module_utils/operations/applications/test_recorded_writes.py",
-    "tests/unit/roles/aether_monitoring/test_exporter_members.py",
-)
-NOT_IN_UNIT = tuple(f"--ignore={path}" for path in (LARGE, *LENGTHY))
 
 
 def in_order(folder: str, *names: str) -> list[str]:
@@ -97,6 +81,7 @@ COVERAGE = ("--cov=" + QUORUM, "--cov-report=term", "--cov-fail-under=95")
 if sys.version_info < (3, 12):  # without sys.monitoring, it would cost a third of the time
     COVERAGE = ()
 QUICK = "not every_core and not slow"
+IN_VIRTUAL_TIME = QUICK + " and not processes"
 TWO_WORKERS = ("-n", "2", "--dist", "loadfile")
 SAME_ORDER = "PYTHONHASHSEED=0"  # of sets, so that each run of a simulated cluster is the same
 RETRY_MARKED = "AETHER_RETRY=1"  # see retries.py
@@ -124,7 +109,14 @@ PARTS = (
     Part(
         "unit",
         "decisions, client and operations, in virtual time",
-        (*UNIT, *NOT_IN_UNIT, "-m", QUICK + " and not processes", *COVERAGE, *TWO_WORKERS),
+        (
+            *UNIT,
+            "--ignore=" + LARGE,
+            "-m",
+            IN_VIRTUAL_TIME + " and not lengthy",
+            *COVERAGE,
+            *TWO_WORKERS,
+        ),
         beside=True,
         settings=(SAME_ORDER,),
     ),
@@ -149,7 +141,7 @@ PARTS = (
     Part(
         "lengthy",
         "further unit tests, such as those of monitoring and of several slices",
-        (*LENGTHY, "-m", QUICK + " and not processes"),
+        (*UNIT, "-m", IN_VIRTUAL_TIME + " and lengthy"),
         always=False,
         beside=True,
         settings=(SAME_ORDER,),

@@ -43,7 +43,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 def _scale_wait_for_repeated_writes(patch: pytest.MonkeyPatch) -> None:
     """Simulated nodes run quicker, and no answer of theirs ends this wait early."""
-    from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (  # noqa: E501
         repeated_writes,
     )
 

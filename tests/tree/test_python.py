@@ -7,20 +7,14 @@
 from __future__ import annotations
 
 import subprocess
-import sys
 import tomllib
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from support.files.python_tools import ROOT, run
+
 HERE = Path(".dev/collections/ansible_collections/pragmatica/aether")  # this clone as a collection
 RUFF = ROOT / "pyproject.toml"
 EXCEPTIONS = tomllib.loads(RUFF.read_text(encoding="utf-8"))["tool"]["ruff"]["extend-exclude"]
-
-
-def run(tool, *arguments):
-    program = str(Path(sys.executable).with_name(tool))
-    done = subprocess.run([program, *arguments], cwd=ROOT, capture_output=True, text=True)
-    return done.returncode, done.stdout + done.stderr
 
 
 def tracked(*folders):

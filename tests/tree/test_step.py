@@ -20,7 +20,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.gates import
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.host_plan import HostPlan
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.run_end import RunEnd
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RegisteredPlan
-from test_python import ROOT, run
+from support.files.python_tools import ROOT, run
 
 PYTHON = [*ROOT.glob("plugins/**/*.py"), *ROOT.glob("playbooks/**/*.py")]
 YAML = [*ROOT.glob("roles/*/*/*.yml"), *ROOT.glob("playbooks/**/*.yml")]

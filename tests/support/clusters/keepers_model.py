@@ -2,14 +2,15 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A model of hosts, clocks, a cluster and keepers, in which things go wrong in any order.
+r"""A model of hosts, clocks, a cluster and keepers, in which things go wrong in any order.
 
 The keepers decide with the code of the product (keeping.py, wanted_state.py, versions.py). After
 each power cut, the cluster must have what a majority of hosts had confirmed before, or something
 newer. People release applications, of which some cannot start, and delete them; the product removes
 them. What is there in the end has run, and nobody has deleted it.
 
-    PYTHONPATH=.dev/collections .dev/venv/bin/python tests/support/clusters/keepers_model.py [SEQUENCES] [SEED]
+    PYTHONPATH=.dev/collections .dev/venv/bin/python \
+        tests/support/clusters/keepers_model.py [SEQUENCES] [SEED]
 
 One host may lie: it claims any version, and its node does not help. All other hosts are honest, but
 may be away, have a wrong clock, or a damaged file. At least one of them still has the state.

@@ -16,6 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import (
     session,
 )
+
 from support.clusters.fakes import parameters
 from support.clusters.recorded import MEMBERS, Cluster
 

@@ -14,6 +14,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.sess
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import disk
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk, OwnDisks
 from simnode.testing import with_application
+
 from support.clusters.fakes import parameters
 
 

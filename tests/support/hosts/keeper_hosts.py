@@ -19,6 +19,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import mark
 from direct_reads import connect_client
 from simnode.testing import SimCluster, free_ports
+
 from support.hosts.programs import lay_out_compiled
 
 CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"

@@ -16,6 +16,7 @@ from ansible.module_utils.common.yaml import yaml_dump, yaml_load
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.alert_rules import (
     alert_rules,
 )
+
 from support.hosts import programs
 
 ROOT = Path(__file__).resolve().parents[3]

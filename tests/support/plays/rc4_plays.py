@@ -32,6 +32,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from simrc4.world import World
+
 from support.clusters.fakes import parameters
 
 RC4 = {"name": "1.0.0-rc4", "generation": "rc4", "is_later": False}

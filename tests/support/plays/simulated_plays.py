@@ -18,7 +18,7 @@ from unittest import mock
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import ALPHA, RC4
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.standby import Standby
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
@@ -46,14 +46,15 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_no
     wanted_node,
 )
 from simrc4.world import REPOSITORY
+
 from support.clusters.fakes import host, parameters, start_of
+from support.clusters.rc4_members import OPEN, Members
 from support.clusters.routed import RoutedCluster, artifact
 from support.files.slice_jars import slice_jar
+from support.hosts.compared_hosts import RELEASE, as_written
 from support.hosts.disks import LocalDisks
 from support.plays.rc4_plays import STATES, Site
-from test_applications_on_rc4 import OPEN, Members
-from test_attention import SAVED
-from test_comparison import RELEASE, as_written
+from support.plays.status_results import SAVED
 
 CHANGES = {
     "site": "start",

@@ -20,10 +20,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from simnode.testing import SimCluster
+
 from support.clusters import routed
+from support.clusters.rc4_members import OPEN, FiveMembers
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts import disks
-from test_applications_on_rc4 import OPEN, FiveMembers
 
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 30.0}
 SHOP = "org.example:shop"

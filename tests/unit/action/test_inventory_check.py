@@ -27,7 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.ignore
     unread_folders,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
-from test_inventory_in_a_play import NOWHERE, ROOT, Play
+from support.plays.own_plays import NOWHERE, ROOT, Play
 
 NODES = ["n1", "n2", "n3"]
 

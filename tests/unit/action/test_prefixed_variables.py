@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.action import aether_inventor
 from ansible_collections.pragmatica.aether.plugins.lookup import _variable
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
-from test_refused_changes import checked
+from support.plays.checked_commands import checked
 
 FORMER = {
     former: name

@@ -6,52 +6,18 @@
 
 from __future__ import annotations
 
-from types import SimpleNamespace
-
 import pytest
 from ansible.errors import AnsibleError
-from ansible.parsing.dataloader import DataLoader
-from ansible.template import Templar, trust_as_template
+from ansible.template import trust_as_template
 from ansible_collections.pragmatica.aether.plugins.action import aether_inventory_check
-from ansible_collections.pragmatica.aether.plugins.action.aether_inventory_check import (
-    ActionModule,
-)
 from ansible_collections.pragmatica.aether.plugins.filter.filters import uses_facts
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import (
     HostVariables,
     value_of,
 )
-from test_window import CLOSED, OPEN
-
-
-class HostVars(dict):
-    """As Ansible has them."""
-
-    raw_get = dict.__getitem__
-
-
-def checked(change="restart", check_mode=False, play=None, **variables):
-    """The task's result for a cluster of one host. ``play``: further variables of the task."""
-    task = SimpleNamespace(
-        action="pragmatica.aether.aether_inventory_check",
-        args={"hosts": ["n1"], "change": True},
-        async_val=0,
-        check_mode=check_mode,
-        tags=["always"],
-    )
-    connection = SimpleNamespace(_shell=SimpleNamespace(tmpdir="/nowhere"))
-    action = ActionModule(task, connection, None, None, Templar(loader=DataLoader()), None)
-    return action.run(
-        task_vars={
-            "aether_change": change,
-            "ansible_run_tags": ["all"],
-            "groups": {"aether_nodes": ["n1"]},
-            "hostvars": HostVars(n1=variables),
-            "inventory_hostname": "n1",
-            **(play or {}),
-        }
-    )
+from support.plays.checked_commands import HostVars, checked
+from support.plays.windows import CLOSED, OPEN
 
 
 @pytest.mark.parametrize("change", ["replace", "full_restart"])

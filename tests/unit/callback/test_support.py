@@ -9,10 +9,8 @@ from __future__ import annotations
 import json
 import os
 import subprocess
-import sys
 import tarfile
 from dataclasses import replace
-from pathlib import Path
 
 from support.plays import callback_events as events
 import pytest
@@ -23,9 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.sessi
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import support_bundle
 from support.clusters.fakes import host, run
 from simnode.testing import SimCluster
-from test_inventory_in_a_play import ROOT, group_of
+from support.plays.own_plays import Play, ROOT, group_of
 
-PLAYBOOK = str(Path(sys.executable).with_name("ansible-playbook"))
 UNIT = {
     "LoadState": "loaded", "ActiveState": "active", "SubState": "running", "Result": "success", "NRestarts": "0",
     "ExecMainStartTimestamp": "", "InactiveEnterTimestamp": "Sat 12:00",
@@ -126,7 +123,7 @@ def test_who_had_to_type_passwords_is_told_what_to_run(options, monkeypatch):
 
 
 @pytest.mark.every_core
-def test_a_play_that_stops_gathers_a_bundle(tmp_path, playbook=PLAYBOOK):
+def test_a_play_that_stops_gathers_a_bundle(tmp_path):
     """While it restarts a member. Its hosts cannot be reached."""
     with SimCluster(3) as cluster:
         cluster.start_all()
@@ -136,7 +133,7 @@ def test_a_play_that_stops_gathers_a_bundle(tmp_path, playbook=PLAYBOOK):
         (tmp_path / "play.yml").write_text(json.dumps([{"hosts": "host-n2", "gather_facts": False, "tasks": tasks}]), encoding="utf-8")
         settings = {"ANSIBLE_CONFIG": str(ROOT / "ansible.cfg"), "ANSIBLE_COLLECTIONS_PATH": str(ROOT / ".dev" / "collections"), "ANSIBLE_NOCOLOR": "1"}
         done = subprocess.run(
-            [playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop/eu"})],
+            [Play.playbook, "-i", "inventory.json", "play.yml", "--tags=part", "-e", json.dumps({"aether_bundle_dir": str(tmp_path / "bundles"), "aether_cluster_name": "shop/eu"})],
             cwd=tmp_path, env=dict(os.environ, **settings), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
         )
     said = done.stdout

@@ -5,7 +5,7 @@
 """Options that do not fit together are refused alike, on the controller and on a host."""
 
 import pytest
-from test_operation_action import WAYS
+from support.plays.actions import WAYS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*found in sys.modules")  # each runs both ways
 CART = "org.example:cart:1.0.0"

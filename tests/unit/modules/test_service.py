@@ -8,84 +8,13 @@ from __future__ import annotations
 
 import base64
 import getpass
-import grp
 import json
 import os
 import shutil
 
 import pytest
-from ansible.module_utils.basic import AnsibleModule
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import obstacles, written_files
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import obstacles
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import pack
-from support.hosts.modules import call
-
-SYSTEMCTL = """#!/bin/sh
-case "$1" in
-  show) cat %(folder)s/properties ;;
-  *) echo "$*" >> %(folder)s/asked; test ! -e %(folder)s/ends_at_once ;;
-esac
-"""
-PROPERTIES = {
-    "LoadState": "loaded", "ActiveState": "inactive", "SubState": "dead", "MainPID": "0",
-    "ExecMainCode": "0", "ExecMainStatus": "0", "InvocationID": "", "ControlGroup": "",
-    "ExecStart": "", "WorkingDirectory": "/", "NeedDaemonReload": "no", "UnitFileState": "disabled",
-}
-
-
-class Machine:
-    """A host with two releases, whose files all are in one folder."""
-
-    def __init__(self, folder):
-        self.folder, self.install_dir = folder, folder / "opt"
-        folder.chmod(0o755)
-        for release in ("old", "new"):
-            (self.install_dir / "releases" / release).mkdir(parents=True)
-        (folder / "bin").mkdir()
-        systemctl = folder / "bin" / "systemctl"
-        systemctl.write_text(SYSTEMCTL % {"folder": folder}, encoding="utf-8")
-        systemctl.chmod(0o755)
-        self.systemd()
-
-    def systemd(self, **differs):
-        """What systemd says of the service from now on."""
-        lines = ["%s=%s" % item for item in dict(PROPERTIES, **differs).items()]
-        (self.folder / "properties").write_text("\n".join(lines), encoding="utf-8")
-
-    def file(self, name, content, **more):
-        me, group = getpass.getuser(), grp.getgrgid(os.getegid()).gr_name
-        path = str(self.folder / name)
-        return dict({"path": path, "content": content, "owner": me, "group": group}, **more)
-
-    def run(self, check_mode=False, fails=False, **options):
-        """(the module's answer, the commands that it gave to systemctl)."""
-        asked = self.folder / "asked"
-        asked.write_text("", encoding="utf-8")
-        given = dict({"install_dir": str(self.install_dir), "timeout": 0, "settle": 0}, **options)
-        given["_ansible_diff"] = True
-        code, answer = call("aether_service", check_mode, **given)
-        assert bool(code) == fails, answer
-        answer.pop("_ansible_new_secrets", None)  # for the controller, since ansible-core 2.22
-        return answer, asked.read_text(encoding="utf-8").splitlines()
-
-    def read(self, name):
-        return (self.folder / name).read_text(encoding="utf-8")
-
-    def current(self):
-        return os.path.basename(os.readlink(self.install_dir / "current"))
-
-
-@pytest.fixture
-def machine(tmp_path, monkeypatch):
-    """Its former files are in a folder of the test instead of in /run, which is root's."""
-
-    def log(_module, message, log_args=None):
-        with (tmp_path / "journal").open("a", encoding="utf-8") as journal:
-            print(message, log_args, file=journal)
-
-    monkeypatch.setattr(written_files, "FORMER", str(tmp_path / "%s.former.json"))
-    monkeypatch.setattr(AnsibleModule, "log", log)
-    monkeypatch.setenv("PATH", "%s:%s" % (tmp_path / "bin", os.environ["PATH"]))
-    return Machine(tmp_path)
 
 
 def names(answer):
@@ -227,6 +156,20 @@ def test_an_archive_is_unpacked(machine):
     assert machine.read("opt/keeper/aether/a.py") == "é"
     assert machine.run(files=[program], report=False)[0]["changed_files"] == []
     assert program["archive"] not in machine.read("journal")  # it is long
+
+
+def test_an_exclusive_archive_removes_only_outdated_programs(machine):
+    outdated = ["aether/host/notes.py", "aether/host/__pycache__/notes.cpython-311.pyc"]
+    of_others = ["own.py", "venv/lib/site.py", "aether/host/notes.txt"]
+    machine.run(files=[machine.file("keeper/" + name, "old") for name in outdated + of_others])
+    archive = pack({"keeper.py": "pass", "aether/host/notes/notes.py": "pass"})
+    program = machine.file("keeper", None, archive=archive)
+    machine.run(files=[program], report=False)
+    machine.run(check_mode=True, files=[dict(program, exclusive=True)], report=False)
+    assert all(machine.read("keeper/" + name) == "old" for name in outdated)
+    assert machine.run(files=[dict(program, exclusive=True)], report=False)[0]["changed"]
+    assert [name for name in outdated + of_others if (machine.folder / "keeper" / name).exists()] == of_others
+    assert not machine.run(files=[dict(program, exclusive=True)], report=False)[0]["changed"]
 
 
 def test_the_diff_of_an_archive_is_one_line(machine):

@@ -16,12 +16,12 @@ import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.intents import (  # noqa: E501
     Intents,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left import steps_left
 from simnode.testing import SimCluster
-from test_window import CLOSED, hostvars
+from support.plays.windows import CLOSED, hostvars
 
 pytestmark = pytest.mark.processes
 

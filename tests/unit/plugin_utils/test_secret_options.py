@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed i
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import corrected
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render import node_files
-from test_node_files import STEP, files
+from support.files.node_files import STEP, files
 
 PATH = "/etc/aether/secrets.options"
 SECRET = [

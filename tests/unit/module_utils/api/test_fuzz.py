@@ -21,6 +21,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from support.clusters.fuzzing import Run, operations, random_change
 from support.clusters.recorded import BLUEPRINT, KEY, MEMBERS, SLICE
 
+pytestmark = pytest.mark.lengthy
+
 CHANGES = int(os.environ.get("AETHER_FUZZ", "130"))
 MOST_SECONDS = 20.0  # of the processor
 MOST_MEMORY = 100 * 1024  # KB more than before

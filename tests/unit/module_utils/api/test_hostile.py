@@ -26,6 +26,8 @@ from support.clusters.fuzzing import operations
 from support.clusters.hostile import BEHAVIOURS, FORGED, Members
 from support.clusters.recorded import KEY, MEMBERS
 
+pytestmark = pytest.mark.lengthy
+
 CONNECT, READ = 0.3, 0.7
 TIMEOUT = 3.0
 VIEW = 2 * (CONNECT + READ)  # the longest that one look at a member takes
@@ -162,11 +164,11 @@ LARGE_ANSWERS = (
 )
 # In a process of its own, because the peak of this one is that of all tests before.
 PEAKS = """
-import json, re, sys
+import json, re, runpy, sys
 sys.path[:0] = json.loads(sys.argv[1])
-import test_hostile
-for endpoints in sys.argv[2:]:
-    test_hostile.check(endpoints.split())
+check = runpy.run_path(sys.argv[2])["check"]
+for endpoints in sys.argv[3:]:
+    check(endpoints.split())
     print(re.findall(r"VmHWM:\\s+(\\d+)", open("/proc/self/status").read())[0])
 """
 
@@ -178,7 +180,7 @@ def test_memory_stays_small_though_all_members_send_much():
             stack.enter_context(Members(**dict.fromkeys(MEMBERS, BEHAVIOURS[name])))
             for name in LARGE_ANSWERS
         ]
-        command = [sys.executable, "-c", PEAKS, json.dumps(sys.path), *map(" ".join, members)]
+        command = [sys.executable, "-c", PEAKS, json.dumps(sys.path), __file__, *map(" ".join, members)]
         done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True)
     peaks = dict(zip(LARGE_ANSWERS, map(int, done.stdout.split())))
     assert len(peaks) == len(LARGE_ANSWERS) and max(peaks.values()) < MOST_MEMORY, peaks

@@ -10,7 +10,7 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import MAX_ANSWER, Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import via_leader

@@ -29,7 +29,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.syst
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.known_secrets import known_secrets
 from hypothesis import given
 from hypothesis import strategies as st
-from test_host_facts import inventory
+from support.plays.host_variables import inventory
 
 SECRET = 'pa%s$s "wörd"'
 PRINTABLE = st.text(st.characters(exclude_categories=["C", "Z"]), min_size=4)

@@ -10,7 +10,7 @@ import httpx
 import pytest
 from ansible.utils.display import Display
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client, request_log
-from test_operation_action import action, shipped
+from support.plays.actions import action, shipped
 
 KEY = "a-key-of-the-operator"
 NOBODY = {"endpoints": ["n1=http://127.0.0.1:1"], "api": "v1"}

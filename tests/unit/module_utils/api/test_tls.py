@@ -7,10 +7,8 @@
 from __future__ import annotations
 
 import datetime
-import http.server
 import json
 import ssl
-import threading
 import time
 from pathlib import Path
 
@@ -26,43 +24,10 @@ from cryptography import x509
 from support.clusters.fakes import run
 from simnode.testing import SimCluster
 from simnode.tls import Certificate
+from support.clusters.tls_servers import node_context, served
 
 RECORDINGS = Path(__file__).resolve().parents[3] / "recordings" / "rc1" / "tls"
 SECRET, ANOTHER = "correct horse battery staple", "wrong horse"
-
-
-class Answers(http.server.BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-
-    def do_GET(self):
-        body = json.dumps({"nodeId": "n1"}).encode()
-        self.send_response(200)
-        self.send_header("content-length", str(len(body)))
-        self.end_headers()
-        self.wfile.write(body)
-
-    def log_message(self, *unused):
-        pass
-
-
-class Server(http.server.ThreadingHTTPServer):
-    daemon_threads = True
-
-    def handle_error(self, request, client_address):
-        pass  # a handshake that fails is what the tests are about
-
-
-def served(context=None):
-    server = Server(("127.0.0.1", 0), Answers)
-    if context:
-        server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
-    threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
-    return server
-
-
-def node_context(secret, host, **more):
-    """As docs/product.md 7 says of a node: its certificate from the secret's authority, and no client without one."""
-    return Certificate(secret, "n1", host, **more).context
 
 
 @pytest.fixture(params=["httpx", "standard_library"])

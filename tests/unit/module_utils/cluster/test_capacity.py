@@ -33,7 +33,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.sizing i
     PROFILES,
     usual_profile,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import (
     capacity_info,
@@ -42,6 +41,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from simnode.testing import SimCluster
 from support.clusters.fakes import host, parameters, run
+
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick")]
 
 ROOT = Path(__file__).resolve().parents[4]
 DEVELOPMENT = "development"
@@ -349,11 +350,6 @@ def busy(three):
     yield lambda node, **switches: three.set(node, **switches)
     for node in three.ids:
         three.set(node, **plain)
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
 
 
 def measured(cluster, **options):

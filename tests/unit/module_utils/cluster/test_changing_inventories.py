@@ -16,7 +16,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.refusals
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info

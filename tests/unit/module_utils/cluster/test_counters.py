@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load imp
     Reading,
     in_window,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 

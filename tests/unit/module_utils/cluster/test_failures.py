@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.failures
     removed_by_product,
     short_reason,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 

@@ -7,7 +7,7 @@
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster import full_restart
 from support.clusters.builders import cluster, gone, member
-from test_restarting import FIVE, THREE, codes, healthy, plan_restart, started
+from support.clusters.restart_looks import FIVE, THREE, codes, healthy, plan_restart, started
 
 LOST = ["n4", "n5"]
 SURVIVOR = cluster(member("n1", THREE, peers=frozenset(["n1"])), gone("n2"), gone("n3"))

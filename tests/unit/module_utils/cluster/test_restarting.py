@@ -9,32 +9,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import plan_changes
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
-from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from support.clusters.builders import cluster, gone, member, stateless
 from hypothesis import given
 from hypothesis import strategies as st
+from support.clusters.restart_looks import FIVE, THREE, codes, healthy, plan_restart, started
 
-THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 PHASES = ["", "saved", "stopping", "formed", "restored"]
-
-
-def healthy(everyone, ids=None, **differs):
-    return cluster(*[member(i, everyone, **differs) for i in ids or everyone])
-
-
-def plan_restart(seen, remove=(), gone=(), **more):
-    want = Want("full_restart", remove=tuple(remove), gone=tuple(gone), **more)
-    return plan_changes(seen, want)
-
-
-def codes(plan):
-    return [r.code for r in plan.refusals]
-
-
-def started(plan):
-    return [step.node for step in plan.steps]
 
 
 def test_members_leave_all_at_once():

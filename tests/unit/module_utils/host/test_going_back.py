@@ -18,7 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.rollback
     Former,
     plan_rollback,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (  # noqa: E501
     WrittenFiles,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.scratch import (

@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.slice_pl
     SlicePlan,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
@@ -33,13 +33,6 @@ from simnode.testing import SimCluster
 from support.clusters.fakes import parameters, run
 
 QUICK = {"min_healthy_time": 0.0, "revert_after": 60.0, "healthy_deadline": 0.5}
-
-
-@pytest.fixture(scope="module")
-def three():
-    with SimCluster(3) as made:
-        made.start_all()
-        yield made
 
 
 @pytest.fixture

@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints im
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import (
     DEFAULT_THRESHOLDS,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper.upkeep import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper.upkeep import (  # noqa: E501
     Upkeep,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import keepers, keeping

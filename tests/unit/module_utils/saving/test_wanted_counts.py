@@ -6,13 +6,7 @@
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Disk
-from support.hosts.keeper_hosts import CART, QUICK, Hosts, keeper_program
-
-
-@pytest.fixture(scope="module")
-def program(tmp_path_factory):
-    with keeper_program(tmp_path_factory.mktemp("keeper")) as module:
-        yield module
+from support.hosts.keeper_hosts import CART, QUICK, Hosts
 
 
 @pytest.fixture

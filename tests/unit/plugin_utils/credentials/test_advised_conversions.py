@@ -9,7 +9,7 @@ import shutil
 import subprocess
 
 import pytest
-from test_proof import NODE, A, problem
+from support.files.certificates import NODE, A, problem
 
 pytestmark = pytest.mark.processes
 

@@ -12,34 +12,31 @@ import pytest
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.vault import VaultLib, VaultSecret
 from ansible.utils.display import Display
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.disk import Answers
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials import node_tls
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.proof import Proof
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.credentials.trust import Party
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import Encoding, pkcs7, pkcs12
 from pki import Issued, encryption, private_file
 from simnode.tls import from_files
+from support.files.certificates import (
+    ADDRESS,
+    CLIENT,
+    GOOD,
+    NODE,
+    A,
+    client,
+    inventory_with,
+    node,
+    problem,
+    proof_of,
+)
 
-ADDRESS = "127.0.0.1"
-A = Issued("A")
 B = Issued("B")
 MIDDLE = Issued("Middle", A, signs=True)
 OLD_MIDDLE = Issued("Old middle", A, signs=True, days=(-9, -1))
-NODE = Issued("n1", A, ADDRESS)
 BELOW = Issued("n1", MIDDLE, ADDRESS)
 OF_B = Issued("n1", B, ADDRESS)
-CLIENT = Issued("playbooks", A)
 RSA = Issued("n1", A, ADDRESS, key=rsa.generate_private_key(65537, 2048))
-
-
-def node(issued, above=b""):
-    return {"tls_cert": issued.pem + above, "tls_key": issued.key_file()}
-
-
-def client(issued):
-    return {"client_cert": issued.pem, "client_key": issued.key_file()}
 
 
 def one_file(content):
@@ -53,7 +50,6 @@ def as_pkcs12(password=b""):
     )
 
 
-GOOD = {"tls_ca": A.pem, "ca_path": A.pem, **node(NODE), **client(CLIENT)}
 FORMS = {
     "plain": {},
     "PEM text": {"tls_cert": NODE.pem.decode(), "tls_key": NODE.key_file().decode()},
@@ -122,29 +118,6 @@ WRONG = [
     ("aether_client_cert: certificate has expired", client(Issued("c", A, days=(-9, -1)))),
     ("OpenSSL refuses aether_client_cert", client(Issued("c", A, usage="SERVER_AUTH"))),
 ]
-
-
-def inventory_with(folder, changes):
-    variables = {"aether_tls": True, "aether_address": ADDRESS}
-    for name, value in {**GOOD, **changes}.items():
-        is_file = isinstance(value, bytes)
-        variables[f"aether_{name}"] = private_file(folder / name, value) if is_file else value
-    hosts = {"n1": variables, "n2": dict(variables)}
-    return Inventory({"hostvars": hosts, "groups": {"aether_nodes": list(hosts)}})
-
-
-def proof_of(inventory, silent=(), **running):
-    reported = {
-        name: {"authorities": files["tls_ca"].decode(), "chain": files["tls_cert"].decode()}
-        for name, files in running.items()
-    }
-    answers = Answers(reported, dict.fromkeys(silent, "the host does not answer"))
-    return Proof(inventory, inventory.access(), {}, lambda *_: answers)
-
-
-def problem(folder, changes, **hosts):
-    inventory = inventory_with(folder, changes)
-    return proof_of(inventory, **hosts).problem(inventory.nodes[0])
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -12,7 +12,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
-from test_proof import inventory_with
+from support.files.certificates import inventory_with
 
 SEEN = {
     "active": True,

@@ -19,7 +19,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks impo
     Disk,
     HostDisks,
 )
-from test_command import inventory_of
+from support.plays.command_inventories import inventory_of
 
 
 def test_a_host_that_is_lost_is_waited_for_once():

@@ -7,33 +7,18 @@
 from __future__ import annotations
 
 import hashlib
-from types import SimpleNamespace
 
 import pytest
 from ansible.errors import AnsibleError
-from ansible_collections.pragmatica.aether.plugins.action.aether_host_info import ActionModule
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import (
     for_plan,
     for_preflight,
     jar_checksum,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
-from test_preflight import entry
+from support.hosts.preflight_facts import entry
+from support.plays.host_variables import inventory, run
 
 SHOWN = {"active": True, "enabled": True, "release": "0123456789ab", "peers": []}
-
-
-def task_vars(hostvars, in_play=None, **groups):
-    """The variables of a task, as far as an inventory is read from them."""
-    return {
-        "hostvars": hostvars,
-        "groups": dict({"aether_nodes": list(hostvars)}, **groups),
-        "ansible_play_hosts_all": list(hostvars if in_play is None else in_play),
-    }
-
-
-def inventory(hostvars, in_play=None, **groups):
-    return Inventory(task_vars(hostvars, in_play, **groups), lambda value: value)
 
 
 def test_a_plan_gets_every_host_and_what_it_showed():
@@ -110,18 +95,6 @@ def test_the_preflight_gets_what_its_role_registered():
 
 
 # --- the actions that give modules what the inventory has -----------------------------------------
-
-
-def run(module, hostvars, **arguments):
-    """The arguments with which the action runs a module on n1. None: it does not run."""
-    sent = [None]
-    task = SimpleNamespace(action="pragmatica.aether." + module, args=arguments, async_val=0, check_mode=False, delegate_to=None)
-    connection = SimpleNamespace(_shell=SimpleNamespace(tmpdir=None), option_definitions={})
-    templar = SimpleNamespace(template=lambda value: value, available_variables={})
-    action = ActionModule(task, connection, None, None, templar, None)
-    action._execute_module = lambda _name, arguments, **_more: sent.append(arguments) or {}
-    action.run(task_vars=dict(task_vars(hostvars), inventory_hostname="n1", **hostvars["n1"]))
-    return sent[-1]
 
 
 def test_every_host_asks_the_ports_of_all():

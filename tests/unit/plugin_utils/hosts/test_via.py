@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.disks import NO_NODE
-from test_operation_action import action
+from support.plays.actions import action
 
 HERE = {"my shop.toml", "jars", "state"}
 

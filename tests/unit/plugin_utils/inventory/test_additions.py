@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     typed,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
-from test_variables import HostVars
+from support.plays.hostvars import HostVars
 
 SUM = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
 PEM = "-----BEGIN KEY-----\nAAAA\n-----END KEY-----\n"

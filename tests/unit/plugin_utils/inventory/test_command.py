@@ -14,10 +14,7 @@ import pytest
 from ansible.cli.playbook import PlaybookCLI
 from ansible.parsing.dataloader import DataLoader
 from ansible.parsing.splitter import parse_kv
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import (
-    Inventory,
-    members,
-)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import members
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.command_line import (
     Command,
 )
@@ -32,10 +29,11 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     options,
 )
 from readme import commands
-from test_inventory_in_a_play import NOWHERE, command
-from test_variables import HostVars
+from support.plays.command_inventories import THREE, inventory_of
+from support.plays.own_plays import NOWHERE, command
 
-THREE = ["n1", "n2", "n3"]
+pytestmark = pytest.mark.lengthy
+
 # Each option of ansible-playbook by what becomes of it.
 REFUSED = (
     "args become_user connection extra_vars inventory skip_tags start_at_task step subset tags"
@@ -52,15 +50,6 @@ def parser():
     cli = PlaybookCLI(["ansible-playbook"])
     cli.init_parser()
     return cli.parser
-
-
-def inventory_of(variables=None, **of_hosts):
-    hosts = {h: {"ansible_host": "192.0.2." + h[1], **of_hosts.get(h, {})} for h in THREE}
-    hostvars = HostVars({host: {**own, **(variables or {})} for host, own in hosts.items()})
-    groups = {"all": THREE, "aether_nodes": THREE}
-    return Inventory(
-        {**hostvars["n1"], "inventory_hostname": "n1", "hostvars": hostvars, "groups": groups}
-    )
 
 
 def said(line, in_file=None, **of_hosts):

@@ -14,7 +14,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts import state_copies
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.jobs import job_of
 from support.hosts.disks import LocalDisks
-from test_refused_changes import checked
+from support.plays.checked_commands import checked
 
 RUNNER = {"AWX_ISOLATED_DATA_DIR": "/runner/artifacts/7"}
 AWX = {**RUNNER, "AWX_PRIVATE_DATA_DIR": "/tmp/awx_7"}

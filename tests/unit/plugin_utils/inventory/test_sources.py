@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluste
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.paths import INPUTS
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from support.files.node_jars import node_jar
-from test_inventory_in_a_play import NOWHERE, ROOT, Play
+from support.plays.own_plays import NOWHERE, ROOT, Play
 
 OURS = "pragmatica.aether."
 OMIT = "{{ not_set | default(omit) }}"

@@ -27,6 +27,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
     typed,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.plain import plain
+from support.plays.hostvars import HostVars
 
 
 def test_a_value_that_is_no_choice_is_refused():
@@ -41,12 +42,6 @@ def test_filters_load_in_a_task():
     code = "import sys; sys.stdin.close(); import " + module
     path = {"PYTHONPATH": os.environ["ANSIBLE_COLLECTIONS_PATH"]}
     subprocess.run([sys.executable, "-c", code], env={**os.environ, **path}, check=True)
-
-
-class HostVars(dict):
-    """As Ansible has them."""
-
-    raw_get = dict.__getitem__
 
 
 class VaultText:

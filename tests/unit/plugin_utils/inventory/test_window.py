@@ -6,7 +6,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta, timezone
+from datetime import datetime, timezone
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step
@@ -18,8 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.steps_left i
     pauses,
     steps_left,
 )
-
-NOW = datetime.now(timezone.utc)
+from support.plays.windows import CLOSED, OPEN, hostvars
 
 
 def at(hour, minute=0):
@@ -79,25 +78,6 @@ def test_steps_that_help_need_no_window(action, new, change, needed):
 
 
 # --- the next step of a plan ----------------------------------------------------------------------
-
-
-def hours_from(begins, ends):
-    """A window that begins and ends so many hours from now."""
-    times = [(NOW + timedelta(hours=hours)).strftime("%H:%M") for hours in (begins, ends)]
-    return "%s-%s UTC" % tuple(times)
-
-
-CLOSED, OPEN = hours_from(2, 4), hours_from(-2, 2)
-
-
-def hostvars(**variables):
-    """Three members restart. Each host has the plan, as run_once registers it."""
-    steps = [
-        dict(number=n, play=1, host=i, node=i, action="restart", new=False, running=list("abc"))
-        for n, i in enumerate("bca", 1)
-    ]
-    plan = {"at": 1.0, "change": "restart", "since": "2026-07-01T22:00:00Z", "steps": steps}
-    return {i: dict(variables, aether__plan={"plan": plan}) for i in "abc"}
 
 
 def test_steps_left_when_the_window_is_closed():

@@ -9,7 +9,7 @@ from __future__ import annotations
 import pytest
 from ansible.errors import AnsibleActionFail
 from simnode.testing import SimCluster
-from test_operation_action import action, inside, told
+from support.plays.actions import action, inside, told
 
 
 @pytest.fixture(scope="module")

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 import tomllib
-from base64 import b64decode
 
 import pytest
 from ansible.errors import AnsibleError
@@ -22,30 +21,11 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts impo
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import refusing
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
-from test_host_facts import inventory, task_vars
-from test_operation_action import action
+from support.files.node_files import ENTRIES, STEP, files
+from support.plays.actions import action
+from support.plays.host_variables import inventory, task_vars
 
-ENTRIES = ["n1:10.0.0.1:8090", "n2:10.0.0.2:8090"]
-STEP = {
-    "node": "n1",
-    "api": "v1",
-    "action": "restart",
-    "entries": ENTRIES,
-    "endpoints": ["n1=http://192.0.2.1:8080"],  # where the controller reaches it
-    "repositories": ["local", "builtin"],
-}
 SHOP = {"async_url": "postgresql://db.example:5432/shop", "username": "shop", "password": "p'w"}
-
-
-def files(**variables):
-    """{name: content} of the node's files."""
-    given = {"aether_" + name: value for name, value in variables.items()}
-    found = NodeFiles(given, MemberStep(**STEP)).service()["files"]
-    return {
-        file["path"].rpartition("/")[2]: file.get("content")
-        or b64decode(file.get("secret_content", "")).decode()
-        for file in found
-    }
 
 
 @pytest.mark.parametrize(

@@ -24,6 +24,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variab
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report import option_names as names
 
+pytestmark = pytest.mark.lengthy
+
 UTILS = ROOT / "plugins" / "module_utils"
 PLAYS = {path.stem for path in (ROOT / "playbooks").glob("*.yml")}
 # No user of a play sets these: the play or the inventory does, and in a form that is right.

@@ -34,7 +34,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.earlier_resu
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
 from simnode.testing import SimCluster
 from support.clusters.fakes import run
-from test_attention import SAVED
+from support.plays.status_results import SAVED
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
 EITHER = "1.0.0-alpha or the April candidate"

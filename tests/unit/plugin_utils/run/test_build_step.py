@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import time
 from dataclasses import replace
 
 import pytest
@@ -19,9 +18,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.build_step i
     build_rest_of_step,
     build_step,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.run_state import RunState
+from support.plays.planned_runs import THREE, run_with
 
-THREE = ("n1", "n2", "n3")
 GRACEFUL = {"aether_graceful": "yes"}
 HOOK = {"aether_after_member": "hook.yml"}
 BOTH = {**GRACEFUL, **HOOK}
@@ -30,17 +28,6 @@ BOTH = {**GRACEFUL, **HOOK}
 def planned(node="n2", action="restart"):
     running = tuple(member for member in THREE if action != "join" or member != node)
     return Step(node, action, host=node, running=running, drain=action != "join")
-
-
-def run_with(*steps, note="", runs=True, lock_age=0, **plan):
-    """The run as n2 has it."""
-    plan.update(steps=[step.as_data() for step in steps], baseline=THREE if runs else ())
-    results = {
-        "aether__plan": {"plan": {"change": "restart", **plan}},
-        "aether__host": {"unfinished_step": note, "active": runs},
-        "aether__lock_verdict": {"run": "r", "at": time.time() - lock_age},
-    }
-    return RunState({"n2": results}, "n2")
 
 
 def built(variables, action="restart", **run):

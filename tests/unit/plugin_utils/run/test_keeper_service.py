@@ -13,7 +13,7 @@ from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.running import (
     text_of,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.written_files import (  # noqa: E501
     unpacked,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.cluster import Inventory

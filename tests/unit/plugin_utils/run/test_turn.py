@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.run import turn
 from simnode.testing import SimCluster
-from test_operation_action import action
+from support.plays.actions import action
 
 FORK = multiprocessing.get_context("fork")
 SHOP = ["n1=http://127.0.0.1:1", "n2=http://127.0.0.1:2"]

@@ -39,7 +39,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import re
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.tunnel import routing as way
 from simnode.testing import SimCluster
 from support.clusters.fakes import run
-from test_tls import node_context, served
+from support.clusters.tls_servers import node_context, served
 
 pytestmark = pytest.mark.processes
 

@@ -25,14 +25,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.program_f
     keeper_files,
 )
 from simnode.testing import SimCluster, free_ports
-from support.hosts.keeper_hosts import CART, QUICK, SHOP, TOML, Hosts, keeper_program, newest_path
+from support.hosts.keeper_hosts import CART, QUICK, SHOP, TOML, Hosts, newest_path
 from support.hosts.programs import imported, lay_out
-
-
-@pytest.fixture(scope="module")
-def program(tmp_path_factory):
-    with keeper_program(tmp_path_factory.mktemp("keeper")) as module:
-        yield module
 
 
 @pytest.fixture

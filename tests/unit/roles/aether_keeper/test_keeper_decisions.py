@@ -12,15 +12,8 @@ from types import SimpleNamespace
 import pytest
 from support.clusters.builders import cluster, gone, member, stateless
 from support.files.node_jars import node_jar
-from support.hosts.keeper_hosts import keeper_program
 
 LEADS, FOLLOWS = SimpleNamespace(leader="n1"), SimpleNamespace(leader="n2")
-
-
-@pytest.fixture(scope="module", autouse=True)
-def program(tmp_path_factory):
-    with keeper_program(tmp_path_factory.mktemp("keeper")) as module:
-        yield module
 
 
 @pytest.fixture

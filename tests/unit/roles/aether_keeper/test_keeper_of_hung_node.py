@@ -12,13 +12,12 @@ from types import SimpleNamespace
 
 import pytest
 from support.hosts.keeper_hosts import CART
-from test_keeper_restarts import made, program  # noqa: F401
 
 OWN_NODE = "aether.generations.alpha.keeper.own_node"
 
 
 @pytest.fixture
-def hosts(made, monkeypatch):  # noqa: F811
+def hosts(made, monkeypatch):
     """``hosts.seconds``: by how much the clock of the keepers' timers is ahead."""
     hosts = made()
     hosts.seconds = 0.0

@@ -17,29 +17,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 from client import failure
 from simnode.testing import SimCluster
-from support.hosts.keeper_hosts import CART, QUICK, SHOP, Hosts, keeper_program
-
-
-@pytest.fixture(scope="module")
-def program(tmp_path_factory):
-    with keeper_program(tmp_path_factory.mktemp("keeper")) as module:
-        yield module
-
-
-@pytest.fixture
-def made(program, tmp_path, monkeypatch):
-    """Makes hosts whose keepers have saved a state."""
-    for name, seconds in QUICK.items():
-        monkeypatch.setattr(name, seconds)
-    opened = []
-
-    def make(**of_cluster):
-        opened.append(Hosts(program, tmp_path, SimCluster(3, **of_cluster)))
-        opened[0].fill()
-        return opened[0]
-
-    yield make
-    opened[0].__exit__()
+from support.hosts.keeper_hosts import CART, QUICK, SHOP, Hosts
 
 
 def test_state_that_the_survivor_has_lost_comes_back(made):

@@ -12,15 +12,9 @@ import pytest
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
 from support.clusters.routed import artifact, routed_cluster
-from support.hosts.watching import load
-from test_monitoring import scrape, watch
+from support.hosts.scraping import scrape, watch
 
 CART = {"artifact": artifact("cart"), "slice": "org.example:cart"}
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 @pytest.fixture

@@ -13,15 +13,11 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from simnode.testing import SimCluster
-from support.hosts.watching import load
-from test_monitoring import asking, scrape
+from support.hosts.scraping import asking, scrape
+
+pytestmark = pytest.mark.lengthy
 
 FIVE = ["n1", "n2", "n3", "n4", "n5"]
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 class Keeper(BaseHTTPRequestHandler):

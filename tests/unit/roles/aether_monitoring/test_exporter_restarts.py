@@ -12,15 +12,9 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Look
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.versions import Report
-from support.hosts.watching import load
 
 DOWN = None
 ALONE = View("url", "n1", "n1", cluster_size=1, lifecycle={"n1": "ON_DUTY"})
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 def counted(exporter, uptimes, interval=15, locked=(), unready=(), has_keepers=True):

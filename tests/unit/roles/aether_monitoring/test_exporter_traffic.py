@@ -5,12 +5,6 @@
 """The exporter follows the traffic of a blue-green pair."""
 
 import pytest
-from support.hosts.watching import load
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 def note(exporter, text):

@@ -19,83 +19,19 @@ from importlib.metadata import PackageNotFoundError
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from prometheus_client import CollectorRegistry, generate_latest
-from prometheus_client.parser import text_string_to_metric_families
 from simnode.testing import SimCluster, free_ports
 from simnode.tls import Certificate
 from support.clusters.fakes import run
 from support.clusters.routed import artifact, routed_cluster
 from support.hosts.programs import imported
-from support.hosts.watching import lay_out, load
+from support.hosts.scraping import TIMEOUT, asking, configuration, scrape, watch
+from support.hosts.watching import lay_out
+
+pytestmark = pytest.mark.lengthy
 
 CART = "org.example:cart:1.0.0"
 SHOP = 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % CART
-TIMEOUT = 2.0  # a member that answers nothing is given up after half of it
 SECRET = "sesame-of-the-cluster-4711"
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
-
-
-class Numbers:
-    """What one scrape tells: (name, labels but ``cluster``) -> value."""
-
-    def __init__(self, text):
-        self.text, self.found = text, {}
-        for family in text_string_to_metric_families(text):
-            for sample in family.samples:
-                labels = dict(sample.labels)
-                assert labels.pop("cluster") == "shop"
-                self.found[sample.name, frozenset(labels.items())] = sample.value
-
-    def __call__(self, name, **labels):
-        """The value, None where it is not told."""
-        return self.found.get(
-            (
-                name,
-                frozenset(
-                    dict(
-                        {"file": ""} if "certificate" in name and "file" not in labels else {},
-                        **labels,
-                    ).items()
-                ),
-            )
-        )
-
-    def of_nodes(self, name):
-        return {
-            dict(labels)["node"]: value
-            for (known, labels), value in sorted(self.found.items(), key=str)
-            if known == name
-        }
-
-    def names(self):
-        return {name for name, _labels in self.found}
-
-    def findings(self):
-        return {
-            (dict(labels)["code"], dict(labels)["node"])
-            for name, labels in self.found
-            if name == "aether_cluster_finding"
-        }
-
-
-def asking(exporter, endpoints, keeper_port=0, timeout=TIMEOUT, **options):
-    options = {"endpoints": endpoints, "api": "auto", **options}
-    known = {"cluster": "shop", "timeout": timeout, "keeper_port": keeper_port, "options": options}
-    return exporter.watcher.Watcher(known)
-
-
-def watch(exporter, cluster, **options):
-    return asking(exporter, cluster.endpoint_list(), **options)
-
-
-def scrape(exporter, watcher):
-    registry = CollectorRegistry()
-    registry.register(watcher)
-    return Numbers(generate_latest(registry).decode())
 
 
 @pytest.fixture
@@ -578,19 +514,6 @@ def test_it_never_writes(exporter, three):
     session = watch(exporter, three).sides[""].session
     with pytest.raises(exporter.side.AetherError, match="check mode"):
         session.client.write(session.endpoints[0], "POST", "/api/scale", {}, lambda: False)
-
-
-def configuration(**changed):
-    """As the role would write it."""
-    config = {
-        "cluster": "shop",
-        "listen": "127.0.0.1",
-        "port": free_ports()[1],
-        "keeper_port": 0,
-        "timeout": TIMEOUT,
-        "options": {"endpoints": [], "api": "auto"},
-    }
-    return dict(config, **changed)
 
 
 def started(folder, **changed):

@@ -9,7 +9,6 @@ For the exporter, it writes what the inventory has for the nodes. One play has a
 
 from __future__ import annotations
 
-import base64
 import json
 import os
 import subprocess
@@ -21,6 +20,7 @@ from ansible.errors import AnsibleError
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_files import (
     exporter_files,
 )
+from support.hosts.exporter_files import written
 
 ROOT = Path(__file__).resolve().parents[4]
 ROLE = "pragmatica.aether.aether_monitoring"
@@ -144,13 +144,6 @@ def test_what_fits_is_accepted(run):
 def test_output(run):
     assert "The exporter asks n1, n2 of aether every 15 s." in run[1]
     assert "[DEPRECATION WARNING]" not in run[1]
-
-
-def written(files):
-    """(configuration, lines with secrets) of the exporter."""
-    files = {Path(file["path"]).name: file for file in files}
-    secrets = base64.b64decode(files["secrets.env"]["secret_content"]).decode()
-    return json.loads(files["exporter.json"]["content"]), secrets.splitlines()
 
 
 @pytest.mark.processes

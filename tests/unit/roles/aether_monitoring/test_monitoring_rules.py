@@ -12,15 +12,9 @@ import pytest
 import yaml
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.inventory.variables import options
 from prometheus_programs import promtool_or_skip
-from support.hosts.watching import (
-    CASES,
-    ROOT,
-    alert_rules,
-    check_configuration,
-    check_rules,
-    load,
-    rules,
-)
+from support.hosts.watching import CASES, ROOT, alert_rules, check_configuration, check_rules, rules
+
+pytestmark = pytest.mark.lengthy
 
 PAGE = ROOT / "docs" / "site" / "monitoring.md"
 # Of Prometheus itself.
@@ -58,11 +52,6 @@ def alerts(text):
 @pytest.fixture(scope="module")
 def made():
     return alerts(rules())
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 def test_each_says_how_bad_it_is_and_what_to_do(made):

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from prometheus_client import CollectorRegistry, generate_latest
 from support.clusters.large import ENDPOINTS, Large
-from support.hosts.watching import load, rules
+from support.hosts.watching import rules
 
 GONE = "org.example:gone:1.0.0"
 
@@ -31,11 +31,6 @@ class Lacking(Large):
 
     def event(self, second, kind, details):
         return {"timestamp": "2026-01-01T00:00:0%dZ" % second, "type": kind, "details": details}
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 @pytest.fixture(scope="module")

@@ -11,7 +11,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     lost_majority,
 )
 from simnode.testing import SimCluster
-from test_node import THREE, Host, fails, quick  # noqa: F401
+from support.hosts.node_hosts import THREE, Host, fails
+
+pytestmark = pytest.mark.usefixtures("quick_restarts")
 
 SECRET = "sesame-of-the-cluster-4711"
 

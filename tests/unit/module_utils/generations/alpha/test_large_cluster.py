@@ -11,8 +11,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from simnode.testing import SimCluster
 from support.clusters.fakes import run
-from test_node import SHOP, Host, change
-from test_plan_info import planned
+from support.hosts.node_hosts import SHOP, Host, change
+from support.plays.planning import planned
 
 STATES = {"join": "started", "restart": "restarted", "stop": "stopped"}
 FIFTEEN = ["n%d" % number for number in range(1, 16)]

@@ -24,11 +24,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.switc
     side,
 )
 from simrc4 import world
+from support.clusters.rc4_members import CART, OPEN, FiveMembers, Members
+from support.clusters.rc4_members import MANIFEST as NODE_MANIFEST
+from support.clusters.rc4_tasks import paused
 from support.files.slice_jars import slice_jar
 from support.hosts.disks import run
 from support.hosts.keeper_hosts import Hosts, keeper_program
-from test_applications_on_rc4 import CART, OPEN, FiveMembers, Members, quick  # noqa: F401
-from test_applications_on_rc4 import MANIFEST as NODE_MANIFEST
+
+pytestmark = pytest.mark.usefixtures("quick_deployments_on_rc4")
 
 BINDINGS = [("scheduled", "sweep"), ("scheduled", "bill"), ("stream", "onOrder")]
 MANIFEST = [
@@ -104,11 +107,6 @@ def test_another_form_is_not_taken_for_an_empty_list(document, expected):
 def pause_by_hand(cluster, method="bill"):
     path = f"/api/v1/scheduled-tasks/pause/jobs.{method}/{CART}/{method}"
     assert cluster.request("n1", "POST", path).status == 200
-
-
-def paused(cluster):
-    tasks = cluster.get("n1", "/scheduled-tasks")["tasks"]
-    return sorted(task["method"] for task in tasks if task["paused"])
 
 
 def save(cluster, name):

@@ -45,8 +45,8 @@ from simrc4.testing import Cluster
 from simrc4.world import World
 from support.clusters.fakes import run
 from support.files.node_jars import node_jar
+from support.plays.host_variables import inventory
 from support.plays.rc4_plays import environment_of
-from test_host_facts import inventory
 
 NAMES = ["n1", "n2", "n3"]
 ENTRIES = ["%s-4:%s:8090" % (name, name) for name in NAMES]

@@ -17,8 +17,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 from simrc4.testing import Cluster
 from simrc4.world import SECRET
 from support.clusters.fakes import run
+from support.hosts.scraping import scrape, watch
 from support.hosts.watching import load
-from test_monitoring import scrape, watch
 
 ON_HOST = {"jar_releases": {"current": {"name": "1.0.0-rc4", "generation": "rc4"}}}
 HOSTS = [{"id": node, "seen": ON_HOST} for node in ("n1", "n2", "n3")]

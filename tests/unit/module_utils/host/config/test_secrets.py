@@ -25,7 +25,7 @@ from support.clusters.fakes import parameters
 from pki import Issued
 from hypothesis import given
 from hypothesis import strategies as st
-from test_host_facts import inventory
+from support.plays.host_variables import inventory
 
 SECRET, KEY = "a secret of the cluster", "0123456789abcdef"
 ADMIN = {"key": KEY, "name": "ops", "role": "ADMIN"}

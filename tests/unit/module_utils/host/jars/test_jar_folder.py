@@ -19,20 +19,12 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_fo
 )
 from support.files.slice_jars import slice_jar
 from support.hosts.disks import LocalDisks
-
-CART = "org.example:cart:1.0.0"
-PLACE = "org/example/cart/1.0.0/cart-1.0.0.jar"
+from support.hosts.jar_folders import CART, PLACE, store
 
 
 @pytest.fixture
 def folder(tmp_path):
     return LocalDisks(tmp_path, ["n1"]).folders["n1"]
-
-
-def store(folder, artifact, data, sha1=""):
-    with tempfile.NamedTemporaryFile() as file:
-        Path(file.name).write_bytes(data)
-        folder.store_jars({artifact: file.name}, {artifact: sha1 or hashlib.sha1(data).hexdigest()})
 
 
 def test_a_jar_is_there_whole_or_not_at_all(folder):

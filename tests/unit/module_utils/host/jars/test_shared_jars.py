@@ -30,8 +30,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NodeFiles,
 )
 from support.files.slice_jars import slice_jar
-from test_jar_folder import CART, PLACE, store
-from test_uninstall import host  # noqa: F401  pylint: disable=unused-import
+from support.hosts.jar_folders import CART, PLACE, store
 
 USER = pwd.getpwuid(os.geteuid()).pw_name
 GROUP = grp.getgrgid(os.getegid()).gr_name
@@ -86,7 +85,7 @@ class Pair:
 
 
 @pytest.fixture
-def pair(host, monkeypatch):  # noqa: F811
+def pair(host, monkeypatch):
     made = Pair(host)
     monkeypatch.setattr(written_files, "UNIT", shared_jars.UNIT)
     monkeypatch.setattr(obstacles, "HIDDEN", ())

@@ -9,11 +9,10 @@ from __future__ import annotations
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host import inspection
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.notes import pending_files
-from test_service import machine  # noqa: F401
 
 
 @pytest.fixture
-def host(machine, monkeypatch):  # noqa: F811
+def host(machine, monkeypatch):
     monkeypatch.setattr(pending_files, "PENDING", str(machine.folder / "%s.pending.json"))
     monkeypatch.setattr(pending_files, "SYSTEMD_RUNS", str(machine.folder))
     machine.systemd(SubState="running", InvocationID="first")

@@ -11,7 +11,7 @@ import time
 from dataclasses import replace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.database_check import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.database_check import (  # noqa: E501
     check,
     is_known,
 )
@@ -21,10 +21,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.host.preflight.p
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.systemd import (
     environment_lines,
 )
-from test_host_facts import run
-from test_operation_action import module
-from test_postgresql import PASSWORD, READY, database, finish, message, server
-from test_preflight import hosts
+from support.hosts.postgresql import PASSWORD, READY, database, finish, message, server
+from support.hosts.preflight_facts import hosts
+from support.plays.actions import module
+from support.plays.host_variables import run
 
 URL = "postgresql://127.0.0.1:%d/shop"
 

@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
     NO_STEP,
     NodeFiles,
 )
-from test_preflight import hosts, jdk, one, open_network
+from support.hosts.preflight_facts import hosts, jdk, one, open_network
 
 
 def never(words, **_more):

@@ -7,7 +7,7 @@
 import socket
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall.exporter_sides import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.uninstall.exporter_sides import (  # noqa: E501
     watched_sides,
 )
 

@@ -10,12 +10,10 @@ import json
 import os
 import pwd
 import shutil
-from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import relocation
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars import shared_jars
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.system.shared_file import (
     with_lines,
 )
@@ -31,68 +29,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving import sa
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.uninstall import (
     uninstall_plan,
 )
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
-    NodeFiles,
-)
+from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import NodeFiles
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.units import unit
-from test_stored_states import CART, GREETER, STORED
-
-STATE, USER = "aether-20261220T181500Z-12", "aether-of-a-test"
-RELEASE = "releases/9f86d081884c/aether-node.jar"
-
-
-class Host:
-    """``commands``: what it was asked to run."""
-
-    def __init__(self, root):
-        self.root, self.commands = root, []
-        self.module = SimpleNamespace(
-            params={"service": "aether"},
-            check_mode=False,
-            get_bin_path=lambda name, required: name,
-            run_command=lambda words: self.commands.append(" ".join(words)) or (0, "", ""),
-        )
-
-    def write(self, path, text=""):
-        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
-        (self.root / path).write_text(text, encoding="utf-8")
-
-    def given(self, name="aether", **other):
-        places = {"install_dir": "opt/", "config_dir": "etc/", "data_dir": "lib/"}
-        folders = {option: str(self.root / (place + name)) for option, place in places.items()}
-        return {**folders, "user": USER, "group": USER, **other}
-
-    def install(self, name="aether", api="v1", **other):
-        given = self.given(name, **other)
-        variables = {"aether_" + option: given[option] for option in given if option != "group"}
-        self.write(
-            "units/%s.service" % name, NodeFiles(variables, replace(NO_STEP, api=api)).unit()
-        )
-        self.write(given["install_dir"] + "/" + RELEASE)
-        self.write(given["install_dir"] + "/booting.py")
-        self.write(given["config_dir"] + "/aether.toml", MARK)
-        self.write(given["config_dir"] + "/secrets.env", with_lines("", 'KEY="secret"\n'))
-        self.write(given["data_dir"] + "/repository/a.jar")
-        self.write(given["data_dir"] + "/used-ids")
-
-    def node(self, **other):
-        return installation.Installation(["aether"]).node("aether", self.given(**other))
-
-    def files(self):
-        found = (path for path in self.root.rglob("*") if path.is_file())
-        return sorted(str(path.relative_to(self.root)) for path in found)
-
-
-@pytest.fixture
-def host(tmp_path, monkeypatch):
-    for module in (installation, removal, relocation, shared_jars):
-        monkeypatch.setattr(module, "UNIT", str(tmp_path / "units" / "%s.service"))
-    monkeypatch.setattr(installation, "IN_MEMORY", [str(tmp_path / "%s.former")])
-    monkeypatch.setattr(installation, "COPIES", str(tmp_path / "%s-before-adopt"))
-    monkeypatch.setattr(installation, "RECORD", str(tmp_path / "%s-before-adopt/node.json"))
-    monkeypatch.setattr(installation, "NEEDRESTART", str(tmp_path / "needrestart/conf.d/%s.conf"))
-    return Host(tmp_path)
+from support.files.stored_states import CART, GREETER, STORED
+from support.hosts.installed_hosts import RELEASE, STATE, USER
 
 
 @pytest.mark.parametrize("api", ["v1", "rc4"])

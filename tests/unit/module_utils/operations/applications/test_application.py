@@ -18,9 +18,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     note_of,
 )
 from simnode.testing import SimCluster
+from support.clusters.deploying import FAILED, SHOP, failure, members, release  # noqa: F401
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
-from test_deploy import FAILED, SHOP, failure, members, quick, release  # noqa: F401
+
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
 
 def asked(cluster, **options):

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import hashlib
-import zipfile
 from pathlib import Path
 
 import pytest
@@ -18,23 +17,18 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import artifact, blueprint
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.jars import Jars
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications.slice_jars import provide
 from support.hosts.disks import LocalDisks, start
 from support.hosts.disks import run as with_disks
 from support.clusters.fakes import parameters, run
 from simnode.testing import SimCluster
+from support.files.artifacts import NAME, jar
 
-NAME = "com.example:greeter:1.0.0"
+pytestmark = pytest.mark.usefixtures("quick_retries")
+
 INFO = "/repository/info/com/example/greeter/1.0.0"
 TOML = '[app-http]\nenabled = false\n[cluster]\nenvironment = "local"\nnodes = 3\ntls = false\n[slice]\nrepositories = ["builtin"]\n'
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
 
 
 @pytest.fixture(scope="module")
@@ -43,13 +37,6 @@ def three():
     with SimCluster(3) as cluster:
         cluster.start_all()
         yield cluster
-
-
-def jar(folder, text="one", name=""):
-    path = folder / ("%s.jar" % (name or text))
-    with zipfile.ZipFile(path, "w") as archive:
-        archive.writestr(zipfile.ZipInfo("text"), text)
-    return path
 
 
 def put(cluster, path, check_mode=False, **options):

@@ -80,8 +80,7 @@ def started():
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+def quick_blueprints(quick, monkeypatch):
     monkeypatch.setattr(executor, "SOON", 0.1)
     monkeypatch.setattr(follow, "NOT_TAKEN_AFTER", 0.5)
     monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)

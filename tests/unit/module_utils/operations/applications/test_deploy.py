@@ -6,80 +6,31 @@
 
 from __future__ import annotations
 
-import contextlib
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
     rollout,
     stand_in,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
-    check,
     deploy,
-    executor,
-    follow,
-    migrate,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simnode.testing import SimCluster
+from support.clusters.deploying import FAILED, ROUTES, SHOP, failure, members, release  # noqa: F401
 from support.files.slice_jars import blueprint_jar, slice_jar
-from support.hosts.disks import LocalDisks, run, start
+from support.hosts.disks import run
 
-SHOP = 'id = "org.example:shop:%s"\n\n[[slices]]\nartifact = "org.example:cart:%s"\n'
-ROUTES = [("GET", "/cart/count", "public")]
-# As the product logs it, on several lines.
-FAILED = """Schema migration failed (transient) for 'database': no connection — retrying in 5s (1/3)
-Schema migration failed (permanent) for 'database': Schema migration FAILED for datasource 'x'.
-
-Cause: syntax error at or near (attempt 1/3).
-Classification: PERMANENT — automatic retry will not help.
-"""
-QUICK = {"min_healthy_time": 0.6, "revert_after": 0.4, "healthy_deadline": 5.0}
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
-    monkeypatch.setattr(executor, "SOON", 0.1)
-    monkeypatch.setattr(follow, "REMOVED_WITHIN", 0.3)
-    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.5)
-    monkeypatch.setattr(migrate, "FAILED_FOR", 0.3)
-
-
-@contextlib.contextmanager
-def members(folder, order='"local", "builtin"', **switches):
-    """``order``: of an earlier release, if ``builtin`` stands first."""
-    with SimCluster(3, **switches) as cluster:
-        cluster.disks = LocalDisks(folder, cluster.ids)
-        start(cluster, cluster.disks, order)
-        yield cluster
-
-
-def release(cluster, folder, version, resources=(), **options):
-    """Build and release a version of the blueprint and its only slice."""
-    slice_jar(folder / ("cart-%s.jar" % version), "org.example:cart:" + version, resources, ROUTES)
-    file = folder / "shop.toml"
-    file.write_text(SHOP % (version, version))
-    given = {"src": str(file), "check_path": "/cart/count", **QUICK, **options}
-    return run(deploy, cluster, getattr(cluster, "disks", None), folder=str(folder), **given)
-
-
-def failure(cluster, folder, version, *args, **options):
-    with pytest.raises(AetherError) as error:
-        release(cluster, folder, version, *args, **options)
-    return error.value
+pytestmark = pytest.mark.usefixtures("quick_deployments")
 
 
 def running(cluster):

@@ -13,18 +13,11 @@ from pathlib import Path
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
 from support.clusters import routed
 from support.plays import slice_histories
 from support.plays.slice_histories import SHOP, History
 
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.3)
+pytestmark = pytest.mark.usefixtures("quick_checks")
 
 
 def writes_of(result):

@@ -14,18 +14,11 @@ import os
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import check
 from support.plays.slice_histories import SERIES, History
 
+pytestmark = [pytest.mark.lengthy, pytest.mark.usefixtures("quick_checks")]
+
 RECORDED = Path(__file__).with_name("writes")
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.3)
 
 
 @pytest.mark.parametrize("name", SERIES)

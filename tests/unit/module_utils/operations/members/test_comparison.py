@@ -14,12 +14,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import Host, read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed import running
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.installed.relocation import (
     MOVED,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     artifact,
     blueprint,
@@ -33,32 +31,23 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_status
-from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_files import (
-    NO_STEP,
-    NodeFiles,
-)
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.wanted_node import (
     wanted_node,
 )
 from simnode.testing import SimCluster
 from support.clusters.fakes import host, parameters
+from support.files.artifacts import NAME, jar
+from support.hosts.compared_hosts import OLDER, RELEASE, TOML, UNIT, as_written, drop_in
 from support.hosts.disks import LocalDisks, run, start
-from test_artifact import NAME, jar
-from test_host_facts import inventory
+from support.plays.host_variables import inventory
 
-RELEASE, OLDER = "0123456789ab", "ba9876543210"
-UNIT, TOML = "/etc/systemd/system/aether.service", "/etc/aether/aether.toml"
+pytestmark = pytest.mark.usefixtures("quick_plans")
+
 VARIABLES = {
     "aether_heap": "128m",
     "aether_java_options": ["-Dmotto=100 % of $HOME", "-Dshop.password=4711"],
     "aether_extra_env": {"SHOP_MODE": "live"},
 }
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(plan_info, "PATIENCE", 0.5)
 
 
 class Shop:
@@ -105,29 +94,6 @@ class Shop:
 
     def refusals(self, change, **given):
         return [refusal["code"] for refusal in self.plan(change, **given)["refusals"]]
-
-
-def as_written(name, peers, variables):
-    """What aether_host_info tells of a node that runs with these variables."""
-    step = replace(NO_STEP, node=name, entries=peers, repositories=["local", "builtin"])
-    files = NodeFiles(variables, step)
-    line = files.unit().partition("\nExecStart=")[2].partition("\n")[0]
-    seen = {
-        "peers": peers,
-        "command": running.without_secrets(shlex.split(line.replace("%%", "%").replace("$$", "$"))),
-        "running_jar": "/opt/aether/releases/%s/aether-node.jar" % RELEASE,
-        "default_group": "aether",
-        "repositories": step.repositories,
-        **{name: [] for name in ("foreign", "drop_ins", "changed_since_start")},
-    }
-    written = wanted_node(variables, name, seen)
-    parts = ("digests", "unit_digests", "setting_digests", "permissions")
-    return {**seen, **{part: written[part] for part in parts}}
-
-
-def drop_in(*sets, **more):
-    known = {"path": "/run/a.conf", "sets": sets, "environment": [], "user": "", "group": ""}
-    return {**known, **more}
 
 
 @pytest.fixture(scope="module")

@@ -22,9 +22,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.hosts.facts import for_plan
 from support.clusters.routed import artifact, blueprint
+from support.hosts.balancer_keepers import OUT, USING, Keepers
+from support.plays.host_variables import inventory
 from support.plays.simulated_plays import April
-from test_host_facts import inventory
-from test_place_in_balancer import OUT, USING, Keepers
 
 SILENT = replace(USING, silent_for=600.0)
 WATCHING = {"watches_balancer": True, "keeper_answers_locally": True}

@@ -29,7 +29,7 @@ from support.clusters.builders import member
 from support.clusters.fakes import parameters, spoken
 from support.files.node_jars import node_jar
 from support.hosts.modules import call
-from test_preflight import entry
+from support.hosts.preflight_facts import entry
 
 IDS = ["n1", "n2", "n3"]
 V1, FORMER = "/api/v1/nodes/status/", "/api/nodes/status/"

@@ -18,20 +18,16 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host imp
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.findings import Finding
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import node, plan_info, quorum_check
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import arrival, hosts as on_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
 from support.clusters.fakes import host, parameters, run
 from simnode.testing import SimCluster
-from test_node import SHOP, Host
+from support.hosts.node_hosts import SHOP, Host
+from support.plays.planning import ABSENT, planned
+
+pytestmark = pytest.mark.usefixtures("quick_plans")
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(plan_info, "PATIENCE", 0.5)
 
 
 @pytest.fixture(scope="module")
@@ -42,17 +38,6 @@ def three():
         made.add_member("n4")
         made.add_member("n5")
         yield made
-
-
-def planned(made, change, ids=None, hosts=None, **given):
-    """The plan, with its refusals if there are some."""
-    if hosts is None:
-        hosts = [host(made, i, **({} if i in made.nodes else ABSENT)) for i in ids or made.ids]
-    known = dict(change=change, hosts=hosts, on_refusal="report", ids=[h["id"] for h in hosts])
-    return run(plan_info, made, **dict(known, **given))["plan"]
-
-
-ABSENT = {"active": False, "enabled": False}
 
 
 def done(plan):

@@ -48,13 +48,6 @@ def test_a_damaged_note_refuses_no_change():
     assert resume.restart_began("", read_hosts(hosts), SimpleNamespace(uptimes={})) == ""
 
 
-@pytest.fixture(scope="module")
-def three():
-    with SimCluster(3) as made:
-        made.start_all()
-        yield made
-
-
 def upgrade(cluster, upgraded):
     hosts = [
         dict(host(cluster, i, release=NEW if i in upgraded else OLD), wanted_release=NEW)

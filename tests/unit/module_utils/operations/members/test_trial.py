@@ -14,14 +14,14 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.connection i
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.answers import Answered
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.load import Load
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import trial
 from simnode.testing import SimCluster
 from simrc4.testing import Cluster
-from test_node import Host, change
+from support.hosts.node_hosts import Host, change
 
 
 def answers(member, seconds, problem="", count=10):

@@ -10,7 +10,7 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.endpoints import parse_endpoints
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info

@@ -20,6 +20,8 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.rehearsal
 from simrc4.world import World
 from support.plays.rc4_plays import environment_of
 
+pytestmark = pytest.mark.lengthy
+
 
 class Nodes:
     """In the place of Scratch. They start with the real command lines and files."""

@@ -17,9 +17,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.saved import Saved
 from simnode.testing import SimCluster
+from stored import record
 from support.files.slice_jars import slice_jar
+from support.files.stored_states import SHOP, STORED, restore, whole
 from support.hosts.disks import LocalDisks, run, start
-from test_stored_states import SHOP, STORED, record, restore, whole
 
 # The API hides the value of an override with the last name, so the save leaves that out.
 NAMES = ["org.example:%s:1.0.0" % name for name in ("notes", "rates", "password")]

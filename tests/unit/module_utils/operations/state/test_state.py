@@ -18,12 +18,10 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.host import read_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving import agreement, blueprint_files, difference, restart_journal, saved, state, stored
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.management.settings import DEFAULT_THRESHOLDS
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import blueprint
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state as operation
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state.gathered import losses
@@ -34,6 +32,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from simnode.testing import SimCluster
 
+pytestmark = pytest.mark.usefixtures("quick_retries")
+
 CART, RELIC, SHOP, OLD = "org.example:cart:1.0.0", "org.example:relic:1.0.0", "org.example:shop:1.0.0", "org.example:old:1.0.0"
 GREETER, APP = "com.example:greeter:1.0.0", "com.example:app:1.0.0"
 TOML = 'id = "%s"\n[[slices]]\nartifact = "%s"\ninstances = %d\nminAvailable = %d\n'
@@ -42,12 +42,6 @@ WHOLE = State(
     (Kept(SHOP, (Part(CART, 2, 1),)),), {CART: 3}, dict(DEFAULT_THRESHOLDS, **{"cpu.usage": (0.6, 0.9)}), {"org.example": "DEBUG"}, {"my.key": None}, {CART: ("aa", 1)},
 )
 EMPTY = State((), {}, dict(DEFAULT_THRESHOLDS))
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
 
 
 # --- whose word counts ---------------------------------------------------------------------------------------------------

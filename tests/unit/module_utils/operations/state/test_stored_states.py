@@ -9,16 +9,13 @@ from __future__ import annotations
 import json
 import re
 import shutil
-import sys
 from pathlib import Path
 
 import pytest
-from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     intents,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import plan_info
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import (
     state,
@@ -29,20 +26,18 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.state imp
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from simnode.testing import SimCluster
+from stored import record
 from support.clusters.fakes import host, run
+from support.clusters.rc4_members import Members
+from support.clusters.rc4_tasks import paused
+from support.files.stored_states import CART, CHECKOUT, GREETER, SHOP, STORED, restore, whole
 from support.hosts import disks
-from test_applications_on_rc4 import Members
-from test_handlers_on_rc4 import paused
 
-STORED = Path(__file__).resolve().parents[4] / "stored"
-sys.path.insert(0, str(STORED))
-import record  # noqa: E402
+pytestmark = pytest.mark.usefixtures("quick_retries")
 
 LATEST = "latest"
 RELEASES = sorted(path.name for path in STORED.iterdir() if path.is_dir() and path.name[0] != "_")
 STATES = sorted(path.parent for path in STORED.glob("*/*/manifest.json"))
-CART, SHOP = "org.example:cart:1.0.0", "org.example:shop:1.0.0"
-CHECKOUT, GREETER = "org.example:checkout:1.0.0", "com.example:greeter:1.0.0"
 FIRST = {
     "blueprints": {SHOP: {CART: 2, CHECKOUT: 3}},
     "counts": {CART: (2, 1), CHECKOUT: (3, 2)},
@@ -68,38 +63,6 @@ def expected(release):
     return FIRST if release == "d36db00" else SECOND
 
 
-def whole(cluster, node):
-    """Everything that a cluster can lose, as one member shows it."""
-    blueprints = [b["id"] for b in cluster.get(node, "/api/blueprints")["blueprints"]]
-    documents = [cluster.get(node, "/api/blueprint/" + identity) for identity in blueprints]
-    overrides = cluster.get(node, "/api/config/overrides")
-    slices = cluster.get(node, "/api/slices")["slices"]
-    return {
-        "blueprints": {
-            d["id"]: {s["artifact"]: s["instances"] for s in d["slices"]} for d in documents
-        },
-        "counts": {s["artifact"]: (s["targetInstances"], s["minInstances"]) for s in slices},
-        "thresholds": cluster.get(node, "/api/thresholds"),
-        "levels": cluster.get(node, "/api/logging/levels"),
-        "overrides": {k: v for k, v in overrides.items() if not k.startswith("scaling-cooldown/")},
-        "jars": {a: sha1 for a in (CART, GREETER) for sha1 in sha1_of(cluster, node, a)},
-    }
-
-
-def sha1_of(cluster, node, artifact):
-    """The SHA-1 of the artifact in the repository, as a list of one or none."""
-    group, name, version = artifact.split(":")
-    path = "/repository/info/%s/%s/%s" % (group.replace(".", "/"), name, version)
-    status, document = cluster.request("GET", node, path)
-    return [document["sha1"]] if status == 200 else []
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(client, "FIRST_BACK_OFF", 0.03)
-
-
 @pytest.fixture
 def cluster():
     """Three nodes that do not run yet."""
@@ -115,11 +78,6 @@ def own_copy(release, name, folder, cluster):
     manifest["endpoints"] = list(cluster.endpoints.values())
     (path / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
     return path
-
-
-def restore(cluster, path):
-    options = {"overrides": {"shop.password": "again"}, "timeout": 20.0, "stable_for": 0.1}
-    return run(state, cluster, path=str(path), **options)
 
 
 @pytest.mark.parametrize("release", RELEASES)

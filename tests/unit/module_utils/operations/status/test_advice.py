@@ -17,7 +17,6 @@ from datetime import datetime, timedelta, timezone
 from pathlib import Path
 
 import pytest
-import test_advice_on_hosts
 from ansible_collections.pragmatica.aether.plugins.module_utils.api import client
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.tls import tls_trouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
@@ -32,7 +31,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.remedies import REMEDIES
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.symptoms import SYMPTOMS
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import node_change
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
@@ -65,10 +64,11 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from simnode.testing import free_ports
 from support.clusters.routed import artifact, blueprint
+from support.clusters.subscribers import connect, leave_override, unload_unnoticed
+from support.hosts.compared_hosts import OLDER, TOML, UNIT, drop_in
+from support.plays import advice_on_hosts
 from support.plays.advice_cases import Cases
 from support.plays.simulated_plays import CART, April, Rc4, Rc4WithDisks
-from test_comparison import OLDER, TOML, UNIT, drop_in
-from test_subscriptions import connect, leave_override, unload_unnoticed
 
 ROOT = Path(__file__).resolve().parents[5]
 TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
@@ -1122,7 +1122,7 @@ def test_the_printed_command_clears_the_finding(walked, tmp_path, monkeypatch):
 
 
 def test_every_finding_has_a_case_for_each_of_its_plays():
-    walked = {(each.code, each.play) for each in [*case, *test_advice_on_hosts.case]}
+    walked = {(each.code, each.play) for each in [*case, *advice_on_hosts.case]}
     promised = {(code, play) for code, remedy in REMEDIES.items() for play in remedy if play}
     assert sorted(promised - walked) == []
     assert sorted(REMEDIES.keys() ^ {code for code, _play in walked}) == []

@@ -29,17 +29,11 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.exporter_
 from simnode.testing import SimCluster, free_ports
 from support.clusters.fakes import run
 from support.clusters.routed import routed_cluster
-from support.hosts.watching import load
-from test_monitoring import TIMEOUT, configuration, scrape
-from test_monitoring_role import written
+from support.hosts.exporter_files import written
+from support.hosts.scraping import TIMEOUT, configuration, scrape
 
 TOKEN = "token-of-the-probe"
 HEADERS = {"Authorization": f"Bearer {TOKEN}"}
-
-
-@pytest.fixture(scope="module")
-def exporter(tmp_path_factory):
-    return load(tmp_path_factory.mktemp("exporter"))
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model im
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Want
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.report import status_table
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha import advice
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import attention
@@ -23,16 +23,10 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.statu
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.saving.keepers import report_from
 from support.clusters.builders import cluster, gone, member, stateless
+from support.plays.status_results import SAVED
 
 THREE, FIVE = ["n1", "n2", "n3"], ["n1", "n2", "n3", "n4", "n5"]
 OFF_DUTY = {"n1": "ON_DUTY", "n2": "ON_DUTY", "n3": "DECOMMISSIONED"}
-SAVED = {
-    "cluster": "aether",
-    "number": 7,
-    "at": "2026-12-17T18:20:16Z",
-    "digest": "a",
-    "confirmed_seconds_ago": 3,
-}
 
 
 def of(everyone, ids=None, **differs):

@@ -12,12 +12,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.api.client impor
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import v1
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.query import Query
 from support.clusters.fakes import run
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from simnode.testing import SimCluster
+
+pytestmark = pytest.mark.usefixtures("quick")
 
 CART = "org.example:cart:1.0.0"
 
@@ -29,11 +30,6 @@ def three():
         cluster.request("POST", "n1", "/api/blueprint", 'id = "org.example:shop:1.0.0"\n[[slices]]\nartifact = "%s"\ninstances = 2\n' % CART)
         cluster.wait(lambda: all(sum(i["state"] == "ACTIVE" for s in cluster.get(n, "/api/slices").get("slices", []) for i in s["instances"]) == 2 for n in cluster.ids), "slices")
         yield cluster
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
 
 
 def refused(cluster, **options):

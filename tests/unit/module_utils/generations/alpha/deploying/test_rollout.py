@@ -10,14 +10,13 @@ from functools import partial
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     moves,
     route_repair,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
     routes,
@@ -26,15 +25,13 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from support.clusters import routed
 from support.clusters.fakes import run
 from support.clusters.routed import artifact
-from test_routes import leave_stale_entry
+from support.clusters.stale_entries import leave_stale_entry
 
 routed_cluster = partial(routed.routed_cluster, time_factor=0.1)
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+def lasting_stale_entries(quick, monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
 
 

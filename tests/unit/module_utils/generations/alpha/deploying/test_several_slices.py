@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.deploying import (
     restoration,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
@@ -45,13 +45,14 @@ from simnode.testing import SimCluster
 from support.files.slice_jars import slice_jar
 from support.hosts.disks import LocalDisks, run, start
 
+pytestmark = pytest.mark.lengthy
+
 NAMES = ("front", "prices", "taxes")
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 60.0}
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch):
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+def quick_races(quick, monkeypatch):
     monkeypatch.setattr(executor, "SOON", 0.1)
     monkeypatch.setattr(check, "SHORTEST_BEFORE", 0.2)
     monkeypatch.setattr(entries, "PROVEN_AFTER", 0.04)

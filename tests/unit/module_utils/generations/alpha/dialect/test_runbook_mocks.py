@@ -11,7 +11,9 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
-from test_operation_action import inside
+from support.plays.actions import inside
+
+pytestmark = pytest.mark.lengthy
 
 NODES = ["node1", "node2", "node3", "node4"]
 CART = "org.example:cart:1.0.0"

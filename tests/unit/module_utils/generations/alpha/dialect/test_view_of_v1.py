@@ -12,7 +12,7 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import Client, Endpoint
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import View
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from support.clusters.fakes import spoken

@@ -15,7 +15,9 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     eviction,
 )
 from support.clusters.routed import artifact
-from test_subscriptions import connect, quick, shop  # noqa: F401
+from support.clusters.subscribers import connect, shop  # noqa: F401
+
+pytestmark = pytest.mark.usefixtures("quick_routes")
 
 
 def test_a_slice_is_busy_with_more_than_half_of_the_longest_time():

@@ -16,7 +16,7 @@ import httpx
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect.api import (  # noqa: E501
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
@@ -26,7 +26,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     moves,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
 from simnode.testing import SimCluster
 from support.clusters.fakes import parameters, run
@@ -82,15 +81,14 @@ def started(size, switches, wanted):
 
 
 @pytest.fixture
-def quick(monkeypatch):
+def quick_drains(quick, monkeypatch):
     """Pauses to fit clusters whose times are a fiftieth of the product's."""
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
     monkeypatch.setattr(moves, "SOON", 0.1)
     monkeypatch.setattr(draining, "PATIENCE", 2.0)
 
 
 @pytest.fixture
-def lab(quick, tmp_path):
+def lab(quick_drains, tmp_path):
     """Clusters of a test's own; ``lab(3, cart=(3, 2))``."""
     clusters = []
 
@@ -113,7 +111,7 @@ def kept_running():
 
 
 @pytest.fixture
-def full(kept_running, quick, tmp_path):
+def full(kept_running, quick_drains, tmp_path):
     """Three nodes, a slice on each, at least two; for tests that leave it as it was."""
     if not kept_running or not (
         settled(kept_running[-1])

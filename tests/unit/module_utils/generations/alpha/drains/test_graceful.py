@@ -24,7 +24,6 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     moves,
     route_guard,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     balancer,
     drain,
@@ -36,7 +35,7 @@ from client import Repeated, failure
 from simnode.testing import SimCluster, with_application
 from support.clusters.fakes import parameters, run
 from support.files.slice_jars import slice_jar
-from test_node import Host, change
+from support.hosts.node_hosts import Host, change
 
 THREE = ["n1", "n2", "n3"]
 CART, NEWS, TAX = ("org.example:%s:1.0.0" % name for name in ("cart", "news", "tax"))
@@ -44,9 +43,7 @@ PATHS = {CART: "/cart", NEWS: "/news"}
 
 
 @pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
+def quick_evictions(quick, monkeypatch):
     monkeypatch.setattr(drain_progress, "STUCK_AFTER", 1.0)
     monkeypatch.setattr(moves, "INSTANCE_TIMEOUT", 2.0)
 

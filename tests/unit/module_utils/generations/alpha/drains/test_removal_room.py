@@ -12,7 +12,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors im
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.drains import (
     removal_room,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.moves import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances.moves import (  # noqa: E501
     Moves,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (

@@ -33,8 +33,8 @@ from simnode.testing import SimCluster
 from support.clusters.builders import cluster as cluster_of
 from support.clusters.builders import member
 from support.clusters.fakes import parameters, run
-from test_node import Host, change
-from test_plan_info import planned
+from support.hosts.node_hosts import Host, change
+from support.plays.planning import planned
 
 CART = "org.example:cart:1.0.0"
 SHOP = {"id": "org.example:shop:1.0.0", "slices": [{"artifact": CART, "instances": 2}]}

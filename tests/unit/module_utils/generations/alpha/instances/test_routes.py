@@ -28,7 +28,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     lost_routes,
     upkeep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint as blueprints,
 )
@@ -45,15 +45,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving import bl
 from support.clusters import routed
 from support.clusters.fakes import parameters, run
 from support.clusters.routed import artifact, blueprint
+from support.clusters.stale_entries import leave_stale_entry
+
+pytestmark = pytest.mark.usefixtures("quick_routes")
 
 routed_cluster = partial(routed.routed_cluster, time_factor=0.1)
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(routes, "REACHABLE_WITHIN", 0.5)
 
 
 @contextlib.contextmanager
@@ -99,16 +95,6 @@ def test_status_names_lost_routes_and_the_repair_brings_them_back():
         assert counts(cluster, "cart") == [2]
         assert not any(run(info, cluster)["routes"].values())
         assert not run(repair_routes, cluster)["changed"]
-
-
-def leave_stale_entry(cluster, name):
-    """Move one of four instances, and return the member that keeps its entry."""
-    member = cluster.hosts(name)[-1]
-    cluster.post("n1", f"/api/node/drain/{member}", {})
-    cluster.wait(lambda: len(cluster.hosts(name)) == 5, "the instance to move")
-    cluster.wait(lambda: not cluster.get(member, "/api/node/slices"), "the stale entry")
-    cluster.post("n1", f"/api/node/activate/{member}", {})
-    return member
 
 
 def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkeypatch):

@@ -13,9 +13,6 @@ from unittest.mock import Mock
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations import (
-    session as any_api,
-)
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import (
     api,
     topic_override,
@@ -33,9 +30,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     left_override,
     lost_parts,
     own_drain,
-    upkeep,
 )
-from ansible_collections.pragmatica.aether.plugins.module_utils.operations import routes, session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint as blueprints,
 )
@@ -48,28 +43,11 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state import state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
-from support.clusters import routed
-from support.clusters.fakes import parameters, run
+from support.clusters.fakes import run
 from support.clusters.routed import artifact, blueprint
+from support.clusters.subscribers import ORDERS, connect, keeper_of, leave_override, shop, tend  # noqa: F401
 
-ORDERS = "messaging.orders.topic_name"
-# Two subscribers of one topic, and one subscriber of two. The API hides names with "token".
-TOPICS = {
-    "publishers": "cart=messaging.orders cart=messaging.tokens",
-    "subscribers": "mail=messaging.orders mail=messaging.tokens audit=messaging.orders",
-}
-shop = partial(routed.routed_cluster, time_factor=0.1, **TOPICS)
-
-
-@pytest.fixture(autouse=True)
-def quick(monkeypatch, tmp_path):
-    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-    monkeypatch.setattr(session, "SECOND_LOOK", 0.05)
-    monkeypatch.setattr(routes, "REACHABLE_WITHIN", 0.5)
-
-
-def connect(cluster, **options):
-    return any_api.Session(parameters(drain, endpoints=cluster.endpoint_list()), **options)
+pytestmark = pytest.mark.usefixtures("quick_routes")
 
 
 def overrides(cluster):
@@ -107,41 +85,6 @@ def every_subscription_kept(cluster):
     assert cluster.losing("cart", "mail") == []
     assert overrides(cluster) == overrides_before
     assert run(info, cluster)["routes"]["problems"] == []
-
-
-def leave_override(cluster, member):
-    """Do what a play does that is killed during an unload."""
-    with connect(cluster) as writing:
-        writing.observe()
-        unloading._set(writing, member, unloading._plan(writing, member, [ORDERS]))
-
-
-def unload_unnoticed(cluster):
-    """Unload the subscriber on n3, with its subscription kept. n2 misses that."""
-    cluster.set("n1", unloads="mail=n3")
-    cluster.set("n2", misses_removals=1)
-    with connect(cluster) as writing:
-        writing.observe()
-        moves.Moves(writing).set_count(artifact("mail"), 2)
-
-
-def keeper_of(cluster, member, is_locked=False):
-    host = SimpleNamespace(
-        me=member, restarts=False, connect=partial(connect, cluster, watches=True)
-    )
-    host.may_change = lambda _look: not is_locked
-    host.other_keepers = {name: SimpleNamespace(trouble=False) for name in cluster.ids}.copy
-    keeper = upkeep.Upkeep(host)
-    keeper.lost_parts = Mock()
-    keeper.node._restart_gracefully = Mock()
-    return keeper
-
-
-def tend(cluster, keeper):
-    with connect(cluster, check_mode=True, watches=True) as reading:
-        look = reading.look()
-        keeper.before_saving(reading, look)
-        keeper.after_saving(reading, look)
 
 
 @pytest.mark.parametrize(

@@ -10,39 +10,8 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step, Want
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from test_changes import FIVE, SEVEN, THREE, Model, check_step, order, plan_changes
-
-BUSY = Want("add", drains=True, new_node_first=True, allow_even=True)
-
-
-class Busy(Model):
-    """Its slice wants so many instances. The leader spoils the sync of a node that it lacks."""
-
-    def __init__(self, members, leader=None, instances=None):
-        super().__init__(dict.fromkeys(members, members), leader or min(members))
-        self.targets = {"org.example:cart:1.0.0": instances or len(members)}
-
-    def observe(self, ids):
-        look = super().observe(ids)
-        views = [replace(v, targets=self.targets) if v.answers else v for v in look.views]
-        return replace(look, views=tuple(views))
-
-    def follow(self, step):
-        if step.action == "restart":
-            leader = self.leader
-            if leader == step.node:
-                leader = min(self.lists.keys() - {step.node})
-            assert step.node in self.lists[leader], "the leader would spoil its sync"
-        super().follow(step)
-
-    def may_join(self, step):
-        return super().may_join(step) or self.leader not in step.peers
-
-    def has_room_for(self, step):
-        return step.action != "restart" or max(self.targets.values()) < len(self.lists)
-
-    def is_named_by_all(self, node):
-        return all(node in listed for listed in self.lists.values())
+from support.clusters.busy_model import BUSY, Busy
+from support.clusters.order_model import FIVE, SEVEN, THREE, check_step, order, plan_changes
 
 
 def plan_for(model, inventory, want=BUSY):

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.plan import Step, Want
-from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.order.changes import (  # noqa: E501
     plan_changes,
 )
 from ansible_collections.pragmatica.aether.plugins.plugin_utils.report.closing_notes import (
@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.run.urgent_resta
     build_own_part,
 )
 from support.clusters.builders import cluster, gone, member, stateless
-from test_build_step import run_with
+from support.plays.planned_runs import run_with
 
 THREE = ("n1", "n2", "n3")
 FIVE = (*THREE, "n4", "n5")

@@ -12,8 +12,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     ordering,
 )
 from support.clusters.builders import cluster, gone, member, stateless
-from test_changes import FIVE, SEVEN, THREE, check_step, codes, order, plan_changes
-from test_growth import BUSY, Busy
+from support.clusters.busy_model import BUSY, Busy
+from support.clusters.order_model import FIVE, SEVEN, THREE, check_step, codes, order, plan_changes
 
 CART = "org.example:cart:1.0.0"
 

@@ -1,0 +1,97 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Simulated members of 1.0.0-rc4, to which tests deploy applications."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
+from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import MAIN_CLASS
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
+from simrc4 import world
+from simrc4.testing import Cluster
+
+from support.files.slice_jars import blueprint_jar, slice_jar
+from support.hosts.disks import LocalDisks, run
+
+SHOP = 'id = "org.example:shop:%s"\n\n[[slices]]\nartifact = "org.example:cart:%s"\n'
+CART = "org.example:cart:1.0.0"
+MANIFEST = "Main-Class: %s\nImplementation-Version: 1.0.0-rc4\n" % MAIN_CLASS
+OPEN = 'security_mode = "none"\n'
+QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 10.0}
+
+
+class Members(Cluster):
+    """Three nodes, each of which reads its JARs in a folder of its own."""
+
+    ids = ("n1", "n2", "n3")
+
+    def __init__(self, folder, toml=OPEN, **switches):
+        super().__init__(**switches)
+        self.folder, self.toml, self.formed = folder, toml, 0
+        self.hosts = LocalDisks(folder, self.ids)
+        self.environ = {}
+
+    def start(self, host, command, environ, **switches):
+        own = "-Dmaven.repo.local=" + self.hosts.folders[host].path
+        file = Path(self.hosts.folders[host].config, "aether.toml")
+        file.write_text(self.disks[host].files[world.CONFIG])
+        return super().start(host, [own, *command[1:]], environ, **switches)
+
+    def start_all(self):
+        """Forms anew: the names stay, the ids do not."""
+        self.kill(*self.running)
+        self.formed += 1
+        self.form(len(self.ids), self.formed, toml=self.toml, environ=self.environ)
+        return self
+
+    def task(self, operation, **given):
+        """With nothing but the cluster's secret."""
+        given = {"cluster_secret": world.SECRET, "read_timeout": 3.0, **given}
+        return run(operation, self, self.hosts, folder=str(self.folder), **given)
+
+    def refusal(self, operation, **given):
+        with pytest.raises(AetherError) as error:
+            self.task(operation, **given)
+        return error.value
+
+    def build(self, version, more="", *migrations):
+        """The options of aether_deploy for this version."""
+        routes, text = [("GET", "/cart/count", "public")], SHOP % (version, version) + more
+        slice_jar(
+            self.folder / ("cart-%s.jar" % version), "org.example:cart:" + version, (), routes
+        )
+        file = self.folder / ("shop.jar" if migrations else "shop.toml")
+        blueprint_jar(file, text, *migrations) if migrations else file.write_text(text)
+        return {"src": str(file), "check_path": "/cart/count", **QUICK}
+
+    def serving(self):
+        return {
+            self.request(i, "GET", "/cart/count", application=True).body.get("from")
+            for i in self.ids
+        }
+
+    def switch_all(self, **switches):
+        for host in self.ids:
+            self.switch(host, **switches)
+
+    def active(self):
+        """Artifact -> active instances."""
+        return {
+            entry["artifact"]: sum(i["state"] == "ACTIVE" for i in entry["instances"])
+            for entry in self.get("n1", "/slices").get("slices", [])
+        }
+
+    def attention(self):
+        return " ".join(entry["sentence"] for entry in self.task(info, keeper_port=0)["attention"])
+
+    def blueprints(self):
+        return sorted(b["id"] for b in self.get("n1", "/blueprints").get("blueprints", []))
+
+
+class FiveMembers(Members):
+    ids = ("n1", "n2", "n3", "n4", "n5")

@@ -1,0 +1,12 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Reads the scheduled tasks of simulated members of 1.0.0-rc4."""
+
+from __future__ import annotations
+
+
+def paused(cluster):
+    tasks = cluster.get("n1", "/scheduled-tasks")["tasks"]
+    return sorted(task["method"] for task in tasks if task["paused"])

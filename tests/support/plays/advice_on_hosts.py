@@ -1,0 +1,120 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The cases for the findings of status that need sandbox hosts."""
+
+from __future__ import annotations
+
+import json
+import time
+
+from ansible_collections.pragmatica.aether.plugins.module_utils.basics.release import ALPHA
+
+from support.plays.advice_cases import Cases
+
+THREE = ["n1", "n2", "n3"]
+
+
+class OnHosts:
+    GENERATION = ALPHA
+
+
+case = Cases(OnHosts)  # each yields the beginning of its sentence
+
+
+@case("hanging")
+def frozen(lab):
+    """It comes before the keepers, which would restart the node themselves."""
+    lab.pool.exec("n1", "systemctl", "kill", "--signal=STOP", "aether")
+    yield "n1: the node hangs"
+
+
+@case("no_keeper")
+def never_installed(lab):
+    lab.variables["aether_keeper"] = True
+    yield "No keeper answers on the host of n1, n2, n3"
+
+
+@case("no_keeper")
+def frozen_keepers(lab):
+    lab.pool.exec("n1", "systemctl", "kill", "--signal=STOP", "aether-keeper")
+    lab.pool.exec("n2", "systemctl", "freeze", "aether-keeper")
+    yield "No keeper answers on the host of n1, n2"
+
+
+@case("stale_lock")
+def killed_on_another_controller(lab):
+    """The remedy also restarts a frozen keeper, although its files are in order."""
+    lock = {"run": "there/1/2/3", "owner": "ci@there", "until": time.time() + 3600, "heartbeat": 90}
+    script = 'echo "$0" > /run/aether.lock; touch -d "-100 seconds" /run/aether.lock'
+    for host in THREE:
+        lab.pool.exec(host, "sh", "-c", script, json.dumps(lock))
+    lab.pool.exec("n3", "systemctl", "kill", "--signal=STOP", "aether-keeper")
+    yield "A run has died, or no longer reaches n1, n2, n3"
+
+
+@case("not_saved")
+def wrong_configuration(lab):
+    lab.pool.exec(
+        "n2", "sed", "-i", 's/"api": "auto"/"api": "runbook"/', "/etc/aether-keeper/keeper.json"
+    )
+    lab.wait(lambda: '"trouble": true' in report(lab, "n2"), "the keeper to fail")
+    yield "The keeper on the host of n2 cannot save"
+
+
+@case("short_interval")
+def urgent_start_without_keepers(lab):
+    lab.pool.exec("n1", "sh", "-c", "echo SYNC_RETRY_INTERVAL_MS=20 > /run/aether/start.env")
+    for host in ("n2", "n3"):
+        lab.pool.exec(host, "systemctl", "stop", "aether-keeper")
+    yield "The short sync interval"
+
+
+@case("not_ours")
+def installed_by_hand(lab):
+    import by_hand
+    from lab import slice_jar
+
+    for host in THREE:
+        lab.pool.exec(host, "systemctl", "disable", "--now", "aether-keeper", check=False)
+    lab.empty()
+    for host in THREE:
+        by_hand.install(lab, host, THREE, {"a/b/1/b-1.jar": slice_jar()})
+    by_hand.start(lab, THREE)
+    lab.variables.update(aether_keeper=False, aether_jar="")
+    yield "n1, n2, n3: the collection has not written"
+    # The first run prints the variables that describe the nodes.
+    lab.options = by_hand.paste(lab, lab.play("adopt", THREE, ok=False).output)
+
+
+@case("interrupted")
+def full_restart_half_done(lab):
+    lab.variables.update(aether_yes=True, aether_state_allow=["blueprint"], aether_restore="never")
+    lab.play("keeper", THREE)
+    lab.play_until("full_restart", THREE, "Step 1 of 3 done", lab.interrupt)
+    yield "The playbook full_restart has stopped all nodes"
+    del lab.variables["aether_restore"]
+
+
+@case("lost_state")
+def only_one_copy(lab):
+    start_beside_one_copy(lab)
+    yield "The cluster does not have the saved state"
+
+
+@case("unwanted_state")
+def copy_to_give_up(lab):
+    start_beside_one_copy(lab)
+    yield "If you do not want it back"
+
+
+def start_beside_one_copy(lab):
+    lab.pool.exec("n3", "systemctl", "stop", "aether")
+    lab.reinstall("n1")
+    lab.reinstall("n2")
+    lab.play("site", THREE, ok=False)
+
+
+def report(lab, host):
+    return lab.pool.exec(host, "curl", "-s", "http://127.0.0.1:9186/", check=False).stdout
