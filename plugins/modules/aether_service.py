@@ -73,6 +73,13 @@ options:
           - Many files at once, as a ZIP archive in Base64. O(files[].path) is their folder.
           - A diff only counts them.
         type: str
+      exclusive:
+        description:
+          - Whether to remove the Python files that O(files[].archive) lacks from the subfolders
+            that it has. A file of an earlier release could otherwise hide a new folder of its name.
+        type: bool
+        default: false
+        version_added: 0.13.0
       owner:
         description: Its owner.
         type: str
@@ -340,7 +347,7 @@ LOCK = {
 FILES = {
     **FILE,
     "archive": {"no_log": True},  # too long for a log
-    **options(directory=False, force=True, random_variable=str),
+    **options(directory=False, exclusive=False, force=True, random_variable=str),
 }
 SNAPSHOT = {**required(file="path", id="str"), **options("path", paths=[]), **options(note={})}
 ARGUMENT_SPEC = {

@@ -81,7 +81,7 @@ def exporter_files(
     python = of("venv") + "/bin/python" if of("venv") else of("python")
     unit_text = unit(EXPORTER_UNIT, {**variables, "aether_monitoring_python": python})
     return [
-        {"path": of("dir"), "archive": pack(program_files(EXPORTER))},
+        {"path": of("dir"), "archive": pack(program_files(EXPORTER)), "exclusive": True},
         {"path": folder + "/exporter.json", "content": json.dumps(config, **JSON)},
         {"path": UNIT % of("service_name"), "content": unit_text},
         secret_file(folder + "/secrets.env", "".join(side.secret_lines for side in sides)),

@@ -40,11 +40,13 @@ def program_files(program: Path) -> dict[str, str]:
     """The folder of the program, and what it imports of module_utils, as ``aether``.
 
     No more than that: ansible-core searches each character of a module's options for secrets.
+    The folders below ``aether`` go without their ``__init__.py``. An earlier release may write
+    a file with the name of such a folder, and its program must then find that file.
     """
     own = {str(path.relative_to(program.parent)): path for path in program.parent.rglob("*.py")}
     files = {"aether/%s" % path.relative_to(SHARED): path for path in SHARED.rglob("*.py")} | own
     texts: dict[str, str] = {}
-    waiting = [*own, *(name for name in files if name.endswith("/__init__.py"))]
+    waiting = [*own, "aether/__init__.py"]
     for name in waiting:  # grows by what each file imports
         if name in files and name not in texts:
             texts[name] = files[name].read_text(encoding="utf-8")
@@ -126,7 +128,7 @@ def keeper_files(variables: Variables, cluster: Sequence[Member], me: str) -> li
         node_stop_timeout=of("stop_timeout"),
     )
     return [
-        {"path": program, "archive": pack(program_files(KEEPER))},
+        {"path": program, "archive": pack(program_files(KEEPER)), "exclusive": True},
         # Else controllers with different Pythons would replace it in turn.
         {"path": program, "archive": pack(toml_reader()), "force": False},
         {"path": "/etc/%s/keeper.json" % service, "content": json.dumps(config, **JSON)},

@@ -70,6 +70,18 @@ def unpacked(files: Iterable[File]) -> Iterator[File]:
                 yield dict(file, path=path, content=content, unpacked_in=file["path"])
 
 
+def outdated_programs(files: Iterable[File]) -> Iterator[str]:
+    """Python files that an exclusive archive lacks in its subfolders, compiled ones too."""
+    for archive in (file for file in files if file.get("exclusive")):
+        top = Path(archive["path"])
+        packed = {Path(file["path"]) for file in unpacked([archive])}
+        subfolders = {top / path.relative_to(top).parts[0] for path in packed if path.parent != top}
+        for folder in sorted(subfolders):
+            for source in sorted(set(folder.rglob("*.py")) - packed):
+                yield from map(str, source.parent.glob(f"__pycache__/{source.stem}.*.pyc"))
+                yield str(source)
+
+
 def _archive_diffs(files: Iterable[File], written: Container[str]) -> list[dict[str, str]]:
     """Return one line for each folder of archives: a program has hundreds of files."""
     counts = Counter(file.get("unpacked_in") for file in files if file["path"] in written)
@@ -131,6 +143,8 @@ class WrittenFiles:
             self.refuse_obstacle(file)
         for file in filter(_is_repository, files):
             self.separate_jars(file["path"])  # while the unit names the user who can read them
+        for path in outdated_programs(self.given["files"]):
+            self.replace(path, None)  # first, so that a run that is interrupted comes back
         for file in files:
             (self.make_directory if file["directory"] else self.write)(file)
         if self.module._diff:
