@@ -30,7 +30,7 @@ ROUTING = yaml.safe_load((ROOT / "meta" / "runtime.yml").read_text(encoding="utf
     "plugin_routing"
 ]
 FRAGMENTS = list((ROOT / "changelogs" / "fragments").glob("*.yml"))
-# Values of options that former_names.py translates.
+# Values of options that legacy/names.py translates.
 FORMER_VALUES = {
     ("aether_drain", "allow"): {"unsound"},
     ("aether_node", "on_stateless"): {"fail", "report"},

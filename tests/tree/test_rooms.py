@@ -2,16 +2,18 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Each folder of module_utils knows only those below it (docs/design.md)."""
+"""Each folder of the source knows only those below it, and tests have one layout."""
 
 from __future__ import annotations
 
 import ast
+from importlib.util import resolve_name
 from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2] / "plugins" / "module_utils"
+PROJECT = Path(__file__).resolve().parents[2]
+ROOT = PROJECT / "plugins" / "module_utils"
 FLOORS = (
     "basics",
     "cluster",
@@ -21,6 +23,28 @@ FLOORS = (
     "operations",
     "generations",
 )  # from the lowest
+
+# The folders of each, from the lowest. Those of one floor do not know each other. The files
+# beside the folders may know all of them.
+ROOMS = {
+    "generations/alpha": (
+        {"dialect"},
+        {"order"},
+        {"instances"},
+        {"drains"},
+        {"deploying"},
+        {"keeper"},
+    ),
+    "host": (
+        {"system"},
+        {"notes"},
+        {"config"},
+        {"jars", "states"},
+        {"installed"},
+        {"preflight", "adopt", "uninstall"},
+    ),
+}
+MOST_FILES = 20
 
 
 def imported(path):
@@ -38,6 +62,66 @@ def test_a_folder_knows_only_those_below_it(floor):
     known = FLOORS[: FLOORS.index(floor) + 1]
     found = [(file.name, name) for file in files for name in imported(file)]
     assert found and [entry for entry in found if entry[1] not in known] == []
+
+
+def rooms_imported(path, house):
+    """The folders and files directly in ``house`` from which a file imports."""
+    package = ".".join(["module_utils", *path.relative_to(ROOT).parts[:-1]])
+    prefix = f"module_utils.{house.replace('/', '.')}."
+    for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        if isinstance(node, ast.ImportFrom) and node.level:
+            module = resolve_name("." * node.level + (node.module or ""), package)
+            for name in (f"{module}.{alias.name}" for alias in node.names):
+                if name.startswith(prefix):
+                    yield name.removeprefix(prefix).partition(".")[0]
+
+
+@pytest.mark.parametrize("house", ROOMS)
+def test_a_room_knows_only_those_below_it(house):
+    below = set()
+    wrong = []
+    for floor in ROOMS[house]:
+        for room in floor:
+            for file in (ROOT / house / room).glob("*.py"):
+                unknown = set(rooms_imported(file, house)) - below - {room}
+                wrong += [f"{room}/{file.name} imports from {name}" for name in unknown]
+        below |= floor
+    assert wrong == []
+    assert below == {file.parent.name for file in (ROOT / house).glob("*/*.py")}
+
+
+@pytest.mark.parametrize("house", ROOMS)
+def test_a_room_is_small_and_says_what_belongs_there(house):
+    rooms = [ROOT / house / room for floor in ROOMS[house] for room in floor]
+    for folder in [ROOT / house, *rooms]:
+        assert len(list(folder.glob("*.py"))) <= MOST_FILES, folder
+        assert ast.get_docstring(ast.parse((folder / "__init__.py").read_text("utf-8"))), folder
+
+
+def test_unit_tests_stand_in_the_folder_of_their_source():
+    unit = PROJECT / "tests" / "unit"
+    assert [file.name for file in unit.glob("*.py")] == ["conftest.py"]
+    folders = {file.parent.relative_to(unit) for file in unit.rglob("test_*.py")}
+    unknown = [
+        folder
+        for folder in folders - {Path("harness")}
+        if not (PROJECT / "plugins" / folder).is_dir() and not (PROJECT / folder).is_dir()
+    ]
+    assert unknown == []
+
+
+def test_no_file_imports_a_test_file():
+    """What tests share belongs into tests/support."""
+    files = [*(PROJECT / "tests").rglob("*.py"), *(PROJECT / "molecule").rglob("*.py")]
+    test_files = {file.stem for file in files if file.name.startswith("test_")}
+    importing = []
+    for file in files:
+        for node in ast.walk(ast.parse(file.read_text(encoding="utf-8"))):
+            if isinstance(node, (ast.Import, ast.ImportFrom)):
+                names = [getattr(node, "module", "") or "", *(alias.name for alias in node.names)]
+                if test_files.intersection(".".join(names).split(".")):
+                    importing.append(f"{file.relative_to(PROJECT)}:{node.lineno}")
+    assert test_files and importing == []
 
 
 def test_every_file_has_a_folder():

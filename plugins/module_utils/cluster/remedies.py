@@ -4,8 +4,8 @@
 
 """Every finding of ``status``, and the play after which it is gone.
 
-tests/unit/module_utils/operations/status/test_advice.py has a case for each play of each row: it causes the finding, runs the
-command that ``status`` has printed, and asks again.
+tests/unit/module_utils/operations/status/test_advice.py has a case for each play of each row: it
+causes the finding, runs the command that ``status`` has printed, and asks again.
 """
 
 from __future__ import annotations

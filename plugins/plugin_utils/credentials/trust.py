@@ -35,7 +35,10 @@ class Party:
 
     @classmethod
     def running(cls, credentials: Mapping[str, Any]) -> Party | None:
-        """Read what host/installed/credentials.py reports. None unless a node runs with such files."""
+        """Read what host/installed/credentials.py reports.
+
+        None unless a node runs with such files.
+        """
         texts = (credentials.get(part, "") for part in ("authorities", "chain"))
         try:
             return cls(*(certificates_in(text.encode(), "") for text in texts))

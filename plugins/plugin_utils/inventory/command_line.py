@@ -4,7 +4,8 @@
 
 """Finds the parts of a command that Ansible would cut, drop or redirect, or that have no effect.
 
-tests/unit/plugin_utils/inventory/test_command.py has every option of ansible-playbook, and what becomes of it.
+tests/unit/plugin_utils/inventory/test_command.py has every option of ansible-playbook, and what
+becomes of it.
 """
 
 from __future__ import annotations

@@ -4,8 +4,8 @@
 
 """Builds the steps around a restart that must follow the start of a new node at once.
 
-generations/alpha/order/new_address.py plans them. What takes time in the two steps is moved to a step
-before them and one after them, or is left out.
+generations/alpha/order/new_address.py plans them. What takes time in the two steps is moved to a
+step before them and one after them, or is left out.
 """
 
 from __future__ import annotations

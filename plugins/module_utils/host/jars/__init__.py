@@ -5,4 +5,9 @@
 """The JARs of the node and of slices, and the folder in which the node finds them.
 
 Begin with jar_folder.py.
+
+Decisions:
+
+* JARs of slices are on the hosts' disks, because the cluster's own repository loses them
+  (docs/product.md 6). Two nodes never share that folder.
 """

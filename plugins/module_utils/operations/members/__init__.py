@@ -1,0 +1,13 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""The operations that plan, check and change members.
+
+Begin with plan_info.py.
+
+Decisions:
+
+* A rollback has no canary (previous_build.py), because the members with the bad build could make it
+  fail. The order in which the hosts have got their builds tells it from an upgrade.
+"""

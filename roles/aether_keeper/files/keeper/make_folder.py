@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Makes the folder of the saved states, if systemd does not (aether/host/states/state_folder.py).
+"""Makes the folder of the saved states, if systemd does not (host/states/state_folder.py).
 
     make_folder.py FOLDER OWNED
 

@@ -24,7 +24,7 @@ from .readiness import Readiness
 
 
 def report(host: Host) -> dict[str, Any]:
-    """The other keepers, the plays and the exporter read this (aether/saving/versions.py)."""
+    """The other keepers, the plays and the exporter read this (saving/versions.py)."""
     found = host.shelf.report(host.run_of_node())
     lock = read_json(host.config.lock) if is_locked(host.config.lock) else {}
     # By the unit's name, because a keeper may not see the node's process.

@@ -5,4 +5,17 @@
 """Moves the slices off a member, and makes the room for that.
 
 Begin with drain.py for aether_drain, and with eviction.py for the drain of a graceful step.
+
+Decisions:
+
+* One function makes room (room.py), and one loop follows a drain
+  (alpha/instances/drain_progress.py). The strict policy of aether_drain demands that all members
+  show the node empty. The best-effort policy asks only the node, so that a stale entry cannot hold
+  up a change.
+* A graceful removal makes its room before the first step (removal_room.py), because a safe unload
+  can need free members, and the last step has none. It fails there, unless it has begun already, or
+  has moved instances: a move can leave a stale entry on the last free member, and only the restarts
+  remove that. A member that leaves is drained for that only as the last resort: it loses its
+  address, so the playbook must plan again. The emptiest member restarts first, so an instance
+  mostly moves once.
 """
