@@ -6,11 +6,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import re
 import secrets
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
 
 import client
 import judge
@@ -47,6 +49,44 @@ class LabWithKey(Lab):
 
     def witness(self, ids: dict[str, str] | None = None, **options) -> Sampler:
         return super().witness(ids, api_key=self.api_key, **options)
+
+
+class LabWithOperatorKey(LabWithKey):
+    """Playbooks get a key of the role OPERATOR once ``is_deployed`` is set.
+
+    Only aether_api_key changes, so the keepers get that key from the next playbook that updates
+    them. The lab's own requests and the clients keep the ADMIN key.
+    """
+
+    def __init__(self, *arguments, **options):
+        self.operator_key = secrets.token_hex(16)
+        self.is_deployed = False
+        super().__init__(*arguments, **options)
+
+    @property
+    def key_variables(self) -> dict[str, object]:
+        variables = super().key_variables
+        operator = {"key": self.operator_key, "name": "operator", "role": "OPERATOR"}
+        return {**variables, "aether_api_keys": [*variables["aether_api_keys"], operator]}
+
+    def command(self, *arguments, **options) -> list[str]:
+        words = super().command(*arguments, **options)
+        return [*words, "-e", f"aether_api_key={self.operator_key}"] if self.is_deployed else words
+
+    def empty(self) -> None:
+        self.is_deployed = False
+        super().empty()
+
+
+@contextlib.contextmanager
+def deploying(lab: Lab) -> Iterator[None]:
+    """Run the block's playbooks with the ADMIN key, and later ones with an OPERATOR key, if any."""
+    if not isinstance(lab, LabWithOperatorKey):
+        yield
+        return
+    lab.is_deployed = False
+    yield
+    lab.is_deployed = True
 
 
 def keys_of_the_manual(cluster: Cluster) -> None:

@@ -17,7 +17,9 @@ import signal
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
+from bursts import steps_in
 from cluster import Cluster, ScenarioFailed, ids
 from growing import MESSAGES, MOST_LOST
 from orders import remove
@@ -34,6 +36,7 @@ from serving import (
 from subscriptions import require_topics
 from under_load import CALM
 from upgrade import build, state_of
+from wanted_counts import lowered_twice
 
 MOST_FAILED = 5  # requests in a whole playbook
 NOT_DRAINED = "without a complete drain"
@@ -53,14 +56,26 @@ def calm_shrink(cluster: Cluster) -> None:
     with serving(cluster, 5, any_ids=True):
         remark = "" if sorted(cluster.members) == ids(5) else ", after `add_node` with other ids"
         with within_limits(cluster, f"`remove_node` 5 -> 3{remark}") as run:
-            remove(run, *followers(cluster)[:2])
+            remove_lowering_once(run, *followers(cluster)[:2])
 
 
 def calm_leader_leaves(cluster: Cluster) -> None:
     """as calm-shrink, but one of the two is the leader"""
     what = "`remove_node` 5 -> 3, with the leader"
     with serving(cluster, 5, any_ids=True), within_limits(cluster, what) as run:
-        remove(run, followers(cluster)[0], leader(cluster))
+        remove_lowering_once(run, followers(cluster)[0], leader(cluster))
+
+
+def remove_lowering_once(run: Run, *nodes: str) -> None:
+    """Remove members, and note each count that a step has to lower again.
+
+    Before the first step, counts may rise and fall, because making room moves instances.
+    """
+    remove(run, *nodes)
+    log = Path(run.cluster.lab.more["ANSIBLE_LOG_PATH"]).read_text(encoding="utf-8")
+    first_step = min((step.moment for step in steps_in(log)), default=0.0)
+    twice = lowered_twice(run.wanted.changes, since=first_step)
+    run.faults += [f"{artifact} was lowered twice" for artifact in sorted(twice)]
 
 
 def calm_shrink_killed(cluster: Cluster) -> None:

@@ -148,6 +148,8 @@ class Cluster:
         self.settings.folder.mkdir(parents=True, exist_ok=True)
         last = self.settings.folder / ("last-%s.txt" % Path(name).name)
         last.write_text(result.output, encoding="utf-8")
+        dated = self.folder_for("playbooks") / f"{time.strftime('%m%d-%H%M%S')}-{Path(name).name}.txt"
+        dated.write_text(result.output, encoding="utf-8")
         return result
 
     def play_until(self, name: str, line: str, then: Callable, *arguments: str) -> Result:

@@ -30,6 +30,7 @@ OVERLOAD = 36  # requests a second; three instances serve 30, four serve 40
 MESSAGES = 5  # requests a second that publish
 MOST_LOST = 0.001  # of the messages
 REJECTED = "overloaded"
+RANDOM_PREFIX = "i-"
 STEP_BEGINS = re.compile(r"^(\S+ \S+) .*Starting step \d+ of \d+: (\w+) (\S+)", re.M)
 
 
@@ -57,12 +58,22 @@ def busy_grow_middle_ids(cluster: Cluster) -> None:
 
 
 def busy_grow_random_ids(cluster: Cluster) -> None:
-    """as busy-grow, in a new cluster whose ids are random, as a cloud's are (see --seed)"""
-    numbers = random.Random(cluster.settings.seed).sample(range(16**6), 5)
-    node_ids = [f"i-{number:06x}" for number in numbers]
-    print(f"    ids: {', '.join(node_ids)}", flush=True)
-    form_with_keepers(cluster, node_ids[:3])
-    grow(cluster, node_ids[:3], node_ids[3:], ", random ids")
+    """as busy-grow, with random ids, as a cloud's are (see --seed); keeps three such members"""
+    members = list(cluster.members)
+    if len(members) == 3 and all(node.startswith(RANDOM_PREFIX) for node in members):
+        cluster.turns["random ids"] += 1
+        new = random_ids(f"{cluster.settings.seed}-{cluster.turns['random ids']}", 2)
+    else:
+        node_ids = random_ids(cluster.settings.seed, 5)
+        members, new = node_ids[:3], node_ids[3:]
+        form_with_keepers(cluster, members)
+    print(f"    ids: {', '.join([*members, *new])}", flush=True)
+    grow(cluster, members, new, ", random ids")
+
+
+def random_ids(seed: int | str, count: int) -> list[str]:
+    numbers = random.Random(seed).sample(range(16**6), count)
+    return [f"{RANDOM_PREFIX}{number:06x}" for number in numbers]
 
 
 def busy_grow_killed(cluster: Cluster) -> None:

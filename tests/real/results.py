@@ -52,7 +52,9 @@ COLUMNS = {
 }
 WITH_TOPICS = "with topics"  # among the conditions
 PROCESSORS = "--processors"
-CHOICES = (WITH_TOPICS, PROCESSORS, "aether_slice_instances")  # each gets a row of its own
+OPERATOR_KEY = "with an OPERATOR key"
+# Each of these conditions gets a row of its own.
+CHOICES = (WITH_TOPICS, PROCESSORS, OPERATOR_KEY, "aether_slice_instances")
 SHARED = "In all rows: "  # the conditions that stand once, above their table
 
 

@@ -25,13 +25,13 @@ for folder in ("tests/real", "tests/plays", "tests/sandbox", "tests/sandbox/node
 import large  # noqa: E402
 import rc4  # noqa: E402
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.node_jar import of_jar  # noqa: E402
-from api_keys import LabWithKey  # noqa: E402
+from api_keys import LabWithKey, LabWithOperatorKey  # noqa: E402
 from built import Application  # noqa: E402
 from client import Ask  # noqa: E402
 from cluster import SMALL, Cluster, Settings, Slice, TargetMissed, ids  # noqa: E402
 from database import served  # noqa: E402
 from lab import Lab  # noqa: E402
-from results import PROCESSORS, WITH_TOPICS, Results  # noqa: E402
+from results import OPERATOR_KEY, PROCESSORS, WITH_TOPICS, Results  # noqa: E402
 from scenarios import SCENARIOS  # noqa: E402
 from topics import Topic, read_topics  # noqa: E402
 
@@ -132,6 +132,12 @@ def parse(arguments: List[str]) -> argparse.Namespace:
         " own, so with few the autoscaler never scales down; default %(default)s, 0 for the real number",
     )
     add("--api-keys", action="store_true", help="the nodes require an API key")
+    add(
+        "--operator-key",
+        action="store_true",
+        help="as --api-keys, but once --application is deployed behind HAProxy, aether_api_key has"
+        " only the role OPERATOR",
+    )
     add("--linger", type=float, default=Settings.linger, metavar="SECONDS", help="how long clients go on after a play; default %(default)s")
     add("--minutes", type=float, default=Settings.minutes, help="of random-plays; default %(default)s")
     add("--seed", type=int, default=Settings.seed, help="of random-plays and of random ids; default %(default)s")
@@ -155,6 +161,7 @@ def parse(arguments: List[str]) -> argparse.Namespace:
     add("--table", type=Path, default=ROOT / "docs" / "real.md", help="default docs/real.md")
     add("--pool", default="real", help="name of the sandbox hosts' pool; default %(default)s")
     options = parser.parse_intermixed_args(arguments)
+    options.api_keys |= options.operator_key
     options.scenarios = [name for word in options.scenarios for name in repeated(word)]
     unknown = [name for name in options.scenarios if name not in SCENARIOS]
     if unknown:
@@ -192,6 +199,12 @@ def application_of(options: argparse.Namespace) -> Application | None:
     return Application(file, folders, options.application_route, options.application_requests + post)
 
 
+def kind_of_lab(options: argparse.Namespace) -> type[Lab]:
+    if options.operator_key:
+        return LabWithOperatorKey
+    return LabWithKey if options.api_keys else Lab
+
+
 @contextlib.contextmanager
 def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
     """Provide empty hosts, and the database if there is a schema."""
@@ -208,7 +221,9 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
     }
 
     def report(record: dict) -> None:
-        results.add({**run_of, **record, "at": time.strftime("%Y-%m-%dT%H:%M:%S")})
+        is_operator = options.operator_key and lab.is_deployed
+        with_role = {"conditions": f"{run_of['conditions']}, {OPERATOR_KEY}"} if is_operator else {}
+        results.add({**run_of, **with_role, **record, "at": time.strftime("%Y-%m-%dT%H:%M:%S")})
         known = {name: value for name, value in record.items() if value is not None}
         print("    " + ", ".join("%s: %s" % pair for pair in known.items()), flush=True)
 
@@ -217,7 +232,7 @@ def hosts_for(options: argparse.Namespace) -> Iterator[Cluster]:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         is_large = any(SCENARIOS[name] in large.SCENARIOS for name in options.scenarios)
         hosts = ids(max(large.SIZES) if is_large else 7)
-        lab = stack.enter_context((LabWithKey if options.api_keys else Lab)(options.pool, hosts, folder))
+        lab = stack.enter_context(kind_of_lab(options)(options.pool, hosts, folder))
         lab.jar = options.jar.resolve()
         database = None
         if options.schema:

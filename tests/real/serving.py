@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import judge
+from api_keys import deploying
 from autoscaler import Autoscaler
 from balancer import has_keeper
 from built import Application
@@ -27,6 +28,7 @@ from reachable import loaded_routes, lost_routes
 from several_slices import chosen
 from topics import Lost, Messages, Period, announces_loss, outside
 from topics import count as count_messages
+from wanted_counts import WantedCounts, counts_in
 
 VARIABLES = {"aether_graceful": True, "aether_keeper": True, "aether_yes": True}
 MOST_FAILED = 2  # requests for each member that stops
@@ -152,11 +154,12 @@ def deploy_afresh(cluster: Cluster, application: Application) -> None:
     Stale entries of the removed version would disturb its own deployment, so another one follows.
     """
     blueprints = cluster.lab.request("GET", first_host(cluster), "/api/blueprints")
-    if f":{application.name}:" in blueprints:
-        blueprint = extra_vars(aether_blueprint=application.blueprint["id"])
-        cluster.play_first("undeploy", cluster.members, *blueprint)
-        application = another_version(cluster)
-    cluster.play_first("deploy", cluster.members, *deploy_options(application))
+    with deploying(cluster.lab):
+        if f":{application.name}:" in blueprints:
+            blueprint = extra_vars(aether_blueprint=application.blueprint["id"])
+            cluster.play_first("undeploy", cluster.members, *blueprint)
+            application = another_version(cluster)
+        cluster.play_first("deploy", cluster.members, *deploy_options(application))
     cluster.deployed = application
 
 
@@ -183,13 +186,7 @@ def deploy_options(application: Application) -> tuple[str, str]:
 
 
 def counts(cluster: Cluster) -> dict[str, int]:
-    """Return the wanted instances of each slice, without entries of previous versions."""
-    slices = cluster.lab.get(first_host(cluster), "/api/slices").get("slices", [])
-    return {
-        entry["artifact"]: entry["targetInstances"]
-        for entry in slices
-        if entry["artifact"].endswith(f":{entry.get('version')}")
-    }
+    return counts_in(cluster.lab.get(first_host(cluster), "/api/slices"))
 
 
 def minimum(cluster: Cluster, artifact: str) -> int:
@@ -264,6 +261,7 @@ class Run:
     messages: Messages
     autoscaler: Autoscaler
     instances: Instances
+    wanted: WantedCounts
     linger: float  # seconds for which the client goes on
     most_failed: float = float("inf")
     most_seconds: float = float("inf")  # in which a request fails
@@ -380,8 +378,10 @@ def measured(
         Requests(servers, asks=asks, rate=rate) as requests,
         Autoscaler(cluster) as autoscaler,
         Instances(cluster) as instances,
+        WantedCounts(cluster) as wanted,
     ):
-        run = Run(cluster, requests, messages, autoscaler, instances, cluster.settings.linger)
+        linger = cluster.settings.linger
+        run = Run(cluster, requests, messages, autoscaler, instances, wanted, linger)
         try:
             yield run
             time.sleep(run.linger)
@@ -398,7 +398,7 @@ def measured(
     record = _record(run, what, lost_messages)
     failures = _with_hosts(cluster, [why for _sent, why in sorted(requests.failures)])
     losses = _with_hosts(cluster, map(str, lost_messages))
-    events = [*map(str, steps), *map(str, autoscaler.scalings)]
+    events = [*map(str, steps), *map(str, autoscaler.scalings), *map(str, wanted.changes)]
     events += _with_hosts(cluster, map(str, _bursts(run, steps, lost_messages)))
     output = "".join(result.output for result in lab.results[earlier_plays:])
     moves = map(str, instances.moves)
