@@ -224,28 +224,29 @@ def programs_on(lab, host):
     return set(lab.pool.exec(host, "sh", "-c", search).stdout.split())
 
 
-def test_site_replaces_the_programs_of_0_12_0_and_that_release_can_return(tmp_path):
+def test_the_programs_of_0_12_0_are_replaced_and_that_release_can_return(tmp_path):
     with Rc4Lab("t-0-12-0", THREE, tmp_path, 0.2) as lab:
         lab.jar = lab.april
         lab.variables["aether_cluster_secret"] = ""
         previous = former_release(tmp_path / "collections", "4c2833ed")
 
-        def run_site_and_save(environment, warning):
+        def update_and_save(environment, warning):
             lab.more = environment
-            lab.play("site", THREE, monitoring=["n1"])
+            lab.play("site", THREE)
+            lab.play("monitoring", THREE, monitoring=["n1"], aether_monitoring_prometheus="none")
             threshold = {"metric": "cpu.usage", "warning": warning, "critical": 0.9}
             lab.request("POST", "n1", "/api/thresholds", json.dumps(threshold))
             lab.wait(partial(lab.has_saved, str(warning), *THREE), "all keepers to save")
             lab.pool.exec("n1", "systemctl", "is-active", "aether-monitoring")
 
-        run_site_and_save(previous, 0.31)
+        update_and_save(previous, 0.31)
         before = [lab.started(host) for host in THREE]
-        run_site_and_save({}, 0.32)
+        update_and_save({}, 0.32)
         keeper = {f"/opt/aether-keeper/{name}" for name in program_files(KEEPER)}
         exporter = {f"/opt/aether-monitoring/{name}" for name in program_files(EXPORTER)}
         assert [programs_on(lab, host) for host in THREE] == [keeper | exporter, keeper, keeper]
 
-        run_site_and_save(previous, 0.33)
-        run_site_and_save({}, 0.34)
+        update_and_save(previous, 0.33)
+        update_and_save({}, 0.34)
         assert programs_on(lab, "n2") == keeper
         assert [lab.started(host) for host in THREE] == before
