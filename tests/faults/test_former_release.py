@@ -92,7 +92,7 @@ def test_a_cluster_of_0_5_0_grows_and_keeps_its_application(tmp_path):
     with Rc4Lab("t-previous", four, tmp_path, 0.2) as lab:
         lab.jar, lab.variables["aether_cluster_secret"] = lab.april, ""
         for host in four:
-            lab.switch(host, artifacts="none")  # so slices need the JARs on the disks
+            lab.switch(host, artifacts="files")  # so slices need the JARs on the disks
         lab.more = former_release(tmp_path / "collections", "f20a7b23")
         lab.play("site", THREE)
         lab.release_shop(THREE)
@@ -233,7 +233,7 @@ def test_the_programs_of_0_12_0_are_replaced_and_that_release_can_return(tmp_pat
         def update_and_save(environment, warning):
             lab.more = environment
             lab.play("site", THREE)
-            lab.play("monitoring", THREE, monitoring=["n1"], aether_monitoring_prometheus="none")
+            lab.play("monitoring", THREE, monitoring=["n1"], aether_monitoring_prometheus="files")
             threshold = {"metric": "cpu.usage", "warning": warning, "critical": 0.9}
             lab.request("POST", "n1", "/api/thresholds", json.dumps(threshold))
             lab.wait(partial(lab.has_saved, str(warning), *THREE), "all keepers to save")

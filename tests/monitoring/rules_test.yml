@@ -2,7 +2,8 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What fires for which numbers, when, and that it ends with them; for `promtool test rules`, beside the rules as the role's template writes them.
-# In each case the number of firing alerts of one name at some moments. tests/unit/roles/aether_monitoring/test_monitoring_rules.py knows that no alert is without a case.
+# In each case the number of firing alerts of one name at some moments.
+# tests/unit/roles/aether_monitoring/test_monitoring_rules.py knows that no alert is without a case.
 ---
 rule_files: [aether_rules.yml]
 evaluation_interval: 5s

@@ -23,7 +23,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from support.clusters.fakes import run
 from support.clusters.routed import artifact
-from support.clusters.subscribers import connect, keeper_of, shop, tend, unload_unnoticed  # noqa: F401
+from support.clusters.subscribers import connect, keeper_of, shop, tend, unload_unnoticed
 
 pytestmark = pytest.mark.usefixtures("quick_routes")
 

@@ -13,6 +13,8 @@ import pytest
 from support.clusters.builders import cluster, gone, member, stateless
 from support.files.node_jars import node_jar
 
+pytestmark = pytest.mark.usefixtures("program")
+
 LEADS, FOLLOWS = SimpleNamespace(leader="n1"), SimpleNamespace(leader="n2")
 
 

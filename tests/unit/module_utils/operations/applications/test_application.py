@@ -18,7 +18,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.saving.blueprint
     note_of,
 )
 from simnode.testing import SimCluster
-from support.clusters.deploying import FAILED, SHOP, failure, members, release  # noqa: F401
+from support.clusters.deploying import FAILED, SHOP, failure, members, release
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
 

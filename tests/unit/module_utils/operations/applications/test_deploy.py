@@ -26,7 +26,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.appli
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from simnode.testing import SimCluster
-from support.clusters.deploying import FAILED, ROUTES, SHOP, failure, members, release  # noqa: F401
+from support.clusters import deploying
+from support.clusters.deploying import FAILED, ROUTES, SHOP, failure, members, release
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts.disks import run
 
@@ -41,7 +42,7 @@ def running(cluster):
 
 def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
     """A copy of the former version serves during the change, also in an older cluster."""
-    monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+    monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
     with members(tmp_path, '"builtin", "local"') as cluster:
         release(cluster, tmp_path, "1.0.0")
         result = release(cluster, tmp_path, "1.1.0")
@@ -61,7 +62,7 @@ def test_a_new_version_under_a_new_id(tmp_path, monkeypatch):
 
 
 def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkeypatch):
-    monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+    monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
     with members(tmp_path) as cluster:
         release(cluster, tmp_path, "1.0.0")
         for node in cluster.ids:
@@ -85,7 +86,7 @@ def test_a_version_that_runs_already_names_its_missing_instance(tmp_path, monkey
 )
 def test_a_release_waits_until_no_node_has_the_former_version(tmp_path, monkeypatch, name, looks):
     """``looks``: for how many of them n2 keeps it, without an entry."""
-    monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+    monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
     read_view, wait, left = v1.read_view, rollout.Rollout._wait_until_unloaded, []
 
     def keeping(client, endpoint):
@@ -173,7 +174,7 @@ def test_a_copy_needs_an_instance_on_every_member(tmp_path, monkeypatch):
         release(cluster, tmp_path, "1.0.0")
         reasons = [a["why"] for a in release(cluster, tmp_path, "1.1.0")["actions"]]
         assert not any("former" in reason for reason in reasons)
-        monkeypatch.setitem(globals(), "SHOP", SHOP + "instances = 3\n")
+        monkeypatch.setattr(deploying, "SHOP", SHOP + "instances = 3\n")
         reasons = [a["why"] for a in release(cluster, tmp_path, "1.2.0")["actions"]]
         assert any("cart-former" in reason for reason in reasons)
         assert running(cluster) == {"org.example:cart:1.2.0": 3}
@@ -181,7 +182,7 @@ def test_a_copy_needs_an_instance_on_every_member(tmp_path, monkeypatch):
 
 def test_a_closed_route_that_the_former_version_has_is_no_news(tmp_path, monkeypatch):
     """Also if the members have forgotten it."""
-    monkeypatch.setitem(globals(), "ROUTES", [("GET", "/cart/count", "authenticated")])
+    monkeypatch.setattr(deploying, "ROUTES", [("GET", "/cart/count", "authenticated")])
     with members(tmp_path) as cluster:
         assert failure(cluster, tmp_path, "1.0.0").kind == "refused"
         said = []
@@ -198,7 +199,7 @@ def test_a_jar_that_was_built_anew_needs_a_new_version(tmp_path, monkeypatch):
     with members(tmp_path) as cluster:
         release(cluster, tmp_path, "1.0.0-SNAPSHOT")
         assert not release(cluster, tmp_path, "1.0.0-SNAPSHOT")["changed"]
-        monkeypatch.setitem(globals(), "ROUTES", [*ROUTES, ("GET", "/cart/all", "public")])
+        monkeypatch.setattr(deploying, "ROUTES", [*ROUTES, ("GET", "/cart/all", "public")])
         error = failure(cluster, tmp_path, "1.0.0-SNAPSHOT")
         assert [r["code"] for r in error.data["refusals"]] == ["changed_jar"]
         assert "Build it with a new version" in error.message
@@ -297,7 +298,7 @@ def test_a_version_that_answers_with_errors(tmp_path, monkeypatch):
         release(cluster, tmp_path, "1.0.0")
         slice_jar(tmp_path / "orders.jar", "org.example:orders:1.0.0")
         more = '\n[[slices]]\nartifact = "org.example:orders:1.0.0"\n'
-        monkeypatch.setitem(globals(), "SHOP", SHOP + more)
+        monkeypatch.setattr(deploying, "SHOP", SHOP + more)
         with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
             patch.setattr(deploy.Check, "judge_new_version", interrupt)
             release(cluster, tmp_path, "1.1.0")

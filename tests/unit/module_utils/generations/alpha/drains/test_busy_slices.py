@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     eviction,
 )
 from support.clusters.routed import artifact
-from support.clusters.subscribers import connect, shop  # noqa: F401
+from support.clusters.subscribers import connect, shop
 
 pytestmark = pytest.mark.usefixtures("quick_routes")
 

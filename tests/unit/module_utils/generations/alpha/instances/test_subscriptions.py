@@ -45,7 +45,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.state
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.status import info
 from support.clusters.fakes import run
 from support.clusters.routed import artifact, blueprint
-from support.clusters.subscribers import ORDERS, connect, keeper_of, leave_override, shop, tend  # noqa: F401
+from support.clusters.subscribers import ORDERS, connect, keeper_of, leave_override, shop, tend
 
 pytestmark = pytest.mark.usefixtures("quick_routes")
 
