@@ -21,16 +21,22 @@ from datetime import datetime, timezone
 from typing import Any, Callable, List, Tuple
 from urllib.parse import parse_qsl
 
+from .history import SAMPLING
 from .http import Request, Response
 from .repository import path_of
 from .settings import HIDDEN, SENSITIVE, tomllib
-from .store import DEFAULT_THRESHOLDS, WRITE_TIMEOUT, Inactive, wall_ms
+from .store import DEFAULT_THRESHOLDS, WRITE_TIMEOUT, Inactive
 
 ROLES = ["VIEWER", "OPERATOR", "ADMIN"]
 OPEN = ("/", "/health/live", "/health/ready")
 GROUP = r"[a-z][a-z0-9_-]*(?:\.[a-z][a-z0-9_-]*)+"
 COORDINATES = re.compile(r"^%s:[a-z0-9]+(?:-[a-z0-9]+)*:\d+\.\d+\.\d+(?:-[A-Za-z0-9.-]+)?$" % GROUP)
 INSTANT = re.compile(r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$")
+ADMIN_WRITES = ("/api/backup/restore",)  # beside all that no prefix of an OPERATOR covers
+OPERATOR_WRITES = (
+    "/api/blueprint/deploy", "/api/node/drain", "/api/node/activate", "/api/schema", "/api/canary", "/api/blue-green", "/api/rolling-update", "/api/ab-test", "/api/backup",
+    "/api/scale", "/api/scheduled-tasks", "/api/controller", "/api/thresholds", "/api/alerts/clear", "/api/config", "/api/invocation-metrics/strategy", "/api/streams", "/repository/",
+)
 KEPT = 16384  # bytes of a JAR that can be downloaded again; the state of a simulated node goes to the others in one datagram
 CHUNK = 65536  # bytes that an uploaded artifact is held in
 LEVELS = ("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF")
@@ -104,6 +110,7 @@ class Api:
         yield "GET", "/api/events", self.events
         yield "GET", "/api/certificate", lambda r: self.certificate()
         yield "GET", "/api/metrics", self.metrics
+        yield "GET", "/api/metrics/history", lambda r: self.node.history.shown(dict(parse_qsl(r.query)).get("range", "1h"))
         yield "GET", "/api/metrics/prometheus", lambda r: self.node.meter.prometheus(self.node.switches.heap_mb * 2**20)
         yield "GET", "/api/invocation-metrics", lambda r: self.node.meter.invocations()
         yield "GET", "/api/node-metrics", lambda r: [{"nodeId": m, "cpuUsage": 0.0, "heapUsedMb": 0, "heapMaxMb": 0} for m in self.node.members()]
@@ -150,6 +157,8 @@ class Api:
                     break
         if handler is None:
             return Response(404, "File not found: %s" % request.path, "text/plain; charset=UTF-8")
+        if request.path in SAMPLING:
+            node.history.take_own()
         try:
             answer = handler(request, *groups)
             if asyncio.iscoroutine(answer):
@@ -265,7 +274,7 @@ class Api:
             self.check_budget(peer)
         if state not in allowed:
             return {"success": False, "nodeId": peer, "state": state, "message": "Cannot %s from %s (must be %s)" % (verb, state, " or ".join(allowed))}
-        await self.write({"lifecycle/" + peer: dict(entry, state=target, at=wall_ms(), host="")})
+        await self.write({"lifecycle/" + peer: dict(entry, state=target, at=self.node.wall_ms(), host="")})
         node.event("NODE_LIFECYCLE_CHANGED", "Node %s lifecycle: %s" % (peer, target), {"nodeId": peer, "transition": target, "requestedBy": "api"})
         return {"success": True, "nodeId": peer, "state": target, "message": "Transition to %s initiated" % target}
 
@@ -345,6 +354,8 @@ class Api:
         if not self.node.active:
             raise Failure("Node %s is inactive" % self.node.id)
         identity, slices = self.parse(request.body)
+        called = self.node.application.dependencies([entry["artifact"] for entry in slices])
+        slices = [{"artifact": artifact, "instances": 1, "min": 1, "dependency": True} for artifact in called] + slices
         for entry in slices:
             if not self.node.repository.resolves(entry["artifact"]):
                 place = " in local repository: %s at %s" % (entry["artifact"], os.path.join(self.node.settings.local or "/opt/aether/repository", path_of(entry["artifact"])))
@@ -365,12 +376,19 @@ class Api:
         return {"status": "applied", "blueprint": identity, "slices": len(slices)}
 
     async def deploy_blueprint(self, request):
-        """A blueprint in a JAR, with migrations."""
-        name = str(self.json(request).get("artifact"))
+        """A blueprint in a JAR, perhaps with migrations. The id in its text counts, not the JAR's name."""
+        name = self.json(request).get("artifact")
+        if name is None:
+            raise Failure("Missing 'artifact' field")
+        name = str(name).removesuffix(":blueprint")
+        if not COORDINATES.match(name):
+            raise Failure("Invalid artifact coordinates: %s" % name)
         try:
             text, schemas = self.node.application.blueprint_of(name)
         except KeyError:
             raise Failure("Artifact not found: %s" % name)
+        if text is None:
+            raise Failure("Blueprint artifact missing META-INF/blueprint.toml")
         if schemas:
             await self.write(schemas)
         answer = await self.apply_blueprint(request._replace(body=text.encode()))
@@ -406,7 +424,7 @@ class Api:
 
     def blueprint(self, request, identity):
         found = self.known_blueprint(identity)
-        return {"id": identity, "slices": [{"artifact": e["artifact"], "instances": e["instances"], "isDependency": False} for e in found["slices"]]}
+        return {"id": identity, "slices": [{"artifact": e["artifact"], "instances": e["instances"], "isDependency": "dependency" in e} for e in found["slices"]]}
 
     def blueprint_status(self, request, identity):
         found, shown = self.known_blueprint(identity), []
@@ -458,7 +476,7 @@ class Api:
         if not request.path.endswith(".jar"):
             return Response(201, "", "text/plain")
         name = "%s:%s:%s" % (group.replace("/", "."), artifact, version)
-        entry = {"size": len(request.body), "md5": hashlib.md5(request.body).hexdigest(), "sha1": hashlib.sha1(request.body).hexdigest(), "at": wall_ms()}
+        entry = {"size": len(request.body), "md5": hashlib.md5(request.body).hexdigest(), "sha1": hashlib.sha1(request.body).hexdigest(), "at": self.node.wall_ms()}
         if len(request.body) <= KEPT:
             entry["bytes"] = base64.b64encode(request.body).decode()
         repository = self.node.repository
@@ -647,8 +665,7 @@ def required_role(method, path) -> str:
     """docs/product.md 7; any key may read and validate."""
     if method == "GET" or path == "/api/blueprint/validate":
         return "VIEWER"
-    operator = ("/api/node/drain", "/api/node/activate", "/api/scale", "/api/thresholds", "/api/alerts", "/repository", "/api/schema", "/api/config", "/api/controller")
-    return "OPERATOR" if path.startswith(operator) else "ADMIN"
+    return "OPERATOR" if path.startswith(OPERATOR_WRITES) and not path.startswith(ADMIN_WRITES) else "ADMIN"
 
 
 def chunks(entry) -> int:

@@ -21,11 +21,13 @@ from .calls import Calls
 from .http import Request, Response
 
 MIGRATES_FOR = 0.8  # seconds
+BLUEPRINT = "META-INF/blueprint.toml"
 ROUTE = re.compile(r"^route\.(\d+)\.(method|path|security)=(.*)$", re.M)
 PUBLISHED = re.compile(r"^publish\.topic\.(\d+)\.(config)=(.*)$", re.M)
 SUBSCRIBED = re.compile(r"^topic\.subscription\.(\d+)\.(config|method)=(.*)$", re.M)
 MIGRATION = re.compile(r"schema/(?:([^/]+)/)?(V(\d+)__[^/]+\.sql)")
 PARAMETER = re.compile(r"\{[^}]*\}")
+RANGE = re.compile(r":[~^<>=]+")
 HOLDING = ("PENDING", "MIGRATING")  # slices do not become active meanwhile
 
 
@@ -48,10 +50,21 @@ class Application:
     def __init__(self, node):
         self.node, self.calls = node, Calls(node)
 
+    def dependencies(self, listed: list[str]) -> list[str]:
+        """What these slices call, also through others, in versions that the list lacks."""
+        found = list(listed)
+        for artifact in found:
+            found += [each for each in self._declared_calls(artifact) if each not in found]
+        return found[len(listed) :]
+
+    def _declared_calls(self, artifact: str) -> list[str]:
+        """Each with the version that its range begins with."""
+        text = self._manifest(artifact, "META-INF/dependencies/").partition("[slices]")[2]
+        return [RANGE.sub(":", line) for line in text.split()]
+
     def _called_by(self, artifact: str) -> list[str]:
         """The wanted version of each slice that it calls."""
-        text = self._manifest(artifact, "META-INF/dependencies/").partition("[slices]")[2]
-        names = {line.rsplit(":", 1)[0] for line in text.split()}
+        names = {called.rsplit(":", 1)[0] for called in self._declared_calls(artifact)}
         return [a for a, _ in self.node.store.items("target/") if a.rsplit(":", 1)[0] in names]
 
     def declared_routes(self, artifact: str) -> list[Route]:
@@ -107,17 +120,22 @@ class Application:
     def holds_slices(self) -> bool:
         return any(s["status"] in HOLDING for _, s in self.node.store.items("schema/"))
 
-    def blueprint_of(self, artifact: str) -> tuple[str, dict[str, Any]]:
+    def blueprint_of(self, artifact: str) -> tuple[str | None, dict[str, Any]]:
         """(blueprint, database -> its entry in the state) of an uploaded JAR. Raises KeyError."""
         found: dict[str, Any] = {}
-        with self._jar(artifact, ":blueprint") as jar:
+        content = self.node.repository.blueprint_jar(artifact)
+        if not zipfile.is_zipfile(content):
+            return None, found
+        with zipfile.ZipFile(content) as jar:
+            if BLUEPRINT not in jar.namelist():
+                return None, found
             for name in sorted(jar.namelist()):
                 match = MIGRATION.fullmatch(name)
                 if match:
                     section = "database.%s" % match[1] if match[1] else "database"
                     last = {"currentVersion": int(match[3]), "lastMigration": match[2]}
                     found["schema/" + section] = dict(last, status="MIGRATING")
-            return jar.read("META-INF/blueprint.toml").decode(), found
+            return jar.read(BLUEPRINT).decode(), found
 
     async def migrate(self, entries: dict[str, Any], write: Any) -> None:
         if self.node.switches.stuck_migration:
@@ -136,10 +154,10 @@ class Application:
         except KeyError:
             return ""
 
-    def _jar(self, artifact: str, classifier: str = "") -> zipfile.ZipFile:
+    def _jar(self, artifact: str) -> zipfile.ZipFile:
         """Raises KeyError when the repository does not have its content."""
         try:
-            return zipfile.ZipFile(self.node.repository.content(artifact, classifier))
+            return zipfile.ZipFile(self.node.repository.content(artifact))
         except zipfile.BadZipFile as error:
             raise KeyError(artifact) from error
 

@@ -15,7 +15,7 @@ from typing import Any, Dict, List, Optional
 from .failing import NO_ENDPOINT
 from .settings import RUNBOOK
 from .slices import SliceEngine
-from .store import Inactive, wall_ms
+from .store import Inactive
 
 REGISTER = 2.0  # between two attempts to write that it is on duty
 FIRST_ELECTION, PER_RANK = 2.0, 1.0  # the first leader is elected so late, each next id in the peer list tries later
@@ -58,7 +58,7 @@ class Duties:
         if self._registering or self.node.leaving:
             return
         host, port = self.node.settings.peers.get(self.node.id, ("localhost", self.node.settings.cluster_port))
-        entry = {"state": "ON_DUTY", "at": wall_ms(), "inc": self.node.inc, "host": host, "port": port}
+        entry = {"state": "ON_DUTY", "at": self.node.wall_ms(), "inc": self.node.inc, "host": host, "port": port}
         if self._write({"lifecycle/" + self.node.id: entry}) is None:
             self._registering = True
             self.node.later(REGISTER, self._register_again)
@@ -224,7 +224,7 @@ class Duties:
     def _tell_instance(self, artifact, host, instance):
         details = {"artifact": artifact, "nodeId": host}
         if instance["state"] == "ACTIVATING":
-            self._began[artifact, host] = wall_ms()
+            self._began[artifact, host] = self.node.wall_ms()
             self.node.event("DEPLOYMENT_STARTED", "Deploying %s to %s" % (artifact, host), details)
         elif instance["state"] == "ACTIVE":
             self.slices.failing.started(artifact)
@@ -247,7 +247,7 @@ class Duties:
         summary = f"Deployed {artifact} on {host}"
         details = {"artifact": artifact, "nodeId": host}
         if (artifact, host) in self._began:
-            duration = wall_ms() - self._began.pop((artifact, host))
+            duration = self.node.wall_ms() - self._began.pop((artifact, host))
             summary += f" in {duration}ms"
             details["durationMs"] = str(duration)
         self.node.event("DEPLOYMENT_COMPLETED", summary, details)

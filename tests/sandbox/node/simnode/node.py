@@ -23,6 +23,7 @@ from .api import Api
 from .application import Application
 from .consensus import Consensus
 from .duties import Duties
+from .history import History
 from .http import HttpServer
 from .meter import Meter
 from .network import BEAT, Network
@@ -59,6 +60,7 @@ class Node:
         self.consensus = Consensus(self)
         self.duties = Duties(self)
         self.meter = Meter(switches, self.duties.slices.loaded)
+        self.history = History(self)
         self.repository = Repository(self)
         self.application = Application(self)
         self.routes = RouteTable(self)
@@ -75,6 +77,10 @@ class Node:
 
     def t(self, seconds: float) -> float:
         return seconds * self.switches.time_factor
+
+    def wall_ms(self) -> int:
+        """Its own date, in milliseconds."""
+        return int((time.time() + self.switches.clock_ahead) * 1000)
 
     def between(self, span) -> float:
         return self.t(self.random.uniform(*span))
@@ -129,7 +135,7 @@ class Node:
 
     def event(self, kind, summary, details, severity="INFO"):
         self._last_event = max(time.time_ns(), self._last_event + 1000)
-        seconds, nanoseconds = divmod(self._last_event, 10**9)
+        seconds, nanoseconds = divmod(self._last_event + int(self.switches.clock_ahead * 10**9), 10**9)
         stamp = f"{datetime.fromtimestamp(seconds, timezone.utc):%Y-%m-%dT%H:%M:%S}.{nanoseconds:09d}Z"
         event = {"timestamp": stamp, "type": kind, "severity": severity, "summary": summary}
         if details:
@@ -285,6 +291,7 @@ class Node:
         if not self.leaving:
             self.network.tick()
             self.duties.withdraw()
+            self.history.take_ping()
 
     async def _own_writes(self):
         """The switch ``write_every``: a client that writes all the time, one write after the other."""

@@ -41,11 +41,22 @@ class Repository:
             return entry is not None and (not is_large or self.node.inc in entry["in"])
         return self._is_pretended(name) or self._file(name).is_file()
 
-    def content(self, name: str, classifier: str = "") -> Path | io.BytesIO:
-        """Raises KeyError. The cluster's own repository knows no classifier."""
-        file = self._file(name + classifier)
-        if file.is_file():
+    def content(self, name: str) -> Path | io.BytesIO:
+        """Raises KeyError."""
+        file = self._file(name)
+        return file if file.is_file() else self._uploaded(name)
+
+    def blueprint_jar(self, name: str) -> Path | io.BytesIO:
+        """From the first repository, or else an upload, even without ``builtin``. Raises KeyError.
+
+        Uploads know no classifier.
+        """
+        file = self._file(name + ":blueprint")
+        if self.node.settings.repositories[0] == "local" and file.is_file():
             return file
+        return self._uploaded(name)
+
+    def _uploaded(self, name: str) -> io.BytesIO:
         return io.BytesIO(base64.b64decode((self.get(name) or {})["bytes"]))
 
     def load(self) -> None:

@@ -16,7 +16,6 @@ from typing import Dict, List, Sequence, Tuple
 from .api import COORDINATES, Api, Failure, omit
 from .http import Response
 from .settings import RUNBOOK, Exit, Settings, log_line, sync_interval, tomllib
-from .store import wall_ms
 
 TLS_FILES = ("ca_path", "cert_path", "key_path")
 KNOWN = ("node-id", "port", "peers", "management-port", "config")
@@ -135,7 +134,7 @@ class RunbookApi(Api):
         if entry is None or node.switches.reject_drain:
             raise Failure("Node %s cannot be drained now" % node.id)
         if entry["state"] == "ON_DUTY":
-            await self.write({"lifecycle/" + node.id: dict(entry, state="DRAINING", at=wall_ms(), stuck=node.switches.stuck_drain)})
+            await self.write({"lifecycle/" + node.id: dict(entry, state="DRAINING", at=node.wall_ms(), stuck=node.switches.stuck_drain)})
         return {"status": "draining"}
 
     async def update(self, request):

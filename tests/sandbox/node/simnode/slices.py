@@ -10,7 +10,6 @@ import hashlib
 from typing import Any, Dict, List, Optional
 
 from .failing import NOT_IN_STORE, Failing
-from .store import wall_ms
 
 ACTIVATION = (0.4, 1.2)
 UNLOADING = (2.5, 3.0)
@@ -135,7 +134,7 @@ class SliceEngine:
                 changes[key] = dict(instance, state="FAILED", reason=why) if why else dict(instance, state="ACTIVE")
                 if not why:
                     changes.update(node.repository.topics_of(artifact, host, instance["at"]))
-                    changes["override/scaling-cooldown/" + artifact] = str(wall_ms())  # the product's own note, which stays
+                    changes["override/scaling-cooldown/" + artifact] = str(node.wall_ms())  # the product's own note, which stays
             elif "ghost" in instance:
                 if self._after("stuck/%s/%s" % (key, instance["at"]), STUCK):
                     changes[key] = None

@@ -10,7 +10,6 @@ another order agree. A deleted key stays as None, else an old write could bring 
 
 from __future__ import annotations
 
-import time
 from typing import Any, Dict, List, Tuple
 
 Version = Tuple[int, str]
@@ -20,10 +19,6 @@ DEFAULT_THRESHOLDS = {"cpu.usage": {"warning": 0.7, "critical": 0.9}, "heap.usag
 
 class Inactive(Exception):
     """A write that this node cannot take now."""
-
-
-def wall_ms() -> int:
-    return int(time.time() * 1000)
 
 
 class Store:

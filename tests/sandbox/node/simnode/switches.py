@@ -23,6 +23,7 @@ class Switches:
     """Every switch with its default; times are seconds before ``time_factor``."""
 
     time_factor: float = 1.0  # multiplies every time of the protocol
+    clock_ahead: float = 0.0  # seconds by which its date is ahead of the machine's, whatever the time factor; negative: behind
     seed: Optional[int] = None  # makes what is left to chance repeatable
     out_of_sync_starts: int = 0  # the next N starts of this node come up out of sync, whatever else happens (counted in counter_file)
     counter_file: str = "/var/lib/aether/.sim-starts"
