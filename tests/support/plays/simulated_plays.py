@@ -142,10 +142,11 @@ class April(Plays):
     """Members that run two instances of the cart. ``given``: options of every task."""
 
     GENERATION = ALPHA
+    CLUSTER = RoutedCluster
 
     def __init__(self, folder, patches, size=3, **switches):
         super().__init__(folder, patches)
-        self.cluster = RoutedCluster(size, time_factor=0.03, routed="org.example", **switches)
+        self.cluster = self.CLUSTER(size, time_factor=0.03, routed="org.example", **switches)
         self.names, self.unreachable = self.cluster.ids, set()
         self.disks = LocalDisks(folder, [f"n{number}" for number in range(1, 8)])
         self.cluster.key = next(iter(self.cluster.api_keys), "")
@@ -154,9 +155,12 @@ class April(Plays):
         self.started = []
         self.disabled = []
         self.cluster.start_all()
+        self.first_deployment()
+        self.cluster.wait_for_quiet()
+
+    def first_deployment(self):
         self.put_jar(CART)
         self.cluster.deploy("shop", cart=2)
-        self.cluster.wait_for_quiet()
 
     def close(self):
         self.cluster.close()

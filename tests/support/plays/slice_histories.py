@@ -25,6 +25,7 @@ from support.clusters import routed
 from support.clusters.rc4_members import OPEN, FiveMembers
 from support.files.slice_jars import blueprint_jar, slice_jar
 from support.hosts import disks
+from support.plays.readme_plays import ReadmePlays, readme_plays
 
 QUICK = {"min_healthy_time": 0.3, "revert_after": 0.3, "healthy_deadline": 30.0}
 SHOP = "org.example:shop"
@@ -44,6 +45,7 @@ class History:
         lines = self.writes[title] = []
         write = Client.write
         send = disks.LocalDisks.send
+        stop = SimCluster.stop
 
         def recording_write(client, endpoint, method, path, body, *more, **named):
             lines.append(f"{method} {path} {_in_one_line(body)}".strip())
@@ -53,8 +55,13 @@ class History:
             lines.append(f"COPY {' '.join(sorted(files))}")
             return send(hosts, nodes, request, files, **named)
 
+        def recording_stop(cluster, node):
+            lines.append(f"STOP {node}")
+            return stop(cluster, node)
+
         copies = patch.object(disks.LocalDisks, "send", recording_send)
-        with patch.object(Client, "write", recording_write), copies:
+        stops = patch.object(SimCluster, "stop", recording_stop)
+        with patch.object(Client, "write", recording_write), copies, stops:
             code, result = self._end_of(operation, options)
         assert code == fails, result["msg"]
         return result
@@ -122,6 +129,13 @@ def april_with_topics(folder):
         yield partial(_run, cluster, None, folder)
 
 
+@contextlib.contextmanager
+def as_in_readme(folder, size=3):
+    """Its operations are methods of ReadmePlays."""
+    with readme_plays(folder, size) as plays:
+        yield lambda play, **options: {"msg": play(plays, **options)}
+
+
 def _run(cluster, hosts, folder, operation, **options):
     return disks.run(operation, cluster, hosts, folder=str(folder), read_timeout=3.0, **options)
 
@@ -173,6 +187,20 @@ def version_on_every_member(history):
     history.change("new version that cannot be scaled down first", content=text, allow_swap=True)
 
 
+def held_drain(history):
+    history.task("drain with room", ReadmePlays.drain, name="n2", make_room=True)
+    history.task("the same again", ReadmePlays.drain, name="n2", make_room=True)
+    history.task("back on duty", ReadmePlays.drain, name="n2", state="active")
+
+
+def graceful_restart(history):
+    history.task("rolling restart of three", ReadmePlays.change, change="restart")
+
+
+def removal(history):
+    history.task("from five to three", ReadmePlays.change, change="remove", remove=["n5", "n4"])
+
+
 # Name -> (cluster, tasks)
 SERIES = {
     "april-versions": (april, versions),
@@ -181,6 +209,9 @@ SERIES = {
     "april-subscribers": (april_with_topics, subscribers),
     "april-second-application": (april_with_topics, second_application),
     "april-every-member": (april_with_topics, version_on_every_member),
+    "april-drain": (as_in_readme, held_drain),
+    "april-restart": (as_in_readme, graceful_restart),
+    "april-removal": (partial(as_in_readme, size=5), removal),
     "rc4-versions": (rc4, versions),
     "rc4-counts": (rc4, counts),
     "rc4-fewer-slices": (rc4, fewer_slices),
