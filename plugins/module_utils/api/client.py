@@ -38,7 +38,7 @@ from ..basics.errors import AetherError
 from .admin_key import admin_key
 from .deadlines import Deadline, within
 from .endpoints import Endpoint, EndpointTrouble
-from .exchange import Connections, Incoming, NoResponse, Outgoing
+from .exchange import REQUEST_ID, Connections, Incoming, NoResponse, Outgoing
 from .request_log import Request, log_request
 from .routing import Way, current_way
 from .standard_http import StandardConnections
@@ -100,7 +100,7 @@ class Answer:
 
     ``text``: the start of such an answer. ``data``: as it came.
     ``certificate``: the first and last moment of the one that was shown, in seconds since 1970;
-    None without TLS, and where it was not verified.
+    None without TLS, and where it was not verified. ``request_id``: as the node has made it.
     """
 
     status: int
@@ -108,6 +108,7 @@ class Answer:
     text: str = ""
     data: bytes = b""
     certificate: tuple[float, float] | None = None
+    request_id: str = ""
 
     def get(self, name: str) -> Any:
         """A field of the document. None if it is missing, or if the document is no object."""
@@ -339,7 +340,8 @@ class Client:
         except ValueError:
             text = self._cleaner.text(data[:MAX_REFUSAL].decode("utf-8", "replace"))
         text = text[:LONGEST_SENTENCE]
-        return Answer(response.status, document, text, data, _validity(response.certificate))
+        validity = _validity(response.certificate)
+        return Answer(response.status, document, text, data, validity, response.request_id)
 
     def _log(self, endpoint: Endpoint, method: str, path: str, outcome: str, begun: float) -> None:
         """Log a request without its query, which may have an application's token."""
@@ -420,7 +422,9 @@ class _HttpxConnections:
                 stream = response.extensions.get("network_stream")
                 tls = stream.get_extra_info("ssl_object") if stream else None
                 chunks: Any = response.stream
-                yield Incoming(response.status_code, chunks, tls.getpeercert() if tls else None)
+                certificate = tls.getpeercert() if tls else None
+                request_id = response.headers.get(REQUEST_ID, "")
+                yield Incoming(response.status_code, chunks, certificate, request_id)
         except httpx.TransportError as error:
             raise NoResponse(
                 error,

@@ -10,6 +10,8 @@ from collections.abc import Iterable, Mapping
 from contextlib import AbstractContextManager
 from typing import Any, NamedTuple, Protocol
 
+REQUEST_ID = "x-request-id"
+
 
 class Outgoing(NamedTuple):
     """A request. ``url`` has the path. The timeouts are seconds without progress."""
@@ -23,11 +25,15 @@ class Outgoing(NamedTuple):
 
 
 class Incoming(NamedTuple):
-    """A response. ``chunks``: its body, still unread. ``certificate``: from ``getpeercert``."""
+    """A response. ``chunks``: its body, still unread. ``certificate``: from ``getpeercert``.
+
+    ``request_id``: the value of the header REQUEST_ID.
+    """
 
     status: int
     chunks: Iterable[bytes]
     certificate: Mapping[str, Any] | None
+    request_id: str = ""
 
 
 class NoResponse(Exception):

@@ -81,6 +81,16 @@ def noted_defaults(text: str) -> dict[str, int]:
     return defaults
 
 
+def undecided_minimums(text: str) -> set[str]:
+    """Find the slices whose minAvailable may be the user's, or written by version 0.11."""
+    unnoted = {
+        str(values["slices"][0].get("artifact"))
+        for table, values in _tables(text)
+        if _is_slice(table, values) and UNNOTED.match(table)
+    }
+    return unnoted.difference(noted_defaults(text))
+
+
 def _is_slice(table: str, values: Data) -> bool:
     return table.lstrip().startswith("[[") and isinstance(values.get("slices"), list)
 

@@ -10,7 +10,7 @@ A drain never ends if every other node on duty already has an instance of a slic
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 
 from ..basics.causes import in_words, once_each, with_members
@@ -19,6 +19,7 @@ from .failures import Event
 from .look import NO_VIEW, Layout, Look
 from .model import DECOMMISSIONED, DRAINING, ON_DUTY
 from .placement import FAILED, LEAVING, only_host_of, unsettled
+from .plan import Step
 from .report import short
 
 # Refusals that the option ``allow`` overrides. ``no_room`` only counts for APIs that do not show
@@ -133,6 +134,18 @@ def _without_room(seen: Layout, node: str, artifact: str) -> Finding | None:
         advice += ", or run one instance less"
         option = MAKE_ROOM
     return Finding("others" if others else "no_room", f"{problem} {advice}.", option)
+
+
+def ended_drains(look: Look, steps: Sequence[Step], removed: Collection[str]) -> list[str]:
+    """Say which drained members these steps put back on duty: any start does that."""
+    started = {step.node for step in steps if step.action != "stop"}.difference(removed)
+    states = look.layout.states
+    return [
+        f"{node} is drained, and returns to duty when it restarts. Instance counts that its drain"
+        " has lowered are restored."
+        for node in sorted(started)
+        if states.get(node) in (DRAINING, DECOMMISSIONED) and look.view(node) in look.answering
+    ]
 
 
 def why_not_drained(look: Look, node: str) -> list[str]:

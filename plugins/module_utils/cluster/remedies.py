@@ -102,6 +102,7 @@ REMEDIES = {
     "downgraded": DEPLOY,
     "lowered": Remedy(SITE),
     "fewer_instances": Remedy(SITE),
+    "unheld_count": Remedy(SITE),
     "slice_instances": BY_HAND,
     "unreadable_drain": BY_HAND,
     "small_heap": Remedy(RESTART),

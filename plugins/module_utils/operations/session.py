@@ -65,7 +65,8 @@ class Session(ABC):
     ``disk_lists``: the peer lists on the hosts' disks, for an API that shows none. ``history``:
     what was seen and waited for, where a task returns it. ``hanging``: members that hung when they
     were asked. They are asked last for the next thing. ``places``: the URL at which each member
-    answered last. ``last``: the last look. Questions and writes go to its members.
+    answered last. ``last``: the last look. Questions and writes go to its members. ``owner``: the
+    one object that changes counts and minimums in this task. Its generation builds it.
     """
 
     params: Options
@@ -84,9 +85,10 @@ class Session(ABC):
     history: History | None = None
     hanging: list[str] = field(default_factory=list)
     actions: list[Data] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)  # for the result of aether_node
+    warnings: list[str] = field(default_factory=list)  # for the result of the task
     entries: Entries = field(default_factory=Entries)
     places: dict[str, str] = field(default_factory=dict)
+    owner: object = None
 
     def __post_init__(self) -> None:
         given = self.params.get

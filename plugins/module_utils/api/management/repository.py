@@ -60,5 +60,5 @@ class Repository:
 
 
 def folder_of(artifact: str) -> str:
-    group, name, version = artifact.split(":")
+    group, name, version, *_classifier = artifact.split(":")
     return "%s/%s/%s" % (group.replace(".", "/"), name, version)

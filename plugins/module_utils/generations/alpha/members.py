@@ -26,7 +26,7 @@ from .drains.lowered_counts import lowered_counts
 from .drains.required_drains import refused_drains
 from .instances import missing_instances
 from .instances.lost_subscriptions import read_delivery
-from .instances.route_guard import RouteGuard
+from .instances.owner import owner_of
 from .node_change import NodeChange
 from .order.changes import plan_changes
 from .order.leaving import once_drained
@@ -95,7 +95,7 @@ class Members:
         if any(count > look.layout.targets[artifact] for artifact, count in given_up(look).items()):
             # A blueprint would unload them, and their subscriptions.
             with best_effort(session, "unload surplus instances"):
-                RouteGuard(session).unload_surplus()
+                owner_of(session).unload_surplus()
             look = session.observe()
         return missing_instances.start_missing(session, look)
 

@@ -59,7 +59,7 @@ from .dialect.api import v1
 from .drains import drain
 from .drains.eviction import Eviction
 from .instances.autoscaling import undo_autoscaling
-from .instances.route_guard import RouteGuard
+from .instances.owner import owner_of
 from .order.changes import check_step
 from .order.leaving import leaving_during
 from .order.ordering import proposed_leader
@@ -141,9 +141,12 @@ class NodeChange:
         session, step, node, state = self.session, self.step, self.name, self.state
         session.disk_lists, arrival = dict(step.disk_lists), Arrival()
         starts = state != "stopped" and not session.check_mode
+        log = StepLog(session.folder)
+        if not self.is_start_after_reboot():
+            log.note_stuck_drain(False)
         leads = self.may_go_ahead() and not session.check_mode
         if self.stops_undrained():
-            StepLog(session.folder).note_undrained(node)
+            log.note_undrained(node, self.not_drained)
         numbers = step.numbers if step.count else wanted_numbers(session.last)
         hangs_connected = is_silent_but_connected(session.last, node)
         if step.reboot and state == "stopped":
@@ -169,7 +172,7 @@ class NodeChange:
             wait_until_gone(session, node, GATE_TIMEOUT)
         if numbers and not (session.check_mode or step.precedes_urgent):
             self.keep_numbers(numbers)
-            RouteGuard(session).repair()  # keepers leave that to a play that holds the lock
+            owner_of(session).repair()  # keepers leave that to a play that holds the lock
         if starts and step.restores_counts_among and self.eviction:
             self.eviction.begin_restoring()
         if step.count:
@@ -227,7 +230,7 @@ class NodeChange:
     def may_go_ahead(self) -> bool:
         """Prepare, drain, and check the step. True if the node leads."""
         session, step = self.session, self.step
-        if step.reboot and self.state != "stopped":  # it is down, so a start can only help
+        if self.is_start_after_reboot():  # it is down, so a start can only help
             return False
         # In check mode, a plan has checked the JARs.
         if step.action != "stop" and not (session.check_mode and step.count):
@@ -247,17 +250,20 @@ class NodeChange:
             self.eviction.keep_room(step.most_instances)
             self.not_drained = self.eviction.run()
         else:
-            self.eviction.guard.before_drain(self.name, keep_room=False)
+            owner_of(session).before_drain(self.eviction.leeway, keep_room=False)
         if self.not_drained:
             session.say(NOT_DRAINED % (self.name, self.not_drained))
         if self.eviction and (leads or self.changes_leader()):
             self.eviction.before_leader_changes()
         return self.check()
 
+    def is_start_after_reboot(self) -> bool:
+        return bool(self.step.reboot) and self.state != "stopped"
+
     def stops_undrained(self) -> bool:
         """Tell whether the member stops with instances, although the inventory asks for a drain."""
         step = self.step
-        is_start = self.state == "started" or (step.reboot and self.state != "stopped")
+        is_start = self.state == "started" or self.is_start_after_reboot()
         if is_start or self.session.check_mode or not (step.graceful or step.drains_first):
             return False
         look = self.session.last
@@ -287,7 +293,7 @@ class NodeChange:
         session = self.session
         if session.check_mode or not read_routing(session).delivery.repairable_problems():
             return False
-        RouteGuard(session).repair()
+        owner_of(session).repair()
         return True
 
     @cached_property
@@ -462,9 +468,8 @@ class NodeChange:
 
     def try_out(self, seconds: float, can_roll_back: bool) -> None:
         """Watch the member as a canary. If it fails, take it out of service for its rollback."""
-        if self.eviction and self.eviction.lowered:  # on trial it has to run its slices
-            drain.settle(self.session)
-            del self.eviction  # its counts are no longer lowered
+        if self.eviction and owner_of(self.session).debts.lowered():
+            drain.settle(self.session)  # on trial it has to run its slices
         canary = Canary(self.params, self.session)
         try:
             canary.watch(seconds)
@@ -483,14 +488,21 @@ class NodeChange:
             session.observe()
         room = len(self.step.peers or session.last.ids)
         if autoscaled(numbers, session.last, room) and self.eviction:
-            now, lowered = wanted_numbers(session.last), self.eviction.lowered
+            now = wanted_numbers(session.last)
+            lowered = owner_of(session).debts.lowered()
             own = {a: now[a] for a in now if a in lowered and now[a][0] == lowered[a]["to"]}
             numbers = {**numbers, **own}
-        said = undo_autoscaling(session, numbers, room)
+        try:
+            said = undo_autoscaling(session, numbers, room)
+        except AetherError as error:  # the member itself has changed as planned
+            sentence = f"What Aether's autoscaler has changed stays so. {error.message}"
+            session.say(sentence)
+            StepLog(session.folder).note_warning(sentence)
+            return
         if said:
             session.say(" ".join(said))
             session.say(make_whole(session, SETTLE_TIMEOUT))
-            RouteGuard(session).repair()
+            owner_of(session).repair()
 
     def wait_until_in_sync(self, done: Data, led: bool = False) -> Arrival:
         """Restart the node until it is in sync. Raises AetherError after the last attempt.

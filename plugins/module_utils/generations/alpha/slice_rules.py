@@ -23,11 +23,12 @@ from ...cluster.needs import (
     refusals_of,
 )
 from ...cluster.new_version import lost_messages
+from ...cluster.slice_plan import SlicePlan
 from ...host.jars.slice_jar import read_slice
 from ...operations.generation import JarStore
 from ...operations.session import Session
 from ...operations.via_leader import able, ask, ask_members
-from .instances.autoscaling import own_minimum
+from .instances.minimums import own_minimum
 
 
 class SliceRules:
@@ -48,6 +49,12 @@ class SliceRules:
 
     def own_minimum(self, artifact: str) -> int | None:
         return own_minimum(self.session, artifact)
+
+    def role_for(self, plan: SlicePlan) -> str:
+        """An OPERATOR cannot delete a blueprint, which a new slice or version may need."""
+        running = plan.current.slices if plan.current else {}
+        changes_only_numbers = plan.step == "apply" and plan.counts.keys() == running.keys()
+        return "OPERATOR" if plan.step == "scale" or changes_only_numbers else "ADMIN"
 
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         return objections

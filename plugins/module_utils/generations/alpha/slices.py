@@ -6,7 +6,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Collection, Mapping, Sequence
 
 from ...api.client import EndpointTrouble
@@ -19,15 +18,16 @@ from ...cluster.model import View
 from ...cluster.serving_capacity import Room
 from ...cluster.slice_plan import Outcome, Policy, SlicePlan
 from ...operations.applications.slices import PlainSlices
+from ...operations.generation import UnheldCount
 from ...saving.saved import Saved
 from .deploying.executor import Executor
 from .deploying.restoration import Restoration
 from .deploying.rollout import Rollout
+from .dialect.clock import read_clock
 from .drains.removal_room import make_room_for_removal
-from .instances.autoscaling import minimums_for
-from .instances.held_counts import hold_counts
-from .instances.moves import Moves
-from .instances.route_guard import RouteGuard
+from .instances.held_counts import hold_counts, unheld_counts
+from .instances.minimums import minimums_for
+from .instances.owner import Leeway, owner_of
 
 LONGEST_START = 120.0  # seconds that the product gives a loaded slice to become active
 
@@ -42,16 +42,17 @@ class Slices(PlainSlices):
         return Restoration(self.session, saved)
 
     def lower_where_easy(self, counts: Mapping[str, int], leaving: Collection[str]) -> None:
-        session = self.session
-        moves = Moves(session)
-        moves.allow(minimums_for(session, counts))
-        moves.drop_unplaced(counts)
-        guard = RouteGuard(session, moves, spared=leaving)
-        guard.lower_where_easy(counts)
-        guard.align_blueprints()
+        owner = owner_of(self.session)
+        owner.moves.allow(minimums_for(self.session, counts))
+        owner.moves.drop_unplaced(counts)
+        owner.lower_where_easy(counts, Leeway(spared=leaving))
+        owner.align_lowered_counts()
 
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return hold_counts(self.session, counts)
+
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[UnheldCount]:
+        return unheld_counts(self.session, counts)
 
     def make_room(self, room: Room) -> set[str]:
         return make_room_for_removal(self.session, room)
@@ -64,11 +65,11 @@ class Slices(PlainSlices):
         return pinned
 
     def repair_routes(self) -> list[str]:
-        guard = RouteGuard(self.session)
-        return guard.forecast({}) if self.session.check_mode else guard.finish()
+        owner = owner_of(self.session)
+        return owner.forecasts.of_counts({}) if self.session.check_mode else owner.finish()
 
     def extra_instances(self) -> dict[str, Extra]:
-        return RouteGuard(self.session).extras()
+        return owner_of(self.session).extras()
 
     def proven_starts(self, views: Sequence[View]) -> set[tuple[str, str]]:
         return set[tuple[str, str]]().union(*self.session.client.ask_all(self._started_on, views))
@@ -76,13 +77,13 @@ class Slices(PlainSlices):
     def _execute(self, plan: SlicePlan) -> Outcome:
         """A step must be quick, so leaving slices are not scaled down first."""
         executor = Executor(self.session, plan)
-        guard = executor.guard
+        owner = owner_of(self.session)
 
         def protect_routes() -> None:
-            extras = guard.extras()  # a rollback makes none of them a wanted instance
-            guard.want({a: count for a, count in plan.counts.items() if a not in extras})
+            extras = owner.extras()  # a rollback makes none of them a wanted instance
+            owner.want({a: count for a, count in plan.counts.items() if a not in extras})
             if not self.session.check_mode:
-                guard.before_removal(plan.leaving)
+                owner.before_removal(plan.leaving)
 
         return executor.run(protect_routes)
 
@@ -90,10 +91,11 @@ class Slices(PlainSlices):
         """Find the instances of a member that have become active, by its own events."""
         try:
             events = self.session.ask(view.id, self.session.dialect.slice_events)
+            now = self.session.ask(view.id, read_clock)
         except EndpointTrouble:
             return set()
         own_events = [event for event in events if event.node == view.id]
-        started = past_their_start(own_events, utc(time.time() - OLD_AFTER))
+        started = past_their_start(own_events, utc(now - OLD_AFTER))
         if (view.uptime or 0) < LONGEST_START:
             return started
         # It keeps only its latest events. A start that is under way would be among them.

@@ -15,6 +15,7 @@ from ...cluster.delivery import Sections
 from ...cluster.libraries import Library
 from ...cluster.needs import Manifest, MemberSettings, Needs, doubts_about, newer_libraries
 from ...cluster.new_version import lost_messages
+from ...cluster.slice_plan import SlicePlan
 from ...operations.generation import JarStore
 from ...operations.session import Session
 from . import configured
@@ -43,6 +44,9 @@ class SliceRules:
 
     def own_minimum(self, artifact: str) -> int | None:
         return self.session.last.layout.minimums[artifact]
+
+    def role_for(self, plan: SlicePlan) -> str:
+        return "OPERATOR" if plan.step == "scale" and not plan.new_minimum else "ADMIN"
 
     def final_objections(self, objections: Sequence[Finding]) -> Sequence[Finding]:
         """A blueprint may be invalid until the members have its JARs."""

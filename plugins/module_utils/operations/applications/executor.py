@@ -129,9 +129,9 @@ class Executor:
             now = compare_blueprint(session, blueprint, self.plan.policy, self._documents)
             return self._is_listed() != was_listed or not now.changes
 
-        request = session.dialect.apply(blueprint.text)
+        why = "; ".join(self.plan.changes)
         try:
-            answer = self._write(request, "; ".join(self.plan.changes), is_shown)
+            answer = self._send_blueprint(blueprint, why, self._looking_again(is_shown))
         except WriteFailed as error:
             if error.lacks_artifact:
                 error.message += WHERE_JARS_GO
@@ -139,6 +139,12 @@ class Executor:
         for sentence in session.dialect.not_bound(answer):
             session.say(sentence)
             self.remark(sentence)
+
+    def _send_blueprint(
+        self, blueprint: Blueprint, why: str, took_effect: Callable[[], bool]
+    ) -> Answer:
+        request = self.session.dialect.apply(blueprint.text)
+        return write_through(self.session, request, why, took_effect)
 
     def _delete(self, why: str) -> None:
         session = self.session
@@ -158,10 +164,10 @@ class Executor:
         return any(document.id == self.plan.id for document in self._documents)
 
     def _write(self, request: Write, why: str, is_shown: Callable[[], bool]) -> Answer:
-        def took_effect() -> bool:
-            return bool(self.session.observe().reliable) and is_shown()
+        return write_through(self.session, request, why, self._looking_again(is_shown))
 
-        return write_through(self.session, request, why, took_effect)
+    def _looking_again(self, is_shown: Callable[[], bool]) -> Callable[[], bool]:
+        return lambda: bool(self.session.observe().reliable) and is_shown()
 
     def _write_notes(self, blueprint: Blueprint | None) -> None:
         """Keep the file of the applied blueprint for saved states. None: it was deleted."""

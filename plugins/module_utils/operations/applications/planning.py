@@ -15,12 +15,14 @@ from dataclasses import replace
 from ...basics.errors import AetherError
 from ...basics.findings import Finding
 from ...basics.names import base
+from ...cluster.blueprint_text import undecided_minimums
 from ...cluster.blueprints import Blueprint, Document, Slice
 from ...cluster.failures import removed_by_product
 from ...cluster.look import Layout
 from ...cluster.refusals import unsafe_to_write
 from ...cluster.slice_plan import Policy, SlicePlan, plan_apply, plan_delete, plan_scale
 from ...cluster.succession import running_version, with_id
+from ...saving.blueprint_files import without_counts
 from ..session import Session
 from ..via_leader import ask, key_refusals, nobody_answers
 from .messages import refused
@@ -124,17 +126,22 @@ def _has_other_settings(session: Session, plan: SlicePlan, blueprint: Blueprint)
     had_default = {entry.artifact for entry in noted.slices if entry.default_minimum}
     if any(s.artifact in had_default and not s.default_minimum for s in blueprint.slices):
         return True  # the same minimum is the user's from now on
-    kept = noted if noted.counts == plan.current.slices else Blueprint("", ())
-    return kept.text != blueprint.text and (kept.more or blueprint.more)
+    if plan.policy.keep_file and undecided_minimums(noted.text) - undecided_minimums(
+        blueprint.text
+    ):
+        return True  # only this file tells whose they are
+    if not (noted.more or blueprint.more):
+        return False
+    is_kept = noted.counts == plan.current.slices
+    return not (is_kept and without_counts(noted) == without_counts(blueprint))
 
 
 def _if_writable(session: Session, plan: SlicePlan) -> SlicePlan:
-    """Add the reasons against any write. Scaling takes a lower role (docs/product.md 7)."""
+    """Add the reasons against any write."""
     if not plan.changes:
         return plan
     unsafe = unsafe_to_write(session.last, "starting" in plan.policy.allowed)
-    only_scales = plan.step == "scale" and not plan.new_minimum
-    unauthorized = key_refusals("OPERATOR" if only_scales else "ADMIN", session)
+    unauthorized = key_refusals(session.slice_rules.role_for(plan), session)
     return replace(plan, refusals=(*plan.refusals, *unsafe, *unauthorized))
 
 

@@ -76,6 +76,9 @@ class PlainSlices:
     def hold_counts(self, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
         return [], []
 
+    def unheld_counts(self, counts: Mapping[str, int]) -> list[generation.UnheldCount]:
+        return []
+
     def make_room(self, room: Room) -> set[str]:
         self.lower_where_easy(room.wanted, room.leaving)  # its drains need no free member
         return set()

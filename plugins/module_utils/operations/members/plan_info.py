@@ -16,6 +16,7 @@ from ...basics.findings import Finding
 from ...basics.options import options
 from ...basics.times import utc
 from ...basics.waiting import Polled
+from ...cluster.drain_plan import ended_drains
 from ...cluster.host import Host, read_hosts
 from ...cluster.load import Load
 from ...cluster.look import Look
@@ -286,6 +287,7 @@ def _as_data(
 ) -> Data:
     """The plan as roles and filters read it."""
     summary = plan.summary() + effect_on_clients(session, plan, hosts)
+    summary += ended_drains(look, plan.steps, want.remove)
     if not plan.anew:
         is_graceful = all(host.graceful for host in hosts if host.is_reached)
         cpus = [load.cpu for load in loads if load.cpu is not None]

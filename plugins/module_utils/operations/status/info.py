@@ -199,6 +199,10 @@ def _count_drift(session: Session, params: Options) -> list[ToFix]:
     if higher := plan.to_raise(len(session.last.layout.on_duty)):
         changes = describe_changes(plan.running, higher)
         to_fix.append(ToFix("fewer_instances", f"{VARIABLE} asks for more instances: {changes}."))
+    with suppress(AetherError):  # the blueprints could be read a moment ago
+        for unheld in session.slices.unheld_counts(plan.ruled.counts):
+            code = "unheld_count" if unheld.can_be_held else "slice_instances"
+            to_fix.append(ToFix(code, unheld.sentence))
     return to_fix
 
 

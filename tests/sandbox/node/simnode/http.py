@@ -7,8 +7,10 @@
 from __future__ import annotations
 
 import asyncio
+import functools
 import json
 import ssl
+import string
 from typing import Any, Callable, NamedTuple, Optional
 from weakref import WeakValueDictionary
 
@@ -29,6 +31,7 @@ class Response(NamedTuple):
     status: int
     body: Any  # dict or list: JSON; str or bytes: as it is
     content_type: str = "application/json; charset=UTF-8"
+    request_id: str = ""
 
     def content(self) -> bytes:
         if isinstance(self.body, bytes):
@@ -38,8 +41,30 @@ class Response(NamedTuple):
 
     def encode(self) -> bytes:
         body = self.content()
-        head = "HTTP/1.1 %d %s\r\ncontent-type: %s\r\ncontent-length: %d\r\nconnection: keep-alive\r\n\r\n" % (self.status, REASONS.get(self.status, "-"), self.content_type, len(body))
-        return head.encode() + body
+        head = "HTTP/1.1 %d %s\r\ncontent-type: %s\r\ncontent-length: %d\r\nconnection: keep-alive\r\n" % (self.status, REASONS.get(self.status, "-"), self.content_type, len(body))
+        if self.request_id:
+            head += "x-request-id: %s\r\n" % self.request_id
+        return head.encode() + b"\r\n" + body
+
+
+def with_request_ids(handle, wall_ms: Callable[[], int]):
+    """Give each response an id as the real node does: a KSUID, which begins with the second of the node's clock."""
+
+    async def handle_with_id(request: Request) -> Response:
+        response = await handle(request)
+        return response._replace(request_id=_request_id(wall_ms() // 1000))
+
+    return handle_with_id
+
+
+@functools.lru_cache(maxsize=16)
+def _request_id(second: int) -> str:
+    """Its random part is zero, because nothing reads it."""
+    number, digits = (second - 1_400_000_000) << 128, ""
+    for _place in range(27):
+        number, digit = divmod(number, 62)
+        digits = (string.digits + string.ascii_uppercase + string.ascii_lowercase)[digit] + digits
+    return "req-" + digits
 
 
 class HttpServer:

@@ -24,7 +24,7 @@ from .application import Application
 from .consensus import Consensus
 from .duties import Duties
 from .history import History
-from .http import HttpServer
+from .http import HttpServer, with_request_ids
 from .meter import Meter
 from .network import BEAT, Network
 from .repository import Repository
@@ -70,7 +70,7 @@ class Node:
         self._tasks: set = set()
         self._done, self._code = asyncio.Event(), 0  # a node may be ended before it runs
         api = RunbookApi(self) if settings.api == RUNBOOK else Api(self)
-        self.http = HttpServer(api, lambda: self.frozen)
+        self.http = HttpServer(with_request_ids(api, self.wall_ms), lambda: self.frozen)
         self.app_http = HttpServer(self.application.serve, lambda: self.frozen, self.application.is_simple)
 
     # --- what its parts ask it --------------------------------------------------------------------------------

@@ -5,14 +5,15 @@
 """Carries out a plan on the April builds: it retries lost races, and keeps extra instances.
 
 A lower count would unload all surplus instances at once. So they stay as extra instances while the
-rest of the change is made. The guard of routes unloads them afterwards.
+rest of the change is made. The owner unloads them afterwards.
 """
 
 from __future__ import annotations
 
 import itertools
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
+from ....api.client import Answer
 from ....cluster.blueprints import Blueprint, with_counts
 from ....cluster.look import Look
 from ....cluster.report import short
@@ -23,10 +24,10 @@ from ....operations.applications.follow import wait_until_removed
 from ....operations.applications.new_events import NewEvents
 from ....operations.applications.released import read_documents
 from ....operations.session import Session
+from ..instances.applying import keep_from_removal, send_blueprint
 from ..instances.missing_instances import before_deletion
-from ..instances.moves import Moves
-from ..instances.races import RaceWatch, StartAnew, TryAgain, keep_from_removal
-from ..instances.route_guard import RouteGuard
+from ..instances.owner import owner_of
+from ..instances.races import RaceWatch, StartAnew, TryAgain
 from ..instances.route_plan import Move
 
 
@@ -35,7 +36,7 @@ class Executor(executor.Executor):
 
     def __init__(self, session: Session, plan: SlicePlan, has_rollback: bool = False):
         super().__init__(session, plan)
-        self.guard = RouteGuard(session)
+        self.owner = owner_of(session)
         self.interim: dict[str, int] = {}  # counts that stand in for the requested ones
         self.applied = plan.blueprint  # as it was sent, with such counts
         self._has_rollback = has_rollback and bool(plan.running)
@@ -50,15 +51,15 @@ class Executor(executor.Executor):
         self.expect_count(artifact, count)
 
     def hold_extras(self) -> None:
-        for artifact, extra in self.guard.extras().items():
+        for artifact, extra in self.owner.extras().items():
             if self.plan.counts.get(artifact):
                 self.hold_at(artifact, extra.running)
 
     def _prepare(self) -> None:
         super()._prepare()
         if self.plan.new_minimum:
-            Moves(self.session).allow({self.plan.artifact: self.plan.new_minimum})
-        self.guard.outlast_repeated_writes(self._changes_of_counts())
+            self.owner.moves.allow({self.plan.artifact: self.plan.new_minimum})
+        self.owner.outlast_repeated_writes(self._changes_of_counts())
         if self.plan.current and self.plan.step in ("delete", "replace"):
             before_deletion(self.session, self.plan.current)
 
@@ -72,10 +73,10 @@ class Executor(executor.Executor):
     def _carry_out(self) -> None:
         self.hold_extras()
         if self.plan.step == "scale" and self.plan.artifact in self.interim:
-            return  # the guard unloads; an instance that is missing meanwhile is no obstacle
+            return  # the owner unloads; an instance that is missing meanwhile is no obstacle
         super()._carry_out()
         if not (self.outcome.failure or self.session.check_mode):
-            self.guard.repair()
+            self.owner.repair()
 
     def _send_and_wait(self) -> None:
         plan = self.plan
@@ -122,15 +123,20 @@ class Executor(executor.Executor):
         # Applied only once, a running blueprint is removed when an instance fails later.
         is_running = any(entry.artifact in self.running for entry in blueprint.slices)
         if self.plan.has_calls or is_running:
-            keep_from_removal(self.session, self.applied.text)
+            keep_from_removal(self.session, blueprint.id, self.applied.text)
         self._write_notes(self.applied)
+
+    def _send_blueprint(
+        self, blueprint: Blueprint, why: str, took_effect: Callable[[], bool]
+    ) -> Answer:
+        return send_blueprint(self.session, blueprint.id, blueprint.text, why, took_effect)
 
     def _observe(self) -> Look:
         """Also repair the routes of the slices that run on."""
         self.session.observe()
         wanted = self.expected.wanted
         changing = [a for a, count in wanted.items() if not (count and a in self.running)]
-        if self.guard.start_repair(changing):
+        if self.owner.start_repair(changing):
             self.session.observe()
             self.hold_extras()
         return self.session.last

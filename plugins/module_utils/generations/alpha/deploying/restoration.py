@@ -19,9 +19,10 @@ from ....operations.session import Session
 from ....saving.difference import Step, counts_after
 from ....saving.saved import Saved
 from ....saving.state import State
-from ..instances.autoscaling import minimums_for
-from ..instances.races import MOST_TRIES, Races, keep_from_removal
-from ..instances.route_guard import RouteGuard
+from ..instances.applying import keep_from_removal
+from ..instances.minimums import minimums_for
+from ..instances.owner import owner_of
+from ..instances.races import MOST_TRIES, Races
 
 
 class Restoration:
@@ -30,7 +31,7 @@ class Restoration:
     def __init__(self, session: Session, saved: Saved):
         self._session = session
         self._saved = saved
-        self._guard = RouteGuard(session)
+        self._owner = owner_of(session)
         self._counts: dict[str, int] = {}  # all that the restore sets; 0 removes a slice
         self._changing: set[str] = set()  # slices that start or leave
         self._applied: set[str] = set()
@@ -66,45 +67,47 @@ class Restoration:
         if step.kind == "blueprint":
             self._applied |= step.value.own
             if any(map(self._calls_others, step.value.own)):
-                keep_from_removal(self._session, self._saved.text(step.name))
+                keep_from_removal(self._session, step.name, self._saved.text(step.name))
 
     def watch(self, look: Look, pending: Collection[str]) -> bool:
-        self._guard.start_repair(self._changing)
+        self._owner.start_repair(self._changing)
         if self._round and pending:
             self._round.follow(look, pending, self._applied)
         return bool(self._round and self._round.lost)
 
     def finish(self) -> list[str]:
         if self._session.check_mode:
-            return self._guard.forecast(self._counts)
+            return self._owner.forecasts.of_counts(self._counts)
         self._lower(self._counts)
-        return self._guard.finish()
+        return self._owner.finish()
 
     def _make_way(self, step: Step, counts: Mapping[str, int]) -> bool:
         """Unload what a step would. False if it must not be sent: ``finish`` lowers that count."""
         leaving = [artifact for artifact, count in counts.items() if not count]
         if self._session.check_mode:
-            lowered = {a: counts[a] for a in self._guard.want(counts) if counts.get(a)}
-            self._guard.preview_lowering(lowered)
-            self._guard.preview_protection(leaving, fixed=counts)
+            lowered = {a: counts[a] for a in self._owner.want(counts) if counts.get(a)}
+            self._owner.forecasts.list_lowering(lowered)
+            self._owner.forecasts.list_protection(leaving, fixed=counts)
             return step.kind != "count" or not lowered
         running = self._session.observe().layout.targets
         if step.kind == "count":
-            self._guard.want(counts, blocked=minimums_for(self._session, counts))
-            return step.name not in self._guard.extras()
-        self._guard.want(counts)
+            self._owner.want(counts, blocked=minimums_for(self._session, counts))
+            return step.name not in self._owner.extras()
+        self._owner.want(counts)
         self._changing.update(leaving, counts.keys() - running.keys())
         if not self._lower(counts):
-            self._session.say("The restore continues. Requests may fail for a few seconds.")
-            self._guard.lower_at_once(self._surplus(counts))
-        self._guard.before_removal(leaving, fixed=counts)
+            self._session.say("The restore continues.")
+            self._owner.lower_at_once(self._surplus(counts))
+        self._owner.before_removal(leaving, fixed=counts)
+        if step.kind == "blueprint":
+            self._owner.before_replacement(leaving)
         return True
 
     def _lower(self, counts: Mapping[str, int]) -> bool:
         """Unload the instances above these counts. False if some cannot go safely."""
         try:
             if surplus := self._surplus(counts):
-                self._guard.lower(surplus)
+                self._owner.lower(surplus)
         except AetherError as error:
             if error.kind != "routes_at_risk":
                 raise
@@ -113,7 +116,7 @@ class Restoration:
         return True
 
     def _surplus(self, counts: Mapping[str, int]) -> dict[str, int]:
-        return {a: counts[a] for a in self._guard.extras() if counts.get(a)}
+        return {a: counts[a] for a in self._owner.extras() if counts.get(a)}
 
     def _calls_others(self, artifact: str) -> bool:
         jars = self._saved.jars

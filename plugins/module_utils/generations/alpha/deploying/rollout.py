@@ -2,7 +2,7 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""A requested change of slices on the April builds, with the guard of routes around it.
+"""A requested change of slices on the April builds, which keeps the routes reachable.
 
 The order: scale leaving slices down, make the change with interim counts, unload the surplus one
 instance at a time, repair what is lost, and start the instances that were held back.
@@ -25,7 +25,7 @@ from ....operations.applications.released import former_blueprint, read_document
 from ....operations.applications.rollback import restore, roll_back, steps_back_to
 from ....operations.applications.slices import PlainRollout
 from ....operations.generation import JarStore
-from ..instances.missing_instances import apply_again
+from ..instances.applying import align_blueprints
 from . import stand_in
 from .executor import Executor
 
@@ -43,24 +43,24 @@ class Rollout(PlainRollout):
 
     def __init__(self, executor: Executor):
         super().__init__(executor)
-        self._guard = executor.guard
+        self._owner = executor.owner
         self._lowered: dict[str, int] = {}  # requested counts below those that run
 
     @contextmanager
     def guarding_routes(self) -> Iterator[None]:
         if not self.plan.changes:
-            self._guard.want(self.plan.counts)  # an extra instance may be a wanted one from now on
+            self._owner.want(self.plan.counts)  # an extra instance may be a wanted one from now on
         if self.session.check_mode:
-            self.executor.remark(*self._guard.forecast(self.plan.counts))
+            self.executor.remark(*self._owner.forecasts.of_counts(self.plan.counts))
             yield
-            self._guard.preview_lowering(self._lowered)
+            self._owner.forecasts.list_lowering(self._lowered)
             return
         with super().guarding_routes():
             yield
             self._unload_surplus()
         self._end_interim_counts()
-        if self.plan.new_minimum:
-            self._align_blueprint()
+        if self.plan.new_minimum:  # it was applied with the previous count
+            align_blueprints(self.session, [self.plan.artifact])
 
     def carry_out(self) -> Outcome:
         return self.executor.run(self._preview if self.session.check_mode else self._protect_routes)
@@ -76,35 +76,41 @@ class Rollout(PlainRollout):
     def retire(self, previous: Blueprint | None) -> None:
         self.stop_stand_in(previous)
         self._wait_until_unloaded([*self.plan.gone, *map(stand_in.copy_of, self.plan.gone)])
-        self._guard.repair()
+        self._owner.repair()
 
     def member_to_restart(self) -> str:
-        return self._guard.member_to_restart()
+        return self._owner.member_to_restart()
 
     def _finish(self) -> list[str]:
-        return self._guard.finish()
+        return self._owner.finish()
 
     # --- before the first write of the plan
 
     def _protect_routes(self) -> None:
         leaving = self.plan.leaving
-        self._guard.want(self.plan.counts)
-        self._lowered = self._requested(self._guard.extras())
-        self._guard.shrink(leaving, for_good=self.plan.step == "delete")
+        self._owner.want(self.plan.counts)
+        self._lowered = self._requested(self._owner.extras())
+        self._owner.shrink(leaving, for_good=self.plan.step == "delete")
         targets = self.session.last.layout.targets
         shrunk = {**self.plan.running, **{a: targets.get(a, 0) for a in leaving}}
         self.executor.running = {artifact: count for artifact, count in shrunk.items() if count}
-        has_gap = self._guard.before_removal(leaving)
-        if leaving and (has_gap or self._guard.extras()):
+        has_gap = self._owner.before_removal(leaving)
+        if leaving and (has_gap or self._owner.extras()):
             self._keep_room()
+        self._before_replacement()
+
+    def _before_replacement(self) -> None:
+        if self.plan.step == "apply":  # a deletion makes the autoscaler forget the version
+            self._owner.before_replacement(self.plan.gone)
 
     def _preview(self) -> None:
         """List the writes that ``_protect_routes`` would begin with."""
-        extras = self._guard.want(self.plan.counts)
+        extras = self._owner.want(self.plan.counts)
         self._lowered = self._requested(extras)
-        self._guard.preview_removal(self.plan.leaving, for_good=self.plan.step == "delete")
+        self._owner.forecasts.list_removal(self.plan.leaving, for_good=self.plan.step == "delete")
         for artifact in self._lowered:
             self.executor.hold_at(artifact, extras[artifact].running)
+        self._before_replacement()
 
     def _requested(self, extras: Mapping[str, object]) -> dict[str, int]:
         return {a: count for a, count in self.plan.counts.items() if count and a in extras}
@@ -140,7 +146,7 @@ class Rollout(PlainRollout):
     def _lower(self) -> bool:
         """Return False if the surplus stays: a deployment only warns of extra instances."""
         try:
-            self._guard.lower(self._lowered)
+            self._owner.lower(self._lowered)
         except AetherError as error:
             if error.kind != "routes_at_risk":
                 raise
@@ -149,13 +155,12 @@ class Rollout(PlainRollout):
             if "lost_routes" not in self.plan.policy.allowed:
                 error.message += CONTINUE_AFTER_RESTART
                 raise
-            self.session.say("Requests may fail until lost routes are repaired.")
-            self._guard.lower_at_once(self._lowered)
+            self._owner.lower_at_once(self._lowered)
         return True
 
     def _wanted_numbers(self) -> Numbers:
         """Return the count and the minimum of each slice, without its extra instances."""
-        counts = {**wanted_counts(self._guard.extras()), **self._lowered}
+        counts = {**wanted_counts(self._owner.extras()), **self._lowered}
         numbers = wanted_numbers(self.session.last)
         return {a: [counts.get(a, count), minimum] for a, (count, minimum) in numbers.items()}
 
@@ -174,14 +179,6 @@ class Rollout(PlainRollout):
                 self.executor.remark(sentence)
                 former = former_blueprint(self.session, document, numbers)
                 restore(self.session, steps_back_to(self.session, former), self.plan.policy)
-
-    def _align_blueprint(self) -> None:
-        """The lower minimum was applied with the previous count, which a new leader could start."""
-        artifact = self.plan.artifact
-        numbers = wanted_numbers(self.session.last)
-        count = self.plan.counts[artifact]
-        if any(d.slices.get(artifact, 0) > count for d in read_documents(self.session)):
-            apply_again(self.session, numbers, {artifact: f"{artifact} has {count} instances."})
 
     def _end_interim_counts(self) -> None:
         """Apply the blueprint as it was requested, if it was sent with other counts."""

@@ -12,9 +12,10 @@ busy slices have their replacements, which is 3 s before the last of them unload
 
 from __future__ import annotations
 
+import time
 from collections.abc import Collection, Mapping
 
-from ....cluster.counters import Calls
+from ....cluster.counters import Calls, Counters, usage_between
 from ....cluster.model import View
 from ....operations.routes import read_routing
 from ....operations.session import Session
@@ -22,16 +23,34 @@ from ....operations.via_leader import ask_members
 from ..instances.moves import counted_hosts
 
 BUSY_SHARE = 0.5  # of the time that the member has spent on its busiest slice
+SHORTEST_PERIOD = 1.0  # seconds between the two readings
 
 
-def read_busy_slices(session: Session, member: str) -> set[str]:
-    """Find the member's busy slices with routes. Empty if it does not tell its counters."""
-    answers, _silent = ask_members(session, [member], session.dialect.read_counters)
-    calls = answers[member].calls if member in answers else {}
-    if not calls:
-        return set()
-    routed = read_routing(session).routes.keys() & set(session.last.layout.on(member))
-    return busiest({artifact: calls[artifact] for artifact in routed & calls.keys()})
+class BusySlices:
+    """Measures from now on, because a member's counters cover its whole life."""
+
+    def __init__(self, session: Session, member: str):
+        self._session = session
+        self._member = member
+        self._first = self._read_counters()
+
+    def read(self) -> set[str]:
+        """Find the member's busy slices with routes. Empty if it does not tell its counters."""
+        if self._first is None:
+            return set()
+        time.sleep(max(0.0, self._first.at + SHORTEST_PERIOD - time.monotonic()))
+        second = self._read_counters()
+        usage = usage_between(self._first, second) if second else None
+        if not (usage and usage.calls):
+            return set()
+        on_member = self._session.last.layout.on(self._member)
+        routed = read_routing(self._session).routes.keys() & set(on_member)
+        return busiest({a: calls for a, calls in usage.calls.items() if a in routed})
+
+    def _read_counters(self) -> Counters | None:
+        session = self._session
+        answers, _silent = ask_members(session, [self._member], session.dialect.read_counters)
+        return answers.get(self._member)
 
 
 def busiest(calls: Mapping[str, Calls]) -> set[str]:

@@ -13,7 +13,7 @@ undone, by this run or by the next.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from contextlib import nullcontext
 from http import HTTPStatus
 
@@ -27,27 +27,27 @@ from ....cluster.drain_plan import (
     what_is_left,
     why_not_drained,
 )
-from ....cluster.extra_instances import wanted_counts
 from ....cluster.look import NO_VIEW, Look
 from ....cluster.model import DECOMMISSIONED, ON_DUTY
 from ....cluster.placement import NEXT_SLICE_AFTER, SETTLING, unsettled
 from ....cluster.report import short
 from ....cluster.unasked import lacking_endpoints
-from ....operations.applications.released import read_held_slices
 from ....operations.members.drain import ARGUMENT_SPEC
 from ....operations.session import Session, common_result
+from ....operations.step_log import StepLog
 from ....operations.via_leader import WriteFailed, ask, key_refusals, refused
-from ..instances.autoscaling import own_minimum
+from ..instances.applying import restore_blueprints
 from ..instances.drain_progress import Strict, follow_drain
-from ..instances.intents import Intents, intents_of
-from ..instances.missing_instances import align_blueprints
-from ..instances.moves import OFF_DUTY, PATIENCE, Moves
-from ..instances.route_guard import RouteGuard
+from ..instances.minimums import own_minimum
+from ..instances.moves import OFF_DUTY, PATIENCE
+from ..instances.owner import Leeway, owner_of
 from ..instances.route_plan import Move
-from .room import MAY_FAIL, make_room
+from ..instances.route_tables import names
+from .room import make_room
 
 LOADS = ("LOAD", "LOADING")
 
+MAY_FAIL = "Making room can cost routes, so requests may fail until the slices have moved."
 RESTART_FIRST = "Run the playbook rolling_restart, which announces the routes, and drain again."
 NOT_RESTORED = "Not restored: {}. When status shows a healthy cluster, run the playbook site."
 CANNOT = (
@@ -68,15 +68,15 @@ def run(params: Options, session: Session) -> Data:
         name = ""
     elif not (dialect.CAN_ACTIVATE or state == "drained" and not params["make_room"]):
         raise AetherError("cannot", CANNOT % (dialect.NAME, name))
-    intents = intents_of(session, params["intent_path"], params["intents"])
+    intents = owner_of(session).debts.intents
     with intents.locked(name) if name and not session.check_mode else nullcontext():
-        drain = Drain(name, params, session, intents)
+        drain = Drain(name, params, session)
         try:
             drain.finish_interrupted()
             if not name:
                 return drain.result("")
             outcome = drain.activate() if state == "active" else drain.drain()
-            return drain.result(" ".join([outcome, *drain.remarks, *drain.guard.finish()]))
+            return drain.result(" ".join([outcome, *drain.remarks, *drain.owner.finish()]))
         except AetherError as error:
             error.data = {"node": name, "result": drain.result(""), **error.data}
             raise
@@ -103,14 +103,20 @@ class Drain:
     ``started_again``: whether the drain was started again after it was cancelled, or was stuck.
     """
 
-    def __init__(self, node: str, params: Options, session: Session, intents: Intents):
-        self.node, self.params, self.session, self.intents = node, params, session, intents
-        self.check_mode, self.dialect = session.check_mode, session.dialect
-        self.moves = Moves(session, node)
-        self.guard = RouteGuard(session, self.moves, intents)
+    def __init__(self, node: str, params: Options, session: Session):
+        self.node = node
+        self.params = params
+        self.session = session
+        self.check_mode = session.check_mode
+        self.dialect = session.dialect
+        self.owner = owner_of(session)
+        self.debts = self.owner.debts
+        self.intents = self.debts.intents
+        self.moves = self.owner.moves
+        self.moves.asked_last = node
         self.waited = self.moves.waited
         session.look()
-        self.intent: Data = intents.get(node) or {}
+        self.intent = self.debts.of(node)
         self.interrupted: list[str] = []
         self.remarks: list[str] = []
         self.made_room: Counts = {}
@@ -164,7 +170,9 @@ class Drain:
             is_meant = self._is_member(node) and (is_off_duty or node == self.node)
             if is_meant and intent["phase"] == "drained":
                 continue  # it is drained on purpose, or is starting now
-            text = "The drain of %s was interrupted (since %s)." % (node, intent["since"])
+            was_held = intent["hold"] and intent["phase"] == "drained"
+            outcome = "has ended" if was_held else "was interrupted"
+            text = f"The drain of {node} {outcome} (since {intent['since']})."
             if not self.node and not (self.look.leader and self.look.holds("majority")):
                 # Nothing can be written, and the play that starts the members must go on.
                 text += " It is undone when the cluster has a majority and a leader again."
@@ -204,7 +212,7 @@ class Drain:
                 self._protect_routes()
             if is_new:
                 self.expected.update({node: DECOMMISSIONED, "slices": []})
-            policy = Strict(self.moves, is_new, self._lacks_room)
+            policy = Strict(self.moves, node, is_new, self._lacks_room)
             if follow_drain(policy, self.params["timeout"], self._look_and_repair):
                 return
         text = "Something else cancelled the drain of %s again, such as a restart."
@@ -219,10 +227,7 @@ class Drain:
             self.moves.until(self._doubtful_refusals, PATIENCE)
             self.session.look()
         plan = self._planned()
-        minimums = self.look.layout.minimums
-        lowers_minimum = any(minimums.get(a, 0) > counts["to"] for a, counts in plan.scale.items())
-        role = "ADMIN" if lowers_minimum else "OPERATOR"
-        refusals = [*plan.refusals, *key_refusals(role, self.session)]
+        refusals = [*plan.refusals, *key_refusals("OPERATOR", self.session)]
         if refusals:
             nothing = "" if self.intent.get("phase") == "draining" else ", no changes were made"
             text = "The drain of %s is refused%s: %s" % (self.node, nothing, explain(refusals))
@@ -266,16 +271,18 @@ class Drain:
 
         counts = {artifact: change["to"] for artifact, change in scale.items()}
         # Extra instances are the collection's own, so they are no reason to refuse a drain.
-        may_lose_routes = "lost_routes" in self.params["allow"] or bool(self.guard.extras())
+        may_lose_routes = "lost_routes" in self.params["allow"] or bool(self.owner.extras())
         try:
-            keeps_routes = make_room(self.guard, counts, prepare, may_lose_routes)
+            keeps_routes = make_room(
+                self.owner, counts, prepare, Leeway(self.node), may_lose_routes
+            )
         except AetherError as error:
             raise _with_advice(error) from None
         if not keeps_routes:
             self.remarks.append(MAY_FAIL)
         if self.check_mode:
             self.expected.update({a: f"{count} wanted" for a, count in counts.items()})
-            self.remarks += self.guard.forecast(counts)
+            self.remarks += self.owner.forecasts.of_counts(counts)
             return keeps_routes
         self.moves.until(lambda: unsettled(self.look, counts), PATIENCE, SETTLING)
         self._plan()  # meanwhile, the cluster may have changed
@@ -283,16 +290,16 @@ class Drain:
 
     def _protect_routes(self) -> None:
         if self.check_mode:
-            self.remarks += self.guard.forecast_drain(self.node)
+            self.remarks += self.owner.forecasts.of_drain(self.node)
             return
         try:
-            self.guard.before_drain(self.node, keep_room=True)
+            self.owner.before_drain(Leeway(self.node), keep_room=True)
         except AetherError as error:
             if error.kind != "routes_at_risk" or "lost_routes" not in self.params["allow"]:
                 raise _with_advice(error) from None
 
     def _look_and_repair(self) -> None:
-        self.guard.start_repair(self.session.observe().layout.on(self.node))
+        self.owner.start_repair(self.session.observe().layout.on(self.node))
 
     def _lacks_room(self) -> bool:
         """Tell whether the drain needs a lower count, and may still start again with it."""
@@ -321,44 +328,57 @@ class Drain:
 
     def _undo(self, node: str, restore: Counts) -> str:
         """Put the node on duty, restore the numbers of instances, and forget the drain."""
+        sentences = [CANNOT % (self.dialect.NAME, node)]
+        is_paid = True
         if self.dialect.CAN_ACTIVATE:
-            text, wanted = self._put_on_duty(node), {}
-            for artifact, counts in sorted(restore.items()):
-                seen, before = self.look.layout, counts["from"]
-                now = seen.targets.get(artifact, 0)
-                if not self._is_member(node):  # nobody can run its instance
-                    before = min(before, len(seen.on_duty))
-                held = self._held_counts(artifact, without=node)
-                if held:
-                    before = min(before, len(seen.on_duty | {node}))
-                lowest = min(lowered["to"] for lowered in (counts, *held))
-                if lowest <= now < before:  # else something has set another count since
-                    wanted[artifact] = now = before
-                text += " %s has %d wanted instances." % (artifact, now)
+            sentences = [self._put_on_duty(node)]
+            payment = self.debts.due(node, restore, self._is_member(node))
+            counts = {**self.look.layout.targets, **payment.counts}
+            sentences += [f"{a} has {counts.get(a, 0)} wanted instances." for a in sorted(restore)]
             if restore and not self.check_mode:
                 self._wait_for_starts(node, restore)
-            self._raise_each(wanted)
-            extras = self.guard.extras()
+            self._raise_each(payment.counts)
+            extras = self.owner.extras()
             if extras.keys() & restore.keys():  # they were added to the lowered counts
-                self.guard.want({a: restore[a]["from"] for a in extras if a in restore})
-            minimums = {
-                a: counts["minimum"] for a, counts in restore.items() if "minimum" in counts
-            }
-            if minimums and not self.check_mode:
-                align_blueprints(self.session, minimums)
-        else:
-            text = CANNOT % (self.dialect.NAME, node)
-        if not self.check_mode:
-            self.intents.drop(node)
-            self.intent = self.intents.get(self.node) or {}
-        return text
+                self.owner.want({a: restore[a]["from"] for a in extras if a in restore})
+            if failure := self._restore_blueprints(node, restore, payment.minimums):
+                sentences.append(failure)
+                is_paid = False
+        if is_paid and not self.check_mode:
+            self.debts.drop(node)
+            self.intent = self.debts.of(self.node)
+        return " ".join(sentences)
+
+    def _restore_blueprints(
+        self, node: str, artifacts: Collection[str], minimums: Mapping[str, int]
+    ) -> str:
+        """Restore their counts and minimums. Returns why that has failed, else nothing.
+
+        Each playbook begins by ending interrupted drains, also the one that would fix the cause.
+        So only the task that puts this very node on duty fails. The note stays for the next run.
+        """
+        if self.check_mode:
+            return ""
+        try:
+            restore_blueprints(self.session, artifacts, minimums)
+        except AetherError as error:
+            targets = self.look.layout.targets
+            self.debts.note(node, {a: targets[a] for a in artifacts if a in targets})
+            not_restored = NOT_RESTORED.format(f"the blueprint's numbers of {names(artifacts)}")
+            error.message = f"{error.message} {not_restored}"
+            if node == self.node:
+                raise
+            StepLog(self.session.folder).note_warning(error.message)
+            self.session.warnings.append(error.message)
+            return error.message
+        return ""
 
     def _raise_each(self, counts: Mapping[str, int]) -> None:
         """Restore these counts.
 
         One at a time, as many starts at once leave stale entries. None holds back the others.
         """
-        self.guard.outlast_repeated_writes(Move("add", artifact) for artifact in counts)
+        self.owner.outlast_repeated_writes(Move("add", artifact) for artifact in counts)
         failures = {}
         for artifact, count in counts.items():
             try:
@@ -377,11 +397,6 @@ class Drain:
             self.moves.until(
                 lambda: unsettled(self.look, restored), PATIENCE - NEXT_SLICE_AFTER, SETTLING
             )
-
-    def _held_counts(self, artifact: str, without: str) -> list[Mapping[str, int]]:
-        """List how other members, which stay drained on purpose, have lowered a slice."""
-        notes = [note for note in self.intents.all() if note["hold"] and note["node"] != without]
-        return [note["restore"][artifact] for note in notes if artifact in note["restore"]]
 
     def _wait_for_starts(self, node: str, restore: Counts) -> None:
         """Wait for instances that load, because the member's step may have raised a count."""
@@ -436,37 +451,19 @@ class Drain:
     def _note(self, phase: str, scale: Counts) -> None:
         """Write to disk how to undo the drain, or remove that if nothing must be undone later.
 
-        ``scale``: what changes next. After several changes of a slice, the first number counts.
+        ``scale``: what changes next.
         """
         self.made_room.update(scale)
         hold = self.params["hold"]
-        intent = self.intent or self.intents.make(self.node, {}, hold)
-        restore = dict(intent["restore"])
-        without_extras = wanted_counts(self.guard.extras()) if scale else {}
-        for artifact, counts in scale.items():
-            now = without_extras.get(artifact, counts["from"])
-            # Drained members may return in any order, and the last one restores the whole count.
-            held = self._held_counts(artifact, without=self.node)
-            wanted = next((lowered for lowered in held if lowered["to"] == now), {"from": now})
-            restore[artifact] = {**restore.get(artifact, wanted), "to": counts["to"]}
-            if self.look.layout.minimums.get(artifact, 0) > counts["to"]:
-                restore[artifact].setdefault("minimum", self._wanted_minimum(artifact))
-        self.intent = {**intent, "phase": phase, "hold": hold, "restore": restore}
-        if self.check_mode:
-            return
-        if phase == "drained" and (hold and not restore or not self.dialect.CAN_ACTIVATE):
-            self.intents.drop(self.node)
+        has_nothing_to_undo = not self.dialect.CAN_ACTIVATE or (
+            hold and not self.intent.get("restore")
+        )
+        if phase == "drained" and has_nothing_to_undo and not self.check_mode:
+            self.debts.drop(self.node)
             self.intent = {}
-        elif not self.intents.store(self.intent):
-            text = "The note of this drain is not on the hosts. It is lost unless %s is kept."
-            self.session.say(text % self.intents.directory)
-
-    def _wanted_minimum(self, artifact: str) -> int:
-        """Find the minimum to restore: the inventory's or the blueprint's, not the autoscaler's."""
-        shown = self.look.layout.minimums[artifact]
-        if artifact in read_held_slices(self.session):
-            return shown
-        return own_minimum(self.session, artifact) or shown - 1
+            return
+        counts = {artifact: change["to"] for artifact, change in scale.items()}
+        self.intent = self.debts.note(self.node, counts, hold=hold, phase=phase)
 
     # --- the result
 
@@ -489,10 +486,12 @@ class Drain:
             "restore": self.intent.get("restore", {}),
             "started_again": self.started_again,
         }
+        warnings = {"warnings": self.session.warnings} if self.session.warnings else {}
         return common_result(
             self.session,
             self.look,
             self.waited,
+            **warnings,
             msg=" ".join([*self.interrupted, text]).strip() or "There is no interrupted drain.",
             changed=any(self.session.actions) and not self.may_be_repeated,
             drain=drain,

@@ -10,8 +10,9 @@ needs that room (cluster/serving_capacity.py).
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
+from functools import partial
 
 from ....api.client import EndpointTrouble
 from ....basics.errors import AetherError
@@ -25,11 +26,11 @@ from ....operations.best_effort import best_effort
 from ....operations.members import balancer
 from ....operations.routes import confirmed_stale_calls
 from ....operations.session import Session
-from ..instances.missing_instances import align_blueprints
-from ..instances.moves import INSTANCE_TIMEOUT, PATIENCE, Moves, without_room
-from ..instances.route_guard import RouteGuard
-from .busy_slices import are_replaced, read_busy_slices
-from .room import RoomNotes, make_room
+from ..instances.applying import align_blueprints
+from ..instances.moves import INSTANCE_TIMEOUT, PATIENCE, without_room
+from ..instances.owner import Leeway, owner_of
+from .busy_slices import BusySlices, are_replaced
+from .room import make_room
 
 ATTEMPTS = 3  # to drain, and to make room for each; a stale entry or the autoscaler may take it
 STALE_FOR = 400.0  # seconds until the leader has removed a stale UNLOADING
@@ -42,18 +43,18 @@ class Eviction:
     """Drains the member of one step.
 
     ``staying``: the members that stay. ``timeout``: seconds for a drain, 0 for the default.
-    ``lowered``: the counts that this run has lowered so far, also in earlier steps.
     """
 
     def __init__(self, session: Session, node: str, staying: Collection[str], timeout: float):
         self.session = session
         self.node = node
         self.timeout = timeout
-        self.moves = Moves(session, node)
+        self.owner = owner_of(session)
+        self.moves = self.owner.moves
+        self.moves.asked_last = node
         leaving = set(session.members).difference(staying) if staying else ()  # see leaving.py
-        self.guard = RouteGuard(session, self.moves, spared=leaving, predicts_unloads=True)
-        self.notes = RoomNotes(self.guard, node, len(staying))
-        self.lowered = self.notes.lowered
+        self.leeway = Leeway(node, spared=leaving, predicts_unloads=True)
+        self._staying = len(staying)
         self._waited_for_entries = 0.0  # seconds; all attempts of the step share one limit
 
     def run(self, leave_balancer: Callable[[], object] | None = None) -> str:
@@ -88,7 +89,7 @@ class Eviction:
         has_spare_members = len(layout.on_duty) > most_instances + 1
         if counts and has_spare_members and self.node in layout.on_duty:
             with best_effort(self.session, LOWER_COUNT):
-                make_room(self.guard, counts, self.notes.write)
+                self._make_room(counts)
 
     def before_leader_changes(self) -> None:
         """Prepare the slices for another leader.
@@ -99,7 +100,7 @@ class Eviction:
             self._wait_while_shown(lambda entry: entry.state == LOADED and entry.node != self.node)
         with best_effort(self.session, "update the blueprints' counts before the leader changes"):
             self.session.observe()
-            align_blueprints(self.session, {})
+            align_blueprints(self.session, self.session.last.layout.targets)
 
     def begin_restoring(self) -> None:
         """Raise one lowered count, and leave the wait and the others to the task that follows.
@@ -107,7 +108,7 @@ class Eviction:
         The first load on a node can take 10 s while its new peers do not run (docs/product.md 5).
         """
         targets = self.session.last.layout.targets
-        for artifact, counts in sorted(self.lowered.items()):
+        for artifact, counts in sorted(self.owner.debts.lowered().items()):
             if targets.get(artifact) == counts["to"] < counts["from"]:
                 with suppress(AetherError, EndpointTrouble):  # that task reports it
                     self.moves.set_count(artifact, counts["from"])
@@ -127,9 +128,9 @@ class Eviction:
         with best_effort(self.session, f"put {self.node} back on duty"):
             self.moves.activate(self.node)  # else the leader moves slices during the stop
         with best_effort(self.session, "repair lost routes"):
-            self.guard.repair()
+            self.owner.repair()
         with best_effort(self.session, f"protect the routes of {self.node} before its stop"):
-            self.guard.before_drain(self.node, keep_room=False)
+            self.owner.before_drain(self.leeway, keep_room=False)
 
     def _fit_counts(self) -> None:
         """Want no instance that only the empty member could run.
@@ -141,27 +142,32 @@ class Eviction:
         counts = {a: others for a, count in layout.targets.items() if count > others > 0}
         if not counts:
             return
-        make_room(self.guard, counts, self.notes.write)
-        align_blueprints(self.session, {})  # a leader that returns may go by them
+        self._make_room(counts)
+        align_blueprints(self.session, counts)  # a leader that returns may go by them
+
+    def _make_room(self, counts: Mapping[str, int]) -> None:
+        """The step ends a drain that the user holds, so it takes over that debt."""
+        note = partial(self.owner.debts.note, self.node, staying=self._staying)
+        make_room(self.owner, counts, note, self.leeway)
 
     def _evict(self, leave_balancer: Callable[[], object] | None) -> None:
+        busy_slices = BusySlices(self.session, self.node) if leave_balancer else None
         for _attempt in range(ATTEMPTS):
             self._free_other_members()
-            if not self._drain(leave_balancer):
+            if not self._drain(leave_balancer, busy_slices.read() if busy_slices else ()):
                 continue
             if not confirmed_stale_calls(self.session, lambda call: call.node == self.node):
                 return
             # A member has missed an unload. After the stop, its calls would hang until it restarts.
             self.moves.activate(self.node)
             self.session.observe()
-            self.guard.repair()
+            self.owner.repair()
         raise AetherError("not_drained", NOT_FREE)
 
-    def _drain(self, leave_balancer: Callable[[], object] | None) -> bool:
+    def _drain(self, leave_balancer: Callable[[], object] | None, busy: Collection[str]) -> bool:
         """Drain the member once, and let it leave the load balancer. False if that is stuck."""
         if leave_balancer is None:
-            return self.guard.empty(self.node, self.timeout)
-        busy = read_busy_slices(self.session, self.node)
+            return self.owner.empty(self.node, self.timeout)
         if not busy:
             leave_balancer()
 
@@ -169,7 +175,7 @@ class Eviction:
             if are_replaced(view, self.node, busy):
                 leave_balancer()
 
-        return self.guard.empty(self.node, self.timeout, leave_in_time)
+        return self.owner.empty(self.node, self.timeout, leave_in_time)
 
     def _free_other_members(self) -> None:
         """Make room for the drain, and protect the routes. Raises AetherError.
@@ -178,13 +184,13 @@ class Eviction:
         """
         for _attempt in range(ATTEMPTS):
             counts = self._counts_with_room()
-            if not self.guard.can_lower_together(counts):
+            if not self.owner.can_lower_together(counts):
                 raise AetherError("not_drained", LOSES_ROUTES)
             if counts:
                 self.moves.activate(self.node)  # slices of a member that drains cannot be scaled
                 self.session.observe()
-            make_room(self.guard, counts, self.notes.write)  # it also notes the drain itself
-            self.guard.before_drain(self.node, keep_room=True)
+            self._make_room(counts)  # it also notes the drain itself
+            self.owner.before_drain(self.leeway, keep_room=True)
             if not without_room(self.moves.leaders_view(), self.node):
                 return
         raise AetherError("not_drained", NOT_FREE)
@@ -199,7 +205,7 @@ class Eviction:
 
         def poll() -> Polled:
             self.session.observe()
-            self.guard.repair()  # the keepers stand back for all these minutes
+            self.owner.repair()  # the keepers stand back for all these minutes
             entries = blocking_entries()
             shown = some([f"{short(e.artifact)} is {e.state} on {e.node}" for e in entries])
             return not entries, f"{shown}, so no member is free. That can last six minutes."

@@ -7,14 +7,14 @@
 from __future__ import annotations
 
 from ....operations.session import Session
-from ..instances.intents import intents_of
+from ..instances.owner import owner_of
 
 
 def lowered_counts(session: Session) -> list[str]:
     """A sentence for each such slice. A member that stays drained on purpose does not count."""
     targets = session.last.layout.targets
     sentences = []
-    for intent in intents_of(session).all():
+    for intent in owner_of(session).debts.intents.all():
         if intent["hold"] and intent["phase"] == "drained":
             continue
         for artifact, counts in intent["restore"].items():

@@ -10,7 +10,7 @@ its member with the instances on it.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable
 from functools import partial
 
 from ....api.client import EndpointTrouble
@@ -18,9 +18,9 @@ from ....basics.errors import AetherError
 from ....cluster.extra_instances import wanted_counts
 from ....cluster.serving_capacity import Room
 from ....operations.session import Session
-from ..instances.route_guard import RouteGuard
+from ..instances.owner import Leeway, owner_of
 from . import drain
-from .room import RoomNotes, make_room
+from .room import make_room
 
 MOVES_WITHIN = 1800.0  # seconds; half of the time for which a change holds the lock
 ADVICE = (
@@ -35,38 +35,36 @@ def make_room_for_removal(session: Session, room: Room) -> set[str]:
     Such a member has lost its address, so the steps need another order (leaving.py).
     Raises AetherError if the room is required and cannot be made, after restoring the counts.
     """
-    guard = RouteGuard(session, reserve=room.leaving, seconds=MOVES_WITHIN, predicts_unloads=True)
-    before = {**session.last.layout.targets, **wanted_counts(guard.extras())}
+    owner = owner_of(session)
+    leeway = Leeway(reserve=room.leaving, predicts_unloads=True, seconds=MOVES_WITHIN)
+    before = {**session.last.layout.targets, **wanted_counts(owner.extras())}
     staying = sorted(set(session.last.ids).difference(room.leaving))
     afterwards = {a: min(room.wanted.get(a, count), len(staying)) for a, count in before.items()}
     counts = room.counts(session.last.layout.targets)
     # The end of a note puts its member on duty, which must not hit one that is drained on purpose.
     noted_for = min(session.last.layout.on_duty.intersection(staying), default=staying[0])
-    notes = RoomNotes(guard, noted_for, len(staying))
+    note = partial(owner.debts.note, noted_for)
     try:
-        make_room(guard, counts, partial(notes.write, afterwards=afterwards))
-        guard.align_blueprints()
+        make_room(owner, counts, partial(note, afterwards=afterwards), leeway)
     except (AetherError, EndpointTrouble) as error:
         reason = f"No room could be made for the drains. {error}"
         kind = error.kind if isinstance(error, AetherError) else "no_member_answers"
         # Drains often leave stale entries on the free members. Only the steps' restarts end that.
-        is_stuck_half_way = kind == "routes_at_risk" and bool(guard.drained)
+        is_stuck_half_way = kind == "routes_at_risk" and bool(owner.drained)
         if room.is_required and not is_stuck_half_way:
-            outcome = _restore(session, notes, counts, before)
+            outcome = _restore(session, partial(note, counts, afterwards=before))
             advice = ADVICE if kind == "routes_at_risk" else "Run the playbook again."
             raise AetherError(
                 kind, f"{reason} No member has stopped. {outcome} {advice}"
             ) from error
         session.say(f"{reason} Each step tries that again.")
-    return guard.drained.intersection(room.leaving)
+    return owner.drained.intersection(room.leaving)
 
 
-def _restore(
-    session: Session, notes: RoomNotes, counts: Mapping[str, int], before: Mapping[str, int]
-) -> str:
+def _restore(session: Session, note_previous_counts: Callable[[], object]) -> str:
     """Bring back the counts of the cluster that keeps its size, and say how that went."""
     try:
-        notes.write(counts, afterwards=before)
+        note_previous_counts()
         drain.settle(session)
     except (AetherError, EndpointTrouble) as error:
         return f"The instance counts stay lowered until the next playbook: {error}"

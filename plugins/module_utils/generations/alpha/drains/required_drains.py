@@ -15,8 +15,7 @@ from ....cluster.placement import only_host_of
 from ....cluster.plan import Step
 from ....cluster.report import some
 from ....operations.session import Session
-from ....operations.via_leader import key_refusals
-from ..instances.autoscaling import own_minimum
+from ..instances.minimums import own_minimum
 
 OVERRIDE = "To stop the member without a drain then, set aether_drain=when_possible."
 CANNOT = "This API cannot scale slices, so no drain can make room. Do not set aether_make_room."
@@ -75,8 +74,6 @@ def _refusals(session: Session, look: Look, step: Step, host: Host) -> Iterator[
             f"{no_room} {some(everywhere)}. Set aether_make_room=true to run one instance less"
             f" meanwhile. {OVERRIDE}",
         )
-    elif any(layout.minimums.get(a, 0) >= layout.targets[a] for a in everywhere):
-        yield from key_refusals("ADMIN", session)  # the autoscaler's minimum has to be lowered
 
 
 def _runs_on_all(look: Look, artifact: str, members: int) -> bool:

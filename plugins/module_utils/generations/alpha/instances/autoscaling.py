@@ -6,67 +6,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from ....cluster.failures import changed_by_autoscaler
 from ....cluster.placement import Numbers, autoscaled, wanted_numbers
-from ....operations.applications.released import read_documents, read_held_slices
 from ....operations.best_effort import best_effort
 from ....operations.session import Session
-from ....operations.via_leader import ask
-from ....saving.blueprint_files import as_written
-from .missing_instances import apply_again, downgraded
-from .route_guard import RouteGuard
-
-
-def own_minimum(session: Session, artifact: str) -> int | None:
-    """Find the minimum that people gave a slice. The autoscaler and held_counts.py raise it.
-
-    None if the autoscaler has done so, and the cluster does not keep the blueprint's file.
-    """
-    count, shown = wanted_numbers(session.last)[artifact]
-    document = next((d for d in read_documents(session) if artifact in d.slices), None)
-    if document is None:  # only a blueprint that lists the slice can lower it
-        return shown
-    in_file = as_written(ask(session, session.dialect.overrides), document.id)
-    if artifact in in_file:
-        return min(in_file[artifact].own_minimum, shown)
-    if shown > document.slices[artifact]:
-        return None
-    is_overwritten = shown == count and artifact in changed_by_autoscaler(session.events())
-    return None if is_overwritten else shown
-
-
-def minimums_for(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
-    """Find what replaces each minimum that forbids one of these counts.
-
-    A held slice stays held, at its new count. Any other gets its blueprint's own minimum back.
-    """
-    shown = session.last.layout.minimums
-    forbidden = {a: count for a, count in counts.items() if shown.get(a, 0) > count}
-    held = read_held_slices(session) if forbidden else {}
-    return {
-        artifact: count if artifact in held else min(count, own_minimum(session, artifact) or count)
-        for artifact, count in forbidden.items()
-    }
+from .applying import apply_again
+from .missing_instances import downgraded
+from .owner import owner_of
 
 
 def undo_autoscaling(session: Session, before: Numbers, room: int) -> list[str]:
     """Restore the versions and numbers of instances in ``before``. ``room``: how many members stay.
 
-    Returns sentences about the slices that have others.
+    Returns sentences about the slices that have others. Raises AetherError.
     """
     text = "%s was autoscaled from %d to %d instances."
     wrong = autoscaled(before, session.last, room)
     reasons = {a: text % (a, before[a][0], count) for a, count in wrong.items()}
     lower_counts = {a: before[a][0] for a, count in wrong.items() if count > before[a][0]}
     if lower_counts:
-        guard = RouteGuard(session)
+        owner = owner_of(session)
         with best_effort(session, "lower the autoscaled counts step by step"):
-            guard.lower(lower_counts)
+            owner.lower(lower_counts)
         # After a failure the blueprint unloads the rest, and a repair follows.
         with best_effort(session, "lower the autoscaled counts at once"):
-            guard.lower_at_once(lower_counts)
+            owner.lower_at_once(lower_counts)
     now = wanted_numbers(session.last)
     if not set(before) <= set(now):
         reasons.update(downgraded(session))

@@ -63,9 +63,9 @@ class Strict:
     ``lacks_room``: tells whether a lower count would let the drain continue.
     """
 
-    def __init__(self, moves: Moves, is_new: bool, lacks_room: Callable[[], bool]):
+    def __init__(self, moves: Moves, member: str, is_new: bool, lacks_room: Callable[[], bool]):
         self.moves = moves
-        self.member = moves.node
+        self.member = member
         self.left = moves.session.last.layout.on(self.member)
         self._is_new = is_new
         self._lacks_room = lacks_room

@@ -11,42 +11,66 @@ is applied again with the counts that run, and no instance starts or unloads.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from ....basics.errors import AetherError
+from ....cluster.blueprint_text import undecided_minimums
 from ....cluster.blueprints import Blueprint, Document, made_of, with_counts
 from ....cluster.placement import wanted_numbers
 from ....cluster.refusals import unsafe_to_write
 from ....cluster.report import short, some
-from ....operations.applications.released import keep_file, kept_file, noted_file, read_documents
+from ....operations.applications.released import keep_file, noted_file, read_documents
+from ....operations.generation import UnheldCount
 from ....operations.session import Session
 from ....operations.via_leader import key_refusals
-from .missing_instances import apply_again
-from .moves import Moves
+from .applying import set_minimums
+from .route_tables import names
 
-SHOWN_WITHIN = 15.0  # seconds
+MAY_LOWER = "Aether's autoscaler may lower the count of {}."
 
 
 def hold_counts(session: Session, counts: Mapping[str, int]) -> tuple[list[str], list[str]]:
     """Raise the minimums that the user has not written. Returns remarks, and warnings."""
     remarks: list[str] = []
     warnings: list[str] = []
-    exposed = _above_minimum(session, counts)
-    for document in read_documents(session) if exposed else ():
-        file = _file_of(session, document)
-        written = {s.artifact for s in file.slices if not s.default_minimum} if file else set()
-        minimums = {a: exposed[a] for a in document.slices if a in exposed and a not in written}
-        if not minimums:
-            continue
-        names = some([short(artifact) for artifact in sorted(minimums)])
+    for document, minimums in _unheld(session, counts):
         try:
-            _raise_minimums(session, _checked(session, document, file), minimums)
+            _raise_minimums(session, _file_to_hold(session, document, minimums), minimums)
         except AetherError as error:  # the slices run as before
-            warnings.append(f"Aether's autoscaler may lower the count of {names}. {error.message}")
+            warnings.append(f"{MAY_LOWER.format(names(minimums))} {error.message}")
         else:
             verb = "would become" if session.check_mode else "is now"
-            remarks.append(f"The count of {names} {verb} the minimum for Aether's autoscaler.")
+            remarks.append(
+                f"The count of {names(minimums)} {verb} the minimum for Aether's autoscaler."
+            )
     return remarks, warnings
+
+
+def unheld_counts(session: Session, counts: Mapping[str, int]) -> list[UnheldCount]:
+    """Find what ``hold_counts`` would change, or warn of."""
+    unheld = []
+    for document, minimums in _unheld(session, counts):
+        sentence = MAY_LOWER.format(names(minimums))
+        try:
+            _file_to_hold(session, document, minimums)
+        except AetherError as error:
+            unheld.append(UnheldCount(f"{sentence} {error.message}", can_be_held=False))
+        else:
+            unheld.append(UnheldCount(f"{sentence} Its minimum is lower.", can_be_held=True))
+    return unheld
+
+
+def _unheld(
+    session: Session, counts: Mapping[str, int]
+) -> Iterator[tuple[Document, dict[str, int]]]:
+    """Yield each blueprint with the minimums that it lacks, unless they are surely the user's."""
+    exposed = _above_minimum(session, counts)
+    for document in read_documents(session) if exposed else ():
+        file = noted_file(session, document)
+        written = {s.artifact for s in file.slices if not s.default_minimum} if file else set()
+        written -= undecided_minimums(file.text) if file else set()
+        if minimums := {a: exposed[a] for a in (document.slices.keys() & exposed) - written}:
+            yield document, minimums
 
 
 def _above_minimum(session: Session, counts: Mapping[str, int]) -> dict[str, int]:
@@ -58,14 +82,16 @@ def _above_minimum(session: Session, counts: Mapping[str, int]) -> dict[str, int
     }
 
 
-def _file_of(session: Session, document: Document) -> Blueprint | None:
+def _file_to_hold(session: Session, document: Document, artifacts: Collection[str]) -> Blueprint:
+    """Return the blueprint's file if it can get these minimums without harm. Raises AetherError."""
     file = noted_file(session, document)
-    return made_of(file.id, file.slices) if file and not file.more else kept_file(session, document)
-
-
-def _checked(session: Session, document: Document, file: Blueprint | None) -> Blueprint:
-    """Return the file if it can be applied again without harm. Raises AetherError."""
-    if file is None:
+    if file and undecided_minimums(file.text).intersection(artifacts):
+        raise AetherError(
+            "cannot",
+            f"The minAvailable in the cluster's copy of {document.id} may be yours, or that of an"
+            " earlier collection version. Run the playbook deploy with your file once.",
+        )
+    if file is None or (file.more and file.counts != document.slices):
         raise AetherError(
             "cannot",
             f"The cluster does not keep the file of {document.id}, so its minAvailable may be"
@@ -78,29 +104,16 @@ def _checked(session: Session, document: Document, file: Blueprint | None) -> Bl
             f"A new minimum would reset {some(scaled)} to one instance, because {document.id} calls"
             " that slice and does not list it.",
         )
-    if refusals := unsafe_to_write(session.last) or key_refusals("ADMIN", session):
-        raise AetherError("cannot", refusals[0].sentence)
-    return file
+    return file if file.more else made_of(file.id, file.slices)
 
 
 def _raise_minimums(session: Session, file: Blueprint, minimums: Mapping[str, int]) -> None:
     """Apply the blueprint, and wait until the members show the minimums. Raises AetherError."""
+    if refusals := unsafe_to_write(session.last) or key_refusals("OPERATOR", session):
+        raise AetherError("cannot", refusals[0].sentence)
     held = with_counts(file, minimums, minimums)
     if any(entry.minimum < minimums.get(entry.artifact, 0) for entry in held.slices):
         raise AetherError("cannot", "Begin each slice of the blueprint with [[slices]].")
     if not file.more:  # any other is kept as it is applied
         keep_file(session, file.id, held.text)
-    numbers = wanted_numbers(session.last)
-    numbers.update({a: [numbers[a][0], minimum] for a, minimum in minimums.items()})
-    reasons = {a: f"The minimum of {a} becomes {minimum}." for a, minimum in minimums.items()}
-    is_sent = apply_again(session, numbers, reasons)
-    if session.check_mode:
-        return
-
-    def lacks() -> list[str]:
-        return [reasons[artifact] for artifact in _above_minimum(session, minimums)]
-
-    if is_sent:
-        Moves(session).until(lacks, SHOWN_WITHIN)
-    if lacks():
-        raise AetherError("cannot", "The cluster has not taken the minimum. Run the playbook site.")
+    set_minimums(session, minimums)

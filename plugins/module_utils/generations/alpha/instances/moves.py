@@ -13,14 +13,16 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 
 from ....api.client import Write
+from ....basics.errors import AetherError
 from ....basics.waiting import SOON, Lasting, Polled, Purpose, Waited, wait_until
 from ....cluster.drain_plan import GONE
 from ....cluster.model import DECOMMISSIONED, DRAINING, ON_DUTY, View
-from ....cluster.placement import unsettled, wanted_numbers
+from ....cluster.placement import unsettled
 from ....cluster.report import short
 from ....operations.session import Session
 from ....operations.via_leader import ask, write_through
-from .missing_instances import apply_again
+from .applying import set_minimums
+from .route_tables import names
 from .unloading import keeping_subscriptions, remove_left_overrides
 
 OFF_DUTY = {DRAINING, DECOMMISSIONED}
@@ -69,13 +71,13 @@ def surplus_after_move(view: View, node: str) -> list[str]:
 class Moves:
     """Changes counts and lifecycle states, and waits for the outcome.
 
-    ``node``: a member that may be about to go, and gets writes last.
+    ``asked_last``: the member that the task drains or stops. It gets writes after all others.
     ``waited``: the sum of all waits. In check mode, writes are only listed.
     """
 
-    def __init__(self, session: Session, node: str = ""):
+    def __init__(self, session: Session):
         self.session = session
-        self.node = node
+        self.asked_last = ""
         self.waited = Waited()
 
     def scale(self, artifact: str, count: int, timeout: float = 0.0) -> None:
@@ -102,34 +104,35 @@ class Moves:
             if unloading and (has_subscriptions or waits) and not self.session.check_mode:
                 self._wait_until_unloaded(artifact, hosts, count)
 
-    def drop_unplaced(self, counts: Mapping[str, int]) -> None:
-        """Lower slices toward these counts as far as that unloads nothing."""
+    def drop_unplaced(self, counts: Mapping[str, int], member: str = "") -> None:
+        """Lower slices toward these counts as far as that unloads nothing.
+
+        ``member``: one that may be drained already.
+        """
         for artifact, count in counts.items():
             layout = self.session.last.layout
             hosts = set(layout.hosts.get(artifact, ()))
-            own_view = self.session.last.view(self.node)
-            if self.node not in layout.on_duty and own_view and not own_view.loaded:
-                hosts.discard(self.node)  # it is drained, so its entry is stale
+            own_view = self.session.last.view(member)
+            if member not in layout.on_duty and own_view and not own_view.loaded:
+                hosts.discard(member)  # it is drained, so its entry is stale
             fitting = max(count, len(hosts))
             if fitting < layout.targets.get(artifact, 0):
                 self.scale(artifact, fitting)
 
     def allow(self, counts: Mapping[str, int]) -> None:
-        """Lower the minimums that forbid these counts."""
-        numbers = wanted_numbers(self.session.last)
-        reasons = {}
-        for artifact in counts.keys() & numbers.keys():
-            wanted, minimum = numbers[artifact]
-            if minimum > counts[artifact]:
-                numbers[artifact] = [wanted, counts[artifact]]
-                reasons[artifact] = f"The minimum of {artifact} is above {counts[artifact]}."
+        """Lower the minimums that forbid these counts. Raises AetherError if one stays."""
 
-        def lacks() -> list[str]:
+        def forbidden() -> dict[str, int]:
             minimums = self.session.last.layout.minimums
-            return [why for a, why in reasons.items() if minimums.get(a, 0) > counts[a]]
+            return {a: count for a, count in counts.items() if minimums.get(a, 0) > count}
 
-        if apply_again(self.session, numbers, reasons) and not self.session.check_mode:
-            self.until(lacks, INSTANCE_TIMEOUT)
+        set_minimums(self.session, forbidden())
+        if forbidden() and not self.session.check_mode:
+            raise AetherError(
+                "cannot",
+                f"The minAvailable of {names(forbidden())} allows no fewer instances. Lower it in"
+                " the blueprint.",
+            )
 
     def activate(self, member: str) -> None:
         """Put the member back on duty, if the last look shows it off duty."""
@@ -167,7 +170,7 @@ class Moves:
             self.session.observe()
             return took_effect()
 
-        write_through(self.session, request, why, look_again, only=only, last=self.node)
+        write_through(self.session, request, why, look_again, only=only, last=self.asked_last)
 
     def states(self, member: str) -> set[str | None]:
         """Collect the lifecycle states of the member from all reliable views."""

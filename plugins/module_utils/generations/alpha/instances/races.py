@@ -10,7 +10,6 @@ They may start a caller too early, and take that for a fault of the slice (docs/
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 
 from ....basics.errors import AetherError
 from ....basics.waiting import Lasting
@@ -23,7 +22,6 @@ from ....operations.applications import follow
 from ....operations.applications.messages import continued
 from ....operations.applications.new_events import NewEvents
 from ....operations.session import Session
-from ....operations.via_leader import write_through
 from .route_tables import names
 
 MOST_TRIES = 5  # how often a blueprint is applied
@@ -47,17 +45,6 @@ class TryAgain(Exception):
 
 class StartAnew(TryAgain):
     """The cluster counts an instance that its member does not run, and starts no other one."""
-
-
-def keep_from_removal(session: Session, text: str) -> None:
-    """Apply a blueprint a second time, right after the first.
-
-    After a failure, the product goes back to the blueprint that was starting before. That is the
-    same one now, so it removes nothing. An error does no harm: the first one counts.
-    """
-    why = "once more, so that a lost race does not remove it"
-    with suppress(AetherError):
-        write_through(session, session.dialect.apply(text), why, lambda: True)
 
 
 class Races:

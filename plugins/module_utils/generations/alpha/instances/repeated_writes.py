@@ -6,17 +6,16 @@
 
 A repeated unload hits an instance that has started on that member since, and deletes the
 subscription. A repeated start revives the entry of an instance that has gone, and calls go there.
-Nothing shows whether one will be repeated, so every recent one counts. The members' own events tell
-them, also those of an earlier task, a keeper or the autoscaler. A restart ends both the events and
-the risk.
+Nothing shows whether one will be repeated, so every recent one counts, also a repetition. The
+members' own events tell them, also those of an earlier task, a keeper or the autoscaler. A restart
+ends both the events and the risk.
 """
 
 from __future__ import annotations
 
 import math
-import time
-from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass, field
 
 from ....basics.waiting import Polled, wait_until
 from ....cluster.failures import STARTED
@@ -24,28 +23,31 @@ from ....cluster.look import Layout
 from ....operations.session import Session
 from ....operations.via_leader import ask_members
 from ..dialect.api import v1
+from ..dialect.clock import read_clock
 from .route_plan import Move
 from .route_tables import names
 
-# Both in seconds.
-REPEATED_AFTER = 30  # a node sends an unacknowledged write again
-REPEATED_WITHIN = 33.0  # with the rest of that start or unload, and events in whole seconds
+# Seconds. A node sends an unacknowledged write again after 30. The rest is for the remainder of
+# that start or unload, and for clocks in whole seconds.
+REPEATED_WITHIN = 33.0
+MOST_WAITS = 2  # for one move, because an entry can flap without end
 
 Place = tuple[str, str]  # a member and an artifact
 
 
 @dataclass(frozen=True)
 class LastChange:
-    """When a slice has last started or unloaded on a member."""
+    """When a slice has last started or unloaded on a member. Both times are by its own clock."""
 
     member: str
     artifact: str
-    second: int  # since the epoch, by the member's clock
+    second: int
+    age: int = field(default=0, compare=False)
 
-    def seconds_at_risk(self, now: float) -> float:
-        """Return for how long it may still be repeated. A clock that is ahead adds nothing."""
-        age = max(0.0, now - self.second)
-        return max(0.0, REPEATED_WITHIN - age)
+    @property
+    def seconds_at_risk(self) -> float:
+        """For how long it may still be repeated. A clock that was set back adds nothing."""
+        return max(0.0, REPEATED_WITHIN - max(0, self.age))
 
 
 class RepeatedWrites:
@@ -55,16 +57,24 @@ class RepeatedWrites:
         self._session = session
         self._outlasted: set[LastChange] = set()
 
-    def outlast(self, moves: Iterable[Move], meanwhile: Callable[[], object]) -> bool:
-        """Wait until these moves are safe, and tell whether that took time."""
+    def outlast(self, moves: Collection[Move], meanwhile: Callable[[], object]) -> bool:
+        """Wait until these moves are safe, and tell whether that took time.
+
+        A repetition that comes meanwhile can be repeated itself, so it gets a second wait.
+        """
+        waits = 0
+        while waits < MOST_WAITS and self._wait_once(moves, meanwhile):
+            waits += 1
+        return waits > 0
+
+    def _wait_once(self, moves: Collection[Move], meanwhile: Callable[[], object]) -> bool:
         session = self._session
         changes = last_changes(session, moves) - self._outlasted
         self._outlasted |= changes
-        now = time.time()
-        recent = [change for change in changes if change.seconds_at_risk(now)]
+        recent = [change for change in changes if change.seconds_at_risk]
         if not recent:
             return False
-        seconds = max(change.seconds_at_risk(now) for change in recent)
+        seconds = max(change.seconds_at_risk for change in recent)
         session.say(
             f"Waiting {math.ceil(seconds)} s, because Aether may still repeat the last start or"
             f" unload of {names({change.artifact for change in recent})}."
@@ -104,20 +114,13 @@ def last_changes(session: Session, moves: Iterable[Move]) -> set[LastChange]:
         return set()
     members = sorted({member for member, _artifact in places}.intersection(session.last.ids))
     events_by_member, _silent = ask_members(session, members, v1.steps)
+    clocks, _silent = ask_members(session, members, read_clock)
     changes = set()
     for member, artifact in places:
         events, _is_complete = events_by_member.get(member, ((), False))
         start_or_unload = (STARTED, artifact, member)  # Aether reports both with this event
         seconds = [e.second for e in events if (e.kind, e.subject, e.node) == start_or_unload]
         if seconds:
-            changes.add(LastChange(member, artifact, last_original(seconds)))
+            age = clocks.get(member, seconds[-1]) - seconds[-1]
+            changes.add(LastChange(member, artifact, seconds[-1], age))
     return changes
-
-
-def last_original(seconds: Sequence[int]) -> int:
-    """Find the last event that is no repetition. Once one has come, its risk is over."""
-    originals: list[int] = []
-    for second in seconds:
-        if all(abs(second - earlier - REPEATED_AFTER) > 1 for earlier in originals):
-            originals.append(second)
-    return originals[-1]

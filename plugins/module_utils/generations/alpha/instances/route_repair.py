@@ -16,10 +16,11 @@ from ....basics.waiting import Lasting
 from ....cluster.extra_instances import Extra, wanted_counts
 from ....cluster.report import short
 from ....cluster.routes import Routing, hosts_of
+from ....operations.best_effort import best_effort
 from ....operations.repair_log import RepairLog
 from ....operations.routes import confirmed_routing
 from ....operations.session import Session
-from .missing_instances import align_blueprints
+from .applying import align_blueprints
 from .moves import Moves
 from .route_tables import RouteTables, names
 from .unloading import remove_left_overrides
@@ -143,10 +144,9 @@ class RouteRepair:
             return
         now = self._session.observe().layout.minimums
         still_lowered = {a: pair for a, pair in lowered.items() if now.get(a) == pair.running}
-        if still_lowered:
-            align_blueprints(self._session, wanted_counts(still_lowered))
-            self._session.observe()
-        self._tables.note(self._tables.noted(), minimums={})
+        with best_effort(self._session, f"restore the minimum of {names(lowered)}"):
+            align_blueprints(self._session, still_lowered, wanted_counts(still_lowered))
+            self._tables.note(self._tables.noted(), minimums={})  # else the next task tries again
 
     def _announce(self, remedy: str, routing: Routing, artifacts: Collection[str]) -> None:
         self._session.say(f"{remedy} to repair {_damage(routing, artifacts)}.")

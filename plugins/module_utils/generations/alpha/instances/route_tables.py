@@ -20,6 +20,7 @@ from ....operations.applications.released import read_documents, write_note
 from ....operations.routes import read_routing
 from ....operations.session import Session
 from ....operations.via_leader import ask
+from ....saving.blueprint_files import held_slices
 from .route_plan import RoutePlanner
 
 
@@ -81,6 +82,16 @@ class RouteTables:
         """Read the slices that have another count than wanted, for the sake of routes."""
         targets = self._session.last.layout.targets
         return from_note(self.overrides, targets) if targets else {}
+
+    def extras(self) -> dict[str, Extra]:
+        """Read those of them that have more instances than wanted."""
+        return {a: counts for a, counts in self.noted().items() if counts.running > counts.wanted}
+
+    def lowest_counts(self, leaving: Collection[str], for_good: bool) -> dict[str, int]:
+        """Return how far leaving slices may go below the minimums that the cluster shows."""
+        if for_good:
+            return dict.fromkeys(leaving, 1)
+        return {a: own for a, own in held_slices(self.overrides).items() if a in leaving}
 
     def lowered_minimums(self) -> dict[str, Extra]:
         """Read the minimums that a repair has lowered, and not restored yet."""

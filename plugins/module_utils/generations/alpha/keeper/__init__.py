@@ -5,5 +5,6 @@
 """What a keeper of the April builds does besides saving the state.
 
 It restarts its own node when that helps, and repairs lost routes, subscriptions and parts of the
-state. Begin with upkeep.py, which the keeper calls in each cycle.
+state. It restores the counts of a drain that a restart has ended. Begin with upkeep.py, which the
+keeper calls in each cycle.
 """

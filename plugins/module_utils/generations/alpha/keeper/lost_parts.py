@@ -9,13 +9,15 @@ from __future__ import annotations
 import time
 
 from ....api.client import ReceiverVanished
+from ....basics.errors import AetherError
 from ....cluster.look import Look
 from ....cluster.placement import given_up, wanted_numbers
 from ....operations.applications.jars import upload_through
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost, log
 from ....operations.via_leader import key_refusals
-from ..instances.missing_instances import apply_again, downgraded
+from ..instances.applying import apply_again
+from ..instances.missing_instances import downgraded
 
 # Seconds until lost parts are applied again: first, and at most.
 FIRST, LONGEST = 20.0, 600.0
@@ -75,9 +77,12 @@ class LostParts:
             self.host.restore(copy.path)
         with self.host.connect() as writing:
             now = writing.look()  # older counts would unload what another keeper has just added
-            started = writing.generation.members.start_missing(writing, now)
-            numbers = wanted_numbers(writing.last)
-            for sentence in started + apply_again(writing, numbers, replaced):
+            sentences = writing.generation.members.start_missing(writing, now)
+            try:
+                sentences += apply_again(writing, wanted_numbers(writing.last), replaced)
+            except AetherError as error:  # it is tried again later
+                sentences.append(error.message)
+            for sentence in sentences:
                 log(sentence)
 
     def _is_due(self, lacks: set[str]) -> bool:

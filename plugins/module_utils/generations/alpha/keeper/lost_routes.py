@@ -12,14 +12,14 @@ from __future__ import annotations
 import time
 from collections.abc import Collection
 
+from ....basics.errors import AetherError
 from ....cluster.failures import changed_by_autoscaler
 from ....cluster.look import Look
-from ....cluster.placement import wanted_numbers
 from ....cluster.routes import Routing
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost, log
-from ..instances.missing_instances import apply_again
-from ..instances.route_guard import RouteGuard
+from ..instances.applying import set_minimums
+from ..instances.owner import owner_of
 
 # So many repairs of one slice within so many seconds: something undoes them.
 MOST_REPAIRS = 5
@@ -36,7 +36,7 @@ class RouteRepairs:
 
         A slice that lacks a wanted instance although a member is free is left to other repairs.
         """
-        lost = RouteGuard(session).repairable() if routing.problems() else set()
+        lost = owner_of(session).repairable() if routing.problems() else set()
         if lost and self._is_responsible(look):
             self._add_instances(routing, lost)
         return bool(lost)
@@ -50,7 +50,7 @@ class RouteRepairs:
         self._repairs += [(time.monotonic(), artifact) for artifact in lost - contested]
         with self.host.connect() as writing:
             writing.observe()
-            RouteGuard(writing).repair(ignored=contested)
+            owner_of(writing).repair(ignored=contested)
             _keep_from_autoscaler(writing, lost - contested)
 
     def _is_responsible(self, look: Look) -> bool:
@@ -68,12 +68,12 @@ class RouteRepairs:
 
 def _keep_from_autoscaler(session: Session, artifacts: Collection[str]) -> None:
     """Raise the minimums of those that the autoscaler has changed. It never goes below them."""
-    numbers = wanted_numbers(session.observe())
-    autoscaled = changed_by_autoscaler(session.events())
-    reasons = {}
-    for artifact in autoscaled.intersection(artifacts, numbers):
-        count = numbers[artifact][0]
-        numbers[artifact] = [count, count]
-        reasons[artifact] = f"The autoscaler must leave {artifact} at {count} instances."
-    for sentence in apply_again(session, numbers, reasons):
-        log(sentence)
+    counts = session.observe().layout.targets
+    autoscaled = changed_by_autoscaler(session.events()).intersection(artifacts, counts)
+    try:
+        set_minimums(session, {artifact: counts[artifact] for artifact in autoscaled})
+    except AetherError as error:  # the repair itself is done
+        log(f"The autoscaler may undo the repair. {error.message}")
+        return
+    for artifact in sorted(autoscaled):
+        log(f"The autoscaler must leave {artifact} at {counts[artifact]} instances.")

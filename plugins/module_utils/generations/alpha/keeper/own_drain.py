@@ -19,8 +19,7 @@ from ....cluster.model import ON_DUTY, View
 from ....operations.session import Session
 from ....operations.state.upkeep import KeeperHost, log
 from ..dialect.api import v1
-from ..instances.moves import Moves
-from ..instances.route_guard import RouteGuard
+from ..instances.owner import Leeway, Owner, owner_of
 
 
 def can_drain(view: View, node: str) -> bool:
@@ -37,8 +36,8 @@ def can_stop_unnoticed(session: Session, node: str) -> bool:
     view = session.ask(node, v1.read_view)
     if not view.loaded:
         return bool(view.answers)
-    is_drainable = can_drain(Moves(session, node).leaders_view(), node)
-    return is_drainable and not RouteGuard(session).forecast_drain(node)
+    owner = owner_of(session)
+    return can_drain(owner.moves.leaders_view(), node) and not owner.forecasts.of_drain(node)
 
 
 @contextmanager
@@ -47,12 +46,14 @@ def drained(host: KeeperHost) -> Iterator[None]:
     node = host.me
     with host.connect() as session:
         session.observe()
-        moves = Moves(session, node)
+        owner = owner_of(session)
+        moves = owner.moves
+        moves.asked_last = node
         if not (session.ask(node, v1.read_view).loaded and can_drain(moves.leaders_view(), node)):
             yield
             return
         try:
-            _drain(moves)
+            _drain(owner, node)
             yield
         finally:
             if not host.restarts:
@@ -60,12 +61,11 @@ def drained(host: KeeperHost) -> Iterator[None]:
                 moves.activate(node)
 
 
-def _drain(moves: Moves) -> None:
-    log(f"The keeper drains {moves.node}.")
+def _drain(owner: Owner, node: str) -> None:
+    log(f"The keeper drains {node}.")
     try:
-        guard = RouteGuard(moves.session, moves)
-        guard.before_drain(moves.node, keep_room=True)
-        if not guard.empty(moves.node):
-            log(f"{moves.node} still runs slices: no other member is free for them.")
+        owner.before_drain(Leeway(node), keep_room=True)
+        if not owner.empty(node):
+            log(f"{node} still runs slices: no other member is free for them.")
     except (AetherError, EndpointTrouble) as error:
-        log(f"{moves.node} is not drained: {error}")
+        log(f"{node} is not drained: {error}")

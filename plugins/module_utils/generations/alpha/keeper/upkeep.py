@@ -15,6 +15,7 @@ from ....operations.state.upkeep import KeeperHost
 from .left_override import LeftOverride
 from .lost_parts import LostParts
 from .lost_routes import RouteRepairs
+from .own_debt import OwnDebt
 from .own_node import OwnNode
 
 # Seconds to wait for the remaining members after a cluster has formed.
@@ -28,6 +29,7 @@ class Upkeep:
         self.node, self.lost_parts = OwnNode(host), LostParts(host)
         self.routes = RouteRepairs(host)
         self.left_override = LeftOverride(host)
+        self.own_debt = OwnDebt(host)
 
     def before_saving(self, session: Session, look: Look) -> bool:
         if self.node.restart_if_hung(session, look):
@@ -47,6 +49,8 @@ class Upkeep:
         routing = confirmed_routing(session) if self.node.host.may_change(look) else Routing()
         if self.routes.repair(session, look, routing):
             return  # a restart, or a blueprint that is applied again, would undo that
+        if self.own_debt.pay(look):
+            return  # the look is from before that
         self.lost_parts.upload_artifacts(look)
         if not self.node.restart_if_it_misdirects(session, look, routing.delivery):
             self.node.restart_if_slices_are_lost(session, look)

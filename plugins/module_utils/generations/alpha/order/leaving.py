@@ -10,7 +10,6 @@ entries. A drain erases that address, and only a restart writes it again.
 
 from __future__ import annotations
 
-import time
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 
@@ -23,6 +22,7 @@ from ....cluster.situation import Lists, Situation
 from ....operations.session import Session
 from ....operations.via_leader import ask_members
 from ..dialect.api import v1
+from ..dialect.clock import read_clock
 from .ordering import Change, after, find_steps, unsafe
 
 ON_DUTY_WITHIN = 30.0  # seconds after its start; an entry that is newer comes from the API
@@ -38,10 +38,11 @@ def once_drained(session: Session, look: Look, members: Collection[str]) -> list
     if not views:
         return []
     answers, _silent = ask_members(session, look.with_state, v1.lifecycle_requests)
+    clocks, _silent = ask_members(session, [view.id for view in views], read_clock)
     drained = []
     for view in views:
         written_at = view.lifecycle_at.get(view.id, 0.0)
-        started_at = time.time() - (view.uptime or 0)
+        started_at = clocks.get(view.id, 0) - (view.uptime or 0)
         requested_at = max((told.get(view.id, 0.0) for told in answers.values()), default=0.0)
         is_from_api = requested_at >= written_at or written_at > started_at + ON_DUTY_WITHIN
         if is_from_api or view.lifecycle[view.id] != ON_DUTY:

@@ -17,7 +17,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.count_ru
     unheld_subscribers,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
-    missing_instances,
+    applying,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
     blueprint,
@@ -163,19 +163,17 @@ def test_only_a_subscriber_above_the_users_minimum_gets_a_warning(written, subsc
 @pytest.mark.slow
 def test_a_called_slice_gets_its_count_back_when_a_minimum_is_lowered(monkeypatch):
     """The simulated node adds no called slices, so the test does what a real one would."""
-    read = missing_instances.read_documents
+    read = applying.read_documents
     called = frozenset({routed.artifact("tax")})
     with routed.routed_cluster(3, {"cart": 3}, routed="") as cluster:
         cluster.deploy("taxes", tax=2)
         run(blueprint, cluster, content=SHOP, slice_instances="80%")
         monkeypatch.setattr(
-            missing_instances,
+            applying,
             "read_documents",
             lambda session: [replace(each, dependencies=called) for each in read(session)],
         )
-        monkeypatch.setattr(
-            missing_instances, "keep_from_removal", lambda *_: cluster.scale("tax", 1)
-        )
+        monkeypatch.setattr(applying, "keep_from_removal", lambda *_: cluster.scale("tax", 1))
         run(blueprint, cluster, artifact=CART, instances=2)
         wanted = {
             s["artifact"]: s["targetInstances"] for s in cluster.get("n1", "/api/slices")["slices"]

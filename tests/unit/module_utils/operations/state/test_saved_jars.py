@@ -13,7 +13,7 @@ from pathlib import Path
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.basics.errors import AetherError
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
-    missing_instances,
+    applying,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.host.jars.jar_folder import path_of
@@ -127,7 +127,7 @@ def test_what_deploy_has_released_comes_back_without_the_files(tmp_path):
             run(deploy, cluster, disks, src=str(file), min_healthy_time=0.1, stand_in=False)
         with Session(parameters(state, path="", endpoints=cluster.endpoint_list())) as session:
             leader = session.look().leader
-            assert missing_instances.apply_again(session, {new: [3, 2]}, {new: "A repair."})
+            assert applying.apply_again(session, {new: [3, 2]}, {new: "A repair."})
         given = {"state": "saved", "blueprint_files": [str(file)]}
         assert run(state, cluster, disks, path=str(tmp_path / "given"), **given)["changed"]
         cluster.autoscale(leader, NAME, 3)

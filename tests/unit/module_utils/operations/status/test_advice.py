@@ -615,6 +615,16 @@ def inventory_wants_more(plays):
     yield
 
 
+@case("unheld_count")
+def scaled_down_and_up_without_the_inventory(april):
+    april.counts = {"slice_instances": "80%"}
+    april.file.write_text(april.file.read_text().replace("minAvailable = 1\n", ""))
+    april.deploy(april.file)
+    for count in (2, 3):
+        april.task(blueprint, artifact=CART, instances=count, allow_lost_routes=True)
+    yield
+
+
 @case("slice_instances")
 def misspelled_slice(april):
     april.counts = {"slice_instances": {"org.example:card": 2}}

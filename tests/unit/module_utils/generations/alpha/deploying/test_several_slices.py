@@ -25,8 +25,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     v1,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    owner,
     races,
-    route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations import session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.applications import (
@@ -258,7 +258,7 @@ def test_a_last_instance_that_does_not_come_at_the_end_is_named(tmp_path, monkey
     with members(tmp_path) as cluster:
         release(cluster)
         monkeypatch.setattr(executor, "REST_WITHIN", 1.2)
-        monkeypatch.setattr(route_guard.RouteGuard, "before_removal", lambda *_asked: True)
+        monkeypatch.setattr(owner.Owner, "before_removal", lambda *_asked: True)
         monkeypatch.setattr(slices.Slices, "apply", last_step)
         assert "runs 2 of 3 instances" in release(cluster, "1.1.0", stand_in=False)["msg"]
 

@@ -4,6 +4,8 @@
 
 """A member that drains gets requests until its busy slices have their replacements."""
 
+import time
+
 import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.counters import (
     Calls,
@@ -31,8 +33,15 @@ def test_it_leaves_between_the_replacement_and_the_unload(monkeypatch, busy, sti
     def leave_balancer():
         loaded.append(cluster.get("n2", "/api/node/slices").get("slices"))
 
-    counters = Counters(0.0, {artifact(busy): Calls(100, 10.0), artifact("gone"): Calls(1, 99.0)})
-    monkeypatch.setattr(api.V1, "read_counters", lambda *_arguments: counters)
+    def read_counters(*_arguments):
+        """The other slice has had far more calls, but a week ago."""
+        now = time.monotonic()
+        calls = {artifact(name): Calls(10**12, 10.0**12) for name in ("cart", "mail")}
+        calls[artifact(busy)] = Calls(int(10 * now), now)
+        calls[artifact("gone")] = Calls(int(now), 9 * now)
+        return Counters(now, calls)
+
+    monkeypatch.setattr(api.V1, "read_counters", read_counters)
     loaded = []
     with (
         shop(3, {"cart": 3, "mail": 3}, time_factor=0.4, unloads="cart=n3 mail=n3") as cluster,

@@ -22,7 +22,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     drain_progress,
     moves,
-    route_guard,
+    owner,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import (
     balancer,
@@ -140,15 +140,15 @@ def test_a_drain_that_would_lose_routes_is_left_out_once(tmp_path):
 
 
 def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
-    make_room, calls = eviction.RouteGuard.lower, []
+    make_room, calls = owner.Owner.lower, []
 
-    def interfering(self, wanted, keep_room):
-        make_room(self, wanted, keep_room)
+    def interfering(self, wanted, **options):
+        make_room(self, wanted, **options)
         calls.append(sorted(wanted))
         if len(calls) == 1:
             made.autoscale("n1", TAX, 3)  # which raises the minimum, too
 
-    monkeypatch.setattr(eviction.RouteGuard, "lower", interfering)
+    monkeypatch.setattr(owner.Owner, "lower", interfering)
     with shop(tmp_path) as made:
         assert restart(made, "n2")[0] == []
         assert calls[1:] == [[TAX]]
@@ -156,14 +156,14 @@ def test_the_autoscaler_takes_the_room_again(tmp_path, monkeypatch):
 
 
 def test_a_count_that_rises_during_the_drain_leaves_the_member_free(tmp_path, monkeypatch):
-    empty = route_guard.follow_drain
+    empty = owner.follow_drain
 
     def then_raised(*given):
         is_empty = empty(*given)
         made.post("n1", "/api/scale", {"artifact": TAX, "instances": 3})
         return is_empty
 
-    monkeypatch.setattr(route_guard, "follow_drain", then_raised)
+    monkeypatch.setattr(owner, "follow_drain", then_raised)
     with shop(tmp_path) as made:
         restart(made, "n2")
         assert counts(made) == [(2, 2, 2)] * 3
@@ -204,7 +204,7 @@ def test_room_that_a_stale_entry_has_taken_costs_no_attempt_to_drain(tmp_path, m
     drained = iter([False, True])
     monkeypatch.setattr(eviction.Eviction, "_counts_with_room", lambda _self: {})
     monkeypatch.setattr(eviction, "without_room", lambda *_arguments: next(blocked))
-    monkeypatch.setattr(eviction.RouteGuard, "empty", lambda *_arguments: next(drained))
+    monkeypatch.setattr(owner.Owner, "empty", lambda *_arguments: next(drained))
     departures = []
     with (
         shop(tmp_path) as made,
@@ -343,7 +343,7 @@ def test_a_growing_step_leaves_the_balancer_late_and_loads_early(tmp_path):
 
 
 def test_a_growing_step_leaves_the_balancer_also_without_a_drain(tmp_path, monkeypatch):
-    monkeypatch.setattr(eviction.RouteGuard, "can_lower_together", lambda *_arguments: False)
+    monkeypatch.setattr(owner.Owner, "can_lower_together", lambda *_arguments: False)
     with shop(tmp_path) as made:
         assert restart_while_growing(made) == [([3, 3, 3], 0)]
 
@@ -355,7 +355,7 @@ def test_a_member_stays_if_the_others_leave_the_balancer_meanwhile(
 ):
     verdicts = Mock(side_effect=[None, AetherError(kind, "The others are out."), None])
     monkeypatch.setattr(balancer.PlaceInBalancer, "wait_for_other_members", verdicts)
-    monkeypatch.setattr(eviction.RouteGuard, "can_lower_together", lambda *_arguments: can_drain)
+    monkeypatch.setattr(owner.Owner, "can_lower_together", lambda *_arguments: can_drain)
     on_host = Mock()
     with shop(tmp_path) as made:
         with pytest.raises(AetherError, match="The others are out"):

@@ -174,8 +174,8 @@ def test_a_removal_that_has_begun_by_hand_does_not_require_the_room(five):
 
 @slow
 def test_a_removal_that_is_stuck_after_a_drain_leaves_the_rest_to_its_steps(five, monkeypatch):
-    def get_stuck(guard, counts, note):
-        make_room(guard, {artifact("mail"): 2}, lambda _lowered: note(counts))
+    def get_stuck(guard, counts, note, leeway):
+        make_room(guard, {artifact("mail"): 2}, lambda _lowered: note(counts), leeway)
         guard._drain("n2")
         raise AetherError("routes_at_risk", "cart stays at 4 instances.")
 

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.parametrize("error", [AetherError, EndpointTrouble])
 
 @pytest.fixture
 def drain(monkeypatch):
-    for name in ("Moves", "RouteGuard", "align_blueprints"):
+    for name in ("owner_of", "align_blueprints"):
         monkeypatch.setattr(eviction, name, MagicMock())
     return eviction.Eviction(MagicMock(), "n2", ["n1", "n2", "n3"], 0)
 
@@ -30,8 +30,8 @@ def printed(drain):
 def test_after_a_failed_drain(drain, error):
     drain.session.observe.side_effect = error("timeout", "no answer")
     drain.moves.activate.side_effect = error("timeout", "the write hangs")
-    drain.guard.repair.side_effect = error("timeout", "no table")
-    drain.guard.before_drain.side_effect = error("timeout", "no room")
+    drain.owner.repair.side_effect = error("timeout", "no table")
+    drain.owner.before_drain.side_effect = error("timeout", "no room")
     assert drain.run() == "no answer"
     assert printed(drain) == [
         "Could not read the cluster after the failed drain: no answer",

@@ -11,19 +11,21 @@ import pytest
 from ansible_collections.pragmatica.aether.plugins.module_utils.api.client import EndpointTrouble
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.look import Layout
 from ansible_collections.pragmatica.aether.plugins.module_utils.cluster.model import Instance
+from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
+    owner,
     repeated_writes,
-    route_guard,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from ansible_collections.pragmatica.aether.plugins.module_utils.operations.members import drain
+from ansible_collections.pragmatica.aether.plugins.module_utils.operations.step_log import StepLog
 from support.clusters.fakes import parameters
 from support.clusters.routed import artifact
 from support.plays.simulated_plays import April
 
 MAIL = artifact("mail")
 REPEATED_WITHIN = repeated_writes.REPEATED_WITHIN  # before unit_clock.py shortens it
-MORE_MAIL = [route_guard.Move("add", MAIL)]
+MORE_MAIL = [owner.Move("add", MAIL)]
 TOPICS = {"publishers": "cart=messaging.orders", "subscribers": "mail=messaging.orders"}
 
 
@@ -40,10 +42,11 @@ def plays(tmp_path, monkeypatch):
 
 
 @contextlib.contextmanager
-def guard_of(plays):
-    with Session(parameters(drain, endpoints=plays.cluster.endpoint_list())) as session:
+def guard_of(plays, folder=None):
+    options = parameters(drain, endpoints=plays.cluster.endpoint_list())
+    with Session(options, folder=folder) as session:
         session.observe()
-        yield route_guard.RouteGuard(session)
+        yield owner.owner_of(session)
 
 
 def graceful_restart(plays):
@@ -77,11 +80,11 @@ def move_for_routes(plays, move):
 
 
 def drain_for_routes(plays):
-    move_for_routes(plays, route_guard.Move("drain", "n2"))
+    move_for_routes(plays, owner.Move("drain", "n2"))
 
 
 def extra_instance(plays):
-    move_for_routes(plays, route_guard.Move("add", MAIL))
+    move_for_routes(plays, owner.Move("add", MAIL))
 
 
 @pytest.mark.parametrize(
@@ -137,9 +140,9 @@ def test_a_repeated_start_revives_no_entry(plays, change):
 @pytest.mark.parametrize(
     ("move", "members"),
     [
-        (route_guard.Move("unload", MAIL), {"n1", "n2"}),
-        (route_guard.Move("add", MAIL), {"n3"}),
-        (route_guard.Move("drain", "n2"), {"n2", "n3"}),
+        (owner.Move("unload", MAIL), {"n1", "n2"}),
+        (owner.Move("add", MAIL), {"n3"}),
+        (owner.Move("drain", "n2"), {"n2", "n3"}),
     ],
 )
 def test_a_move_concerns_each_member_that_the_leader_may_choose(move, members):
@@ -151,7 +154,7 @@ def test_a_move_concerns_each_member_that_the_leader_may_choose(move, members):
 def test_only_the_changed_slice_waits_and_only_until_its_member_restarts(plays):
     plays.scale_slices(MAIL, 2)
     with guard_of(plays) as guard:
-        assert not guard.outlast_repeated_writes([route_guard.Move("add", artifact("cart"))])
+        assert not guard.outlast_repeated_writes([owner.Move("add", artifact("cart"))])
         assert repeated_writes.last_changes(guard.session, MORE_MAIL)
     plays.step({"node": "n3"})
     with guard_of(plays) as guard:
@@ -172,11 +175,11 @@ def test_a_member_whose_events_cannot_be_read_causes_no_wait(plays, monkeypatch)
 def test_nothing_waits_after_a_stuck_drain(plays):
     with guard_of(plays) as guard:
         assert not guard.empty("n3")  # no member is free for the subscriber
-        assert not guard.outlast_repeated_writes([route_guard.Move("unload", MAIL)])
+        assert not guard.outlast_repeated_writes([owner.Move("unload", MAIL)])
 
 
 def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
-    in_an_hour = repeated_writes.LastChange("n3", MAIL, int(time.time()) + 3600)
+    in_an_hour = repeated_writes.LastChange("n3", MAIL, int(time.time()) + 3600, -3600)
     monkeypatch.setattr(repeated_writes, "last_changes", lambda *_asked: {in_an_hour})
     with guard_of(plays) as guard:
         began = time.monotonic()
@@ -185,7 +188,7 @@ def test_a_clock_that_is_ahead_costs_one_wait(plays, monkeypatch):
     assert time.monotonic() - began == pytest.approx(REPEATED_WITHIN, abs=2)
 
 
-def test_an_entry_that_flaps_for_good_delays_a_move_only_once(plays, monkeypatch):
+def test_an_entry_that_flaps_for_good_delays_a_move_only_twice(plays, monkeypatch):
     def just_now(*_asked):
         return {repeated_writes.LastChange("n3", MAIL, int(time.time()))}
 
@@ -193,19 +196,55 @@ def test_an_entry_that_flaps_for_good_delays_a_move_only_once(plays, monkeypatch
     with guard_of(plays) as guard:
         began = time.monotonic()
         guard.lower({MAIL: 2})
-    assert time.monotonic() - began < 2 * REPEATED_WITHIN
+    assert time.monotonic() - began < 3 * REPEATED_WITHIN
     assert plays.cluster.hosts("mail") == ["n1", "n2"]
 
 
+def tell_changes(monkeypatch, *seconds):
+    """Let n3 have events of the subscriber so many seconds from now, once they have happened."""
+    began = int(time.time())
+
+    def steps(_client, _endpoint):
+        moments = [began + second for second in seconds if began + second <= time.time()]
+        return [api.Step(repeated_writes.STARTED, MAIL, "n3", moment) for moment in moments], True
+
+    monkeypatch.setitem(vars(repeated_writes.v1), "steps", steps)
+
+
 @pytest.mark.parametrize(
-    ("told", "last_change"),
+    ("events", "waited"),
     [
-        ([100, 100], 100),
-        ([100, 100, 130, 131], 100),
-        ([100, 110, 130], 110),
-        ([100, 133], 133),
-        ([100, 130, 160], 160),
+        pytest.param([-40], 0, id="an old change"),
+        pytest.param([-10], 23, id="a recent change"),
+        pytest.param([-31, -1], 32, id="what looks like a repetition counts"),
+        pytest.param([-20, 10], 43, id="a repetition during the wait"),
+        pytest.param([0, 30, 60, 90], 63, id="at most two waits"),
     ],
 )
-def test_a_repetition_causes_no_second_wait(told, last_change):
-    assert repeated_writes.last_original(told) == last_change
+def test_every_event_counts(plays, monkeypatch, events, waited):
+    tell_changes(monkeypatch, *events)
+    with guard_of(plays) as guard:
+        began = time.monotonic()
+        guard.outlast_repeated_writes([owner.Move("unload", MAIL)])
+    assert time.monotonic() - began == pytest.approx(waited, abs=2.5)
+
+
+def test_the_wait_ends_with_the_newest_change(plays, monkeypatch):
+    changes = {repeated_writes.LastChange(f"n{age}", MAIL, 0, age) for age in (3, 20)}
+    monkeypatch.setattr(repeated_writes, "last_changes", lambda *_asked: changes)
+    with guard_of(plays) as guard:
+        began = time.monotonic()
+        guard.outlast_repeated_writes(MORE_MAIL)
+    assert time.monotonic() - began == pytest.approx(REPEATED_WITHIN - 3, abs=2)
+
+
+def test_the_next_task_knows_of_a_stuck_drain_until_another_step_begins(plays, tmp_path):
+    def waits_in_a_new_task():
+        with guard_of(plays, str(tmp_path)) as guard:
+            return guard.outlast_repeated_writes([owner.Move("unload", MAIL)])
+
+    with guard_of(plays, str(tmp_path)) as guard:
+        assert not guard.empty("n3")
+    assert not waits_in_a_new_task()
+    StepLog(str(tmp_path)).note_stuck_drain(False)
+    assert waits_in_a_new_task()

@@ -21,7 +21,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations impo
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.dialect import api
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
     autoscaling,
-    route_guard,
+    owner,
     route_repair,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.keeper import (
@@ -105,7 +105,7 @@ def test_a_removal_makes_room_for_a_repair_that_a_stale_entry_would_block(monkey
         note = extra_instances.as_note({artifact("cart"): extra_instances.Extra(3, 4)})
         cluster.post("n1", "/api/config", {"key": extra_instances.NOTE, "value": note})
         cluster.deploy("blog", posts=5)
-        monkeypatch.setattr(route_guard.RouteGuard, "shrink", Mock())  # as without room for drains
+        monkeypatch.setattr(owner.Owner, "shrink", Mock())  # as without room for drains
         change(cluster, id=artifact("blog"), state="absent")
         assert not cluster.unreachable("cart")
 
@@ -161,13 +161,13 @@ def test_the_stale_entry_of_one_drain_does_not_refuse_the_next(monkeypatch):
 def test_a_replacement_that_frees_no_member_is_tried_again_at_once(monkeypatch):
     monkeypatch.setattr("simnode.slices.STUCK", (9000.0, 9000.0))
     monkeypatch.setattr(route_repair, "BLOCKED_AFTER", 0.0)
-    monkeypatch.setattr(route_guard.Moves, "set_count", Mock())
+    monkeypatch.setattr(owner.Moves, "set_count", Mock())
     with routed_cluster(5, {"cart": 4}, ghosts=True) as cluster:
         leave_stale_entry(cluster, "cart")
         cluster.lose_routes()
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            guard = route_guard.RouteGuard(writing)
+            guard = owner.owner_of(writing)
             assert guard.start_repair() == guard.start_repair() == [artifact("cart")]
 
 
@@ -176,10 +176,10 @@ def test_the_end_of_a_play_keeps_a_surplus_instance_that_could_cost_routes(monke
         cluster.lose_routes()
         cluster.scale("cart", 3)
         cluster.wait(lambda: not cluster.unreachable("cart"), "the route")
-        monkeypatch.setattr(route_guard.RoutePlanner, "counted", lambda *_asked: 4)
+        monkeypatch.setattr(owner.RoutePlanner, "counted", lambda *_asked: 4)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            guard = route_guard.RouteGuard(writing)
+            guard = owner.owner_of(writing)
             guard.unload_surplus()
             cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
             assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
@@ -361,7 +361,7 @@ def test_a_note_that_cannot_be_read_is_not_overwritten(monkeypatch, silent, expe
         monkeypatch.setattr(api.v1, "overrides", late)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            guard = route_guard.RouteGuard(writing)
+            guard = owner.owner_of(writing)
             with contextlib.suppress(AetherError):
                 guard.want({artifact("news"): 1})
             writing.observe()
@@ -434,10 +434,10 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
             cluster.wait_for_entry("cart", "ACTIVATING")
             return False
 
-        monkeypatch.setattr(route_guard, "follow_drain", get_stuck)
+        monkeypatch.setattr(owner, "follow_drain", get_stuck)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            guard = route_guard.RouteGuard(writing)
+            guard = owner.owner_of(writing)
             assert not guard.empty(forgotten)
             cluster.wait(lambda: writing.observe().layout.targets[artifact("cart")] == 4, "4")
             assert guard.extras() == {artifact("cart"): extra_instances.Extra(3, 4)}
@@ -456,7 +456,7 @@ def test_what_a_stuck_drain_has_started_stays_if_unloading_could_cost_routes(mon
 def test_only_a_slice_that_a_drain_has_moved_twice_is_surplus(entries, is_surplus):
     instances = [Instance("cart", node, state) for node, state in entries.items()]
     view = SimpleNamespace(targets={"cart": 2}, placed={"cart": instances})
-    assert route_guard.surplus_after_move(view, "n1") == (["cart"] if is_surplus else [])
+    assert owner.surplus_after_move(view, "n1") == (["cart"] if is_surplus else [])
 
 
 def test_a_slice_that_loses_its_routes_in_a_drain_does_not_wait_for_its_turn(monkeypatch):
@@ -468,32 +468,32 @@ def test_a_slice_that_loses_its_routes_in_a_drain_does_not_wait_for_its_turn(mon
             cluster.wait(lambda: not cluster.unreachable("cart"), "the repair")
             return False
 
-        monkeypatch.setattr(route_guard, "follow_drain", lose_routes)
+        monkeypatch.setattr(owner, "follow_drain", lose_routes)
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            route_guard.RouteGuard(writing).empty(cluster.hosts("cart")[0])
+            owner.owner_of(writing).empty(cluster.hosts("cart")[0])
         assert counts(cluster, "cart") == [3]
 
 
 def drain_for_routes(guard, member):
-    planned = iter([route_guard.Move("drain", member)] * 2)
+    planned = iter([owner.Move("drain", member)] * 2)
     guard._follow(lambda _planner: None if guard.drained else next(planned))
 
 
 def test_a_member_stays_free_although_its_stale_entry_has_raised_a_count(monkeypatch):
-    follow = route_guard.follow_drain
+    follow = owner.follow_drain
 
     def move_twice(*given):
         is_empty = follow(*given)
         guard._repair.raise_counts({artifact("cart"): 3})
         return is_empty
 
-    monkeypatch.setattr(route_guard, "follow_drain", move_twice)
+    monkeypatch.setattr(owner, "follow_drain", move_twice)
     with routed_cluster(3, {"cart": 2}) as cluster:
         member = cluster.hosts("cart")[-1]
         with any_api.Session(parameters(drain, endpoints=cluster.endpoint_list())) as writing:
             writing.observe()
-            guard = route_guard.RouteGuard(writing)
+            guard = owner.owner_of(writing)
             drain_for_routes(guard, member)
         cluster.wait_for_quiet()
         assert member not in cluster.hosts("cart")

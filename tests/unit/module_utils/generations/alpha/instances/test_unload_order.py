@@ -15,7 +15,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
     eviction,
 )
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alpha.instances import (
-    route_guard,
+    owner,
     route_plan,
     unload_order,
 )
@@ -24,6 +24,7 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.operations.membe
 from support.clusters.fakes import parameters
 from support.clusters.routed import artifact, routed_cluster
 
+PREDICTING = owner.Leeway(predicts_unloads=True)
 MEMBERS = frozenset({"n1", "n2", "n3", "n4"})
 
 
@@ -85,9 +86,9 @@ def known_on_one_host(size=3):
             yield cluster, session, known
 
 
-def test_a_step_relies_on_the_prediction_before_it_gives_up_its_drain():
+def test_a_step_relies_on_the_prediction_before_it_gives_up_its_drain(quick):
     with known_on_one_host() as (cluster, session, known):
-        eviction.Eviction(session, known, cluster.ids, 0.0).guard.lower({artifact("cart"): 2})
+        eviction.Eviction(session, known, cluster.ids, 0.0)._make_room({artifact("cart"): 2})
         assert len(cluster.hosts("cart")) == 2
         assert cluster.unreachable("cart") == {}
 
@@ -95,9 +96,9 @@ def test_a_step_relies_on_the_prediction_before_it_gives_up_its_drain():
 def test_a_wrong_prediction_is_repaired_and_not_relied_on_again():
     with known_on_one_host() as (cluster, session, known):
         cluster.set("n1", unloads=f"cart={known}")
-        guard = route_guard.RouteGuard(session, predicts_unloads=True)
+        guard = owner.owner_of(session)
         with pytest.raises(AetherError, match="cart stays at 3 instances"):
-            guard.lower({artifact("cart"): 2})
+            guard.lower({artifact("cart"): 2}, leeway=PREDICTING)
         assert guard._order.was_wrong
         assert cluster.unreachable("cart") == {}
 
@@ -115,8 +116,8 @@ def test_aether_drain_predicts_nothing(tmp_path, monkeypatch):
 @pytest.mark.parametrize(("confirmations", "move"), [(1, "drain"), (2, "unload")])
 def test_only_a_confirmed_order_saves_a_drain(confirmations, move):
     with known_on_one_host(size=4) as (_cluster, session, _known):
-        guard = route_guard.RouteGuard(session, predicts_unloads=True)
+        guard = owner.owner_of(session)
         for _unload in range(confirmations):
             guard._order.compare("cart", layout("n3 n1 n2"), layout("n3 n1"))
-        chosen = guard._next_lowering(guard._planner(), {artifact("cart"): 2}, keep_room=True)
+        chosen = guard._next_lowering(guard._planner(), {artifact("cart"): 2}, True, PREDICTING)
     assert chosen.kind == move

@@ -2,10 +2,21 @@
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-"""Keeps routes reachable while instances unload. moves.py keeps the subscriptions.
+"""The one object of a task that moves instances. Drains, deployments, repairs and keepers ask it.
 
-route_plan.py chooses each move. The tables are read again after it, because the leader decides
-where an instance starts and which one goes. route_repair.py brings back what is lost anyway.
+It reaches a count in these steps, and no member loses a route or a subscription on the way:
+
+1. Repair what is lost already (route_repair.py), because a plan for a damaged cluster is wrong.
+2. Choose one move (route_plan.py): unload an instance, start an extra one, or drain a member and
+   put it back on duty. The caller's ``Leeway`` says which members may be drained.
+3. Wait until Aether can no longer repeat an earlier write there (repeated_writes.py).
+4. Make the move. moves.py keeps the subscriptions, and lowers a minimum that is in the way.
+5. Read the route tables again, because the leader decides where an instance starts and which one
+   goes. Then continue with 1, until no move is left or the task's time for moves is over.
+
+Where no safe move exists, it raises AetherError or announces the gap. It never hides one: the last
+lines of the run repeat each announcement. A caller that lowers a count only for a while notes that
+first (debts.py).
 """
 
 from __future__ import annotations
@@ -13,86 +24,88 @@ from __future__ import annotations
 import time
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from ....basics.errors import AetherError
 from ....basics.waiting import wait_for
 from ....cluster.extra_instances import NOTE, Extra, describe, from_note, wanted_counts
 from ....cluster.model import DRAINING, View
-from ....cluster.placement import SETTLING, unsettled, wanted_numbers
+from ....cluster.placement import SETTLING, unsettled
 from ....cluster.report import short
 from ....cluster.routes import Routing
 from ....operations.applications.released import read_documents
 from ....operations.best_effort import best_effort
 from ....operations.routes import check_routes
+from ....operations.run_log import time_of_day
 from ....operations.session import Session
-from ....operations.via_leader import WriteFailed, write_through
-from ....saving.blueprint_files import from_note as from_file_note
-from ....saving.blueprint_files import held_slices, note_of
+from ....operations.step_log import StepLog
+from ....operations.via_leader import WriteFailed
 from ..order.leaving import found_by_address
+from .applying import align_lowered_counts, set_minimums
+from .debts import Debts
 from .drain_progress import BestEffort, follow_drain
-from .intents import Intents, intents_of
-from .missing_instances import apply_again, start_missing
+from .forecasts import Forecasts
+from .missing_instances import start_missing
 from .moves import PER_SLICE, RECOUNTS_AFTER, Moves, surplus_after_move
 from .repeated_writes import RepeatedWrites
 from .route_plan import Move, RoutePlanner
 from .route_repair import KNOWN_WITHIN, NEVER, STARTS_WITHIN, UNLOADS_WITHIN, RouteRepair
 from .route_tables import RouteTables, names
 from .unload_order import UnloadOrder
-from .unloading import keeping_subscriptions
 
 # All in seconds.
 MOVES_WITHIN = 420.0  # for all moves of one task; its play holds the lock for longer
 
 MOST_FAILED_DRAINS = 2  # of one member
 MOST_TRIES = 3  # of the same move at the same counts; the autoscaler may undo it
-SIDE_EFFECTS = (
-    "To keep routes reachable, members may be drained and put back on duty, and slices may get"
-    " extra instances for a while."
-)
 
 
-class RouteGuard:
-    """Stands before and after whatever unloads. A drain passes its ``moves`` and ``intents``.
+@dataclass(frozen=True)
+class Leeway:
+    """What the owner may do for one call, besides changing the counts that it is asked for."""
 
-    ``spared``: members that it never drains on its own account. ``reserve``: those that it
-    drains only if no other move lowers a count. ``drained``: those that it has drained.
-    ``predicts_unloads``: it may rely on unload_order.py, which saves drains but can be wrong.
-    """
+    member: str = ""  # the one that the caller is about to drain or stop
+    spared: Collection[str] = ()  # further members that it never drains
+    reserve: Collection[str] = ()  # members that it drains only if no other move lowers a count
+    predicts_unloads: bool = False  # unload_order.py saves drains, but can be wrong
+    seconds: float = MOVES_WITHIN  # no move begins once those of the task have taken so long
 
-    def __init__(
-        self,
-        session: Session,
-        moves: Moves | None = None,
-        intents: Intents | None = None,
-        spared: Collection[str] = (),
-        reserve: Collection[str] = (),
-        seconds: float = MOVES_WITHIN,
-        predicts_unloads: bool = False,
-    ):
+
+USUAL = Leeway()
+
+
+def owner_of(session: Session) -> Owner:
+    if not isinstance(session.owner, Owner):
+        session.owner = Owner(session)
+    return session.owner
+
+
+class Owner:
+    """Has the memory of its task. ``drained``: the members that it has drained by itself."""
+
+    def __init__(self, session: Session):
         self.session = session
-        self.moves = moves or Moves(session)
-        self.intents = intents or intents_of(session)
-        self._spared = {self.moves.node, *spared}
-        self._reserve = set(reserve)
+        self.moves = Moves(session)
         self.drained: set[str] = set()
-        self._failed_drains: Counter[str] = Counter()
-        self._predicts_unloads = predicts_unloads
+        self._tables = RouteTables(session)
+        self._repair = RouteRepair(session, self._tables, self.moves)
+        self.debts = Debts(session, self._tables)
+        self.forecasts = Forecasts(session, self._tables, self._repair, self.moves, self._planner)
+        self._log = StepLog(session.folder)
         self._order = UnloadOrder()
         self._repeated_writes = RepeatedWrites(session)
+        self._failed_drains: Counter[str] = Counter()
+        self._gaps: list[str] = []
         self._has_stuck_drain = False
         self._has_moved = False
         self._drained_at = NEVER
-        self._seconds_left = seconds
-        self._tables = RouteTables(session)
-        self._repair = RouteRepair(session, self._tables, self.moves)
+        self._seconds_moving = 0.0
 
     # --- extra instances
 
     def extras(self) -> dict[str, Extra]:
         """Read the slices that have more instances than wanted, for the sake of routes."""
-        noted = self._tables.noted()
-        return {a: counts for a, counts in noted.items() if counts.running > counts.wanted}
+        return self._tables.extras()
 
     def want(self, counts: Mapping[str, int], blocked: Collection[str] = ()) -> dict[str, Extra]:
         """Note requested counts. Running instances above them become extra ones.
@@ -118,92 +131,19 @@ class RouteGuard:
 
     # --- before instances unload
 
-    def forecast(self, counts: Mapping[str, int]) -> list[str]:
-        """Say what else may change on the way to these counts. 0 removes a slice."""
-        leaving = [artifact for artifact, count in counts.items() if not count]
-        planner = self._planner(leaving)
-        lowered = set(planner.above(counts)).intersection(planner.routing.routes) - set(leaving)
-        lost = planner.routing.lost_slices().difference(leaving)
-        exposed = planner.exposed_by_removal()
-        sentences = []
-        if lost:
-            sentences.append(f"One more instance would repair the lost routes of {names(lost)}.")
-        delivery = planner.routing.delivery
-        if unsubscribed := set(delivery.unsubscribed).difference(leaving):
-            sentences.append(
-                f"One more instance would repair the subscription of {names(unsubscribed)}."
-            )
-        if delivery.overridden:
-            sentences.append(f"The topic names on {names(delivery.overridden)} would be restored.")
-        if delivery.misdirected:
-            sentences.append(f"The instances on {names(delivery.misdirected)} would be moved.")
-        if unfinished := {*self._repair.unfinished(), *self._tables.lowered_minimums()}:
-            sentences.append(f"An interrupted repair of {names(unfinished)} would be finished.")
-        if lowered:
-            sentences.append(
-                f"{names(lowered)} would go down one instance at a time, which may need the"
-                " restart of a member."
-            )
-        if exposed:
-            sentences.append(
-                f"{names(leaving)} may be scaled down first. If that is not enough, requests to"
-                f" {names(exposed)} may fail for a few seconds."
-            )
-        if sentences:
-            sentences.append(SIDE_EFFECTS)
-        if lowered and not planner.lowering({a: counts[a] for a in lowered}):
-            member = planner.member_to_restart(counts) or "a member"
-            sentences.append(f"No instance can go safely before a restart of {member}.")
-        return sentences
-
-    def preview_lowering(self, counts: Mapping[str, int]) -> None:
-        """In check mode, list the first move of ``lower``."""
-        if counts:
-            planner = self._planner()
-            highest = [Move("unload", artifact) for artifact in planner.above(counts)]
-            self._preview(planner.lowering(counts) or next(iter(highest), None))
-
-    def preview_removal(self, artifacts: Collection[str], for_good: bool) -> None:
-        """In check mode, list the first move of ``shrink`` or ``before_removal``."""
-        planner = self._planner(artifacts)
-        if not (artifacts and planner.exposed_by_removal()):
-            return
-        if lowest := self._lowest_counts(artifacts, for_good):
-            self.moves.allow(lowest)
-            minimums = {**planner.layout.minimums, **lowest}
-            planner = replace(planner, layout=planner.layout._replace(minimums=minimums))
-        self._preview(planner.shrinking() or planner.before_removal())
-
-    def preview_protection(self, artifacts: Collection[str], fixed: Collection[str]) -> None:
-        """In check mode, list the first move of ``before_removal``."""
-        self._preview(self._planner(artifacts).before_removal(fixed) if artifacts else None)
-
-    def _preview(self, move: Move | None) -> None:
-        """Later moves depend on where the leader starts and unloads instances."""
-        if move is None:
-            return
-        if move.kind == "add":
-            self._repair.add([move.subject])
-        elif move.kind == "unload":
-            self.moves.set_count(move.subject, self.session.last.layout.targets[move.subject] - 1)
-        else:
-            with keeping_subscriptions(self.session, [move.subject]):
-                request = self.session.dialect.drain(move.subject)
-                write_through(self.session, request, f"drain {move.subject}", lambda: True)
-
-    def forecast_drain(self, member: str) -> list[str]:
-        exposed = self._planner().exposed_by_drain(member)
-        return [f"Only {member} is known to run {names(exposed)}.", SIDE_EFFECTS] if exposed else []
-
     def can_lower_together(self, artifacts: Collection[str]) -> bool:
         return self._planner().can_lower_together(artifacts)
 
-    def lower(self, counts: Mapping[str, int], keep_room: bool = False) -> None:
+    def lower(
+        self, counts: Mapping[str, int], keep_room: bool = False, leeway: Leeway = USUAL
+    ) -> None:
         """Unload instances one at a time. Raises AetherError (``routes_at_risk``).
 
         ``keep_room``: a drain follows, which an instance on the last free member would block.
         """
-        planner = self._follow(lambda planner: self._next_lowering(planner, counts, keep_room))
+        planner = self._follow(
+            lambda planner: self._next_lowering(planner, counts, keep_room, leeway), leeway=leeway
+        )
         for artifact in planner.above(counts):
             exposed = planner.exposed_by_unload(artifact)
             why = "The cluster has not kept a lower count, or has taken too long."
@@ -216,26 +156,29 @@ class RouteGuard:
             raise AetherError("routes_at_risk", message, restart=planner.member_to_restart(counts))
 
     def _next_lowering(
-        self, planner: RoutePlanner, counts: Mapping[str, int], keep_room: bool
+        self, planner: RoutePlanner, counts: Mapping[str, int], keep_room: bool, leeway: Leeway
     ) -> Move | None:
         """Choose the move toward these counts that risks least."""
         if safe_unload := planner.unloading(counts):
             return safe_unload
-        predicting = replace(planner, knows_order=self._may_predict())
+        look = self.session.last
+        is_leaders_list = look.layout.witness == look.leader
+        may_predict = leeway.predicts_unloads and is_leaders_list and not self._order.was_wrong
+        predicting = replace(planner, knows_order=may_predict)
         is_confirmed = self._order.is_confirmed(planner.layout.witness)
         if is_confirmed and (predicted_move := predicting.toward(counts)):
             return predicted_move
         if protection := planner.lowering(counts, keep_room):
             return protection
-        with_reserve = replace(planner, drainable=self._drainable())
+        with_reserve = replace(planner, drainable=self._drainable(leeway))
         if drain_of_reserve := with_reserve.toward(counts):
             return drain_of_reserve
         # An unconfirmed prediction is the last resort: else a member would stop without a drain.
         return predicting.unloading(counts)
 
-    def lower_where_easy(self, counts: Mapping[str, int]) -> None:
+    def lower_where_easy(self, counts: Mapping[str, int], leeway: Leeway) -> None:
         """Unload those instances that can go without any other move."""
-        self._follow(lambda planner: planner.unloading(counts))
+        self._follow(lambda planner: planner.unloading(counts), leeway=leeway)
 
     def outlast_repeated_writes(self, moves: Iterable[Move]) -> bool:
         """Wait until no repeated start or unload can undo these moves. True if that took time.
@@ -243,16 +186,19 @@ class RouteGuard:
         After a stuck drain, every move is a repair: its stale entry may draw calls, and the tables
         have forgotten the instances that are left on that member.
         """
-        if self.session.check_mode or self._has_stuck_drain:
+        if self.session.check_mode or self._has_stuck_drain or self._log.has_stuck_drain():
             return False
-        return self._repeated_writes.outlast(moves, meanwhile=self.repair)
+        return self._repeated_writes.outlast(list(moves), meanwhile=self.repair)
 
     def lower_at_once(self, counts: Mapping[str, int]) -> None:
         """Unload the instances that ``lower`` has left, although that may cost routes."""
         self.session.observe()
-        self.moves.allow(counts)
-        for artifact in self._planner().above(counts):
-            self.moves.set_count(artifact, counts[artifact])
+        self.moves.allow(counts)  # the autoscaler may have raised a minimum meanwhile
+        planner = self._planner()
+        above = planner.above(counts)
+        self._announce_gap(set().union(*map(planner.exposed_by_unload, above)))
+        for artifact in above:
+            self.moves.scale(artifact, counts[artifact])
 
     def shrink(self, artifacts: Collection[str], for_good: bool) -> None:
         """Scale slices down until their removal costs no other one its routes.
@@ -262,14 +208,23 @@ class RouteGuard:
         if not (artifacts and self._planner(artifacts).exposed_by_removal()):
             return
         self.session.say(f"Scaling {names(artifacts)} down first, to keep other slices reachable.")
-        self.moves.allow(self._lowest_counts(artifacts, for_good))
+        self.moves.allow(self._tables.lowest_counts(artifacts, for_good))
         self._follow(RoutePlanner.shrinking, artifacts)
 
-    def _lowest_counts(self, leaving: Collection[str], for_good: bool) -> dict[str, int]:
-        """Return how far leaving slices may go below the minimums that the cluster shows."""
-        if for_good:
-            return dict.fromkeys(leaving, 1)
-        return {a: own for a, own in held_slices(self._tables.overrides).items() if a in leaving}
+    def before_replacement(self, artifacts: Collection[str]) -> None:
+        """Make the counts of these versions their minimums, before other versions replace them.
+
+        The autoscaler remembers each version, and would start one again that it can scale down.
+        """
+        targets = self.session.last.layout.targets
+        counts = {artifact: targets[artifact] for artifact in artifacts if artifact in targets}
+        with best_effort(self.session, f"keep the autoscaler from {names(counts)}"):
+            for document in read_documents(self.session) if counts else ():
+                # Applied again, a blueprint would reset such a slice to one instance.
+                if all(targets.get(called, 0) <= 1 for called in document.dependencies):
+                    shown = self.session.last.layout.minimums
+                    own = [a for a in document.slices if a in counts and shown.get(a)]
+                    set_minimums(self.session, {artifact: counts[artifact] for artifact in own})
 
     def before_removal(self, artifacts: Collection[str], fixed: Collection[str] = ()) -> bool:
         """Protect the other slices from the removal of these, or announce a gap and return True.
@@ -284,12 +239,15 @@ class RouteGuard:
         self._repair.make_room(exposed.difference(fixed))
         return bool(exposed)
 
-    def before_drain(self, member: str, keep_room: bool) -> None:
-        """Protect the slices that are known on this member only, or announce the gap.
+    def before_drain(self, leeway: Leeway, keep_room: bool) -> None:
+        """Protect the slices that are known on the leeway's member only, or announce the gap.
 
         ``keep_room``: a drain follows, and not a plain stop.
         """
-        planner = self._follow(lambda planner: planner.before_drain(member, keep_room))
+        member = leeway.member
+        planner = self._follow(
+            lambda planner: planner.before_drain(member, keep_room), leeway=leeway
+        )
         if keep_room and self.outlast_repeated_writes([Move("drain", member)]):
             planner = self._planner()
         if planner.routing.unread:
@@ -324,6 +282,7 @@ class RouteGuard:
             self.repair()  # nobody does that while the member is stopped
         else:
             self._has_stuck_drain = True
+            self._log.note_stuck_drain(True)
             self._keep_surplus(self.session.last.layout.targets)
         return is_empty
 
@@ -342,11 +301,18 @@ class RouteGuard:
         self._repair.raise_counts({artifact: planner.counted(artifact) for artifact in surplus})
 
     def _announce_gap(self, exposed: Collection[str]) -> None:
-        if exposed:
-            self.session.say(
-                f"Requests to {names(exposed)} may fail for a few seconds: the members forget"
-                " these routes until another instance has started."
-            )
+        if not exposed or self.session.check_mode:
+            return
+        self.session.say(
+            f"Requests to {names(exposed)} may fail for a few seconds: the members forget"
+            " these routes until another instance has started."
+        )
+        sentence = (
+            f"Requests to {names(exposed)} may have failed for a few seconds after"
+            f" {time_of_day(time.time())}, when the members could forget these routes."
+        )
+        self._log.note_warning(sentence)
+        self._gaps.append(f"Warning: {sentence}")
 
     # --- afterwards
 
@@ -384,11 +350,13 @@ class RouteGuard:
         extras = self.extras()
         if NOTE in self._tables.overrides:
             self._tables.note(extras)
-            self.align_blueprints()
+            self.align_lowered_counts()
         if planner.routing.problems():
             start_missing(self.session, self.session.last)  # no count is left to raise
             check_routes(self.session)
-        remarks = [*describe(extras), "rolling_restart removes extra instances."] if extras else []
+        remarks = list(self._gaps)
+        if extras:
+            remarks += [*describe(extras), "rolling_restart removes extra instances."]
         lacking = planner.lacking() if self._has_moved else ()
         if lacking:
             remarks.append(f"Warning: an instance of {names(lacking)} is missing. Run status.")
@@ -399,7 +367,7 @@ class RouteGuard:
 
     def _lower_risk(self, planner: RoutePlanner) -> RoutePlanner:
         """Drain forgotten hosts as long as that helps: each drain may also leave stale entries."""
-        while self._seconds_left > 0 and not planner.routing.unread:
+        while self._seconds_moving < USUAL.seconds and not planner.routing.unread:
             at_risk = planner.routing.at_risk()
             move = planner.announcing(at_risk)
             if move is None:
@@ -410,57 +378,43 @@ class RouteGuard:
                 break
         return planner
 
-    def align_blueprints(self) -> None:
-        """Write lowered counts into their blueprints.
-
-        A new leader or a restore would start the higher number, and then unload the difference.
-        Only where the cluster keeps the file: else people must show the same file to save_state.
-        """
-        numbers = wanted_numbers(self.session.last)
-        reasons = {}
-        for document in read_documents(self.session):
-            file = from_file_note(self._tables.overrides.get(note_of(document.id)))
-            for artifact in document.slices.keys() & numbers.keys():
-                count = numbers[artifact][0]
-                if file and not file.more and document.slices[artifact] > count:
-                    reasons[artifact] = f"{artifact} has {count} instances."
-        apply_again(self.session, numbers, reasons)
+    def align_lowered_counts(self) -> None:
+        """Without that the counts are reached, too, but a new leader may start more instances."""
+        with best_effort(self.session, "write the lower counts into the blueprints"):
+            align_lowered_counts(self.session)
 
     # --- moving
 
-    def _planner(self, leaving: Collection[str] = ()) -> RoutePlanner:
-        untouched = self._reserve - self.drained
-        return self._tables.planner(self._drainable() - untouched, leaving)
+    def _planner(self, leaving: Collection[str] = (), leeway: Leeway = USUAL) -> RoutePlanner:
+        untouched = set(leeway.reserve) - self.drained
+        return self._tables.planner(self._drainable(leeway) - untouched, leaving)
 
-    def _may_predict(self) -> bool:
-        look = self.session.last
-        is_leaders_list = look.layout.witness == look.leader
-        return self._predicts_unloads and is_leaders_list and not self._order.was_wrong
-
-    def _drainable(self) -> frozenset[str]:
+    def _drainable(self, leeway: Leeway) -> frozenset[str]:
         look = self.session.last
         # A keeper cannot note a drain on the other hosts, so nobody would undo it.
         may_drain = not self.session.watches and DRAINING not in look.layout.states.values()
         untried = {m for m in look.healthy if self._failed_drains[m] < MOST_FAILED_DRAINS}
-        drainable = untried - self._spared - found_by_address(look) if may_drain else set()
-        return look.layout.on_duty & drainable
+        spared = {leeway.member, *leeway.spared, *found_by_address(look)}
+        return look.layout.on_duty & (untried - spared) if may_drain else frozenset()
 
     def _follow(
-        self, choose: Callable[[RoutePlanner], Move | None], leaving: Collection[str] = ()
+        self,
+        choose: Callable[[RoutePlanner], Move | None],
+        leaving: Collection[str] = (),
+        leeway: Leeway = USUAL,
     ) -> RoutePlanner:
         """Make moves until none is left. Returns the situation then."""
         tries: Counter[tuple[Move | None, str]] = Counter()
         has_waited = False
         while True:
-            planner = self._planner(leaving)
+            planner = self._planner(leaving, leeway)
             if planner.routing.problems():
                 self.repair(leaving)
-                planner = self._planner(leaving)
+                planner = self._planner(leaving, leeway)
             clearing = planner.clearing() if self._has_moved else None
             move = clearing or choose(planner)
-            if move is None or planner.routing.unread or self._seconds_left <= 0:
+            if move is None or planner.routing.unread or self._seconds_moving >= leeway.seconds:
                 return planner
-            # Wait only once for each move, because an entry can flap without end.
             if not has_waited and self.outlast_repeated_writes([move]):
                 has_waited = True
                 continue  # the cluster may have changed meanwhile
@@ -488,7 +442,7 @@ class RouteGuard:
             )
         self._has_moved = True
         self._wait_until_announced(before)
-        self._seconds_left -= time.monotonic() - began
+        self._seconds_moving += time.monotonic() - began
 
     def unload_surplus(self) -> None:
         """Make the leader unload instances above a count now, not within 30 s after the play.
@@ -529,9 +483,9 @@ class RouteGuard:
             return view.lifecycle.get(member) != DRAINING
 
         self.session.say(f"Moving {member}'s instances, so that all members learn their routes.")
-        is_noted = bool(self.intents.get(member))  # by an earlier step, with counts to restore
+        is_noted = bool(self.debts.of(member))  # by an earlier step, with counts to restore
         if not is_noted:
-            self.intents.store(self.intents.make(member, {}, hold=False))
+            self.debts.note(member)
         self.drained.add(member)
         is_empty = False
         with best_effort(self.session, f"move the instances of {member}"):
@@ -545,7 +499,7 @@ class RouteGuard:
                 self._drop_unplaced_extras()
         self.moves.activate(member)
         if not is_noted:
-            self.intents.drop(member)
+            self.debts.drop(member)
         if not is_empty:  # the leader now unloads what the drain has started too many
             self.moves.until(lambda: unsettled(self.session.last)[:1], UNLOADS_WITHIN, SETTLING)
 

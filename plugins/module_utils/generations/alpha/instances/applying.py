@@ -1,0 +1,214 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""Applies a blueprint again that runs. Only that sets a minimum, or the count for a new leader.
+
+A rejected write raises AetherError with Aether's reason. Only the caller knows if that is harmless.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import os
+import time
+import zipfile
+from collections.abc import Callable, Collection, Mapping
+from contextlib import suppress
+from dataclasses import replace
+
+from ....api.client import Answer
+from ....basics.causes import once_each
+from ....basics.errors import AetherError
+from ....basics.waiting import SOON, Polled
+from ....cluster.blueprints import Blueprint, Document, with_counts
+from ....cluster.placement import Numbers, wanted_numbers
+from ....cluster.report import short
+from ....host.jars.slice_jar import BLUEPRINT
+from ....operations.applications.released import (
+    former_blueprint,
+    keep_file,
+    noted_file,
+    read_documents,
+)
+from ....operations.session import Session
+from ....operations.via_leader import WriteFailed, able, key_refusals, write_through
+
+# Both in seconds.
+TAKEN_AFTER = 1.0  # until the leader has written the counts of a blueprint; no view tells
+SHOWN_WITHIN = 15.0  # for a new minimum
+
+MOST_CARRIERS = 2  # members through which an upload is tried
+
+
+def apply_again(session: Session, numbers: Numbers, reasons: Mapping[str, str]) -> list[str]:
+    """Apply the blueprints of some slices with these numbers, and wait until the leader has them.
+
+    ``reasons``: a sentence for each of these slices. Returns a sentence for each blueprint.
+    A failure holds back no other blueprint: the first one is raised at the end.
+    """
+    done = []
+    failures = []
+    for document in read_documents(session) if reasons else ():
+        why = " ".join(once_each(reasons[a] for a in sorted(document.slices) if a in reasons))
+        if not why:
+            continue
+        try:
+            _apply(session, document, numbers, why)
+        except AetherError as error:
+            error.message = f"{document.id} cannot be applied again. {error.message}"
+            failures.append(error)
+        else:
+            done.append(f"{why} The blueprint is applied again.")
+    if failures:
+        raise failures[0]
+    return done
+
+
+def set_minimums(session: Session, minimums: Mapping[str, int]) -> None:
+    """Give slices these minimums, as far as their counts allow. No instance moves."""
+    numbers = wanted_numbers(session.last)
+    reasons = {}
+    for artifact in minimums.keys() & numbers.keys():
+        count, shown = numbers[artifact]
+        minimum = min(count, minimums[artifact])
+        if minimum != shown:
+            numbers[artifact] = [count, minimum]
+            reasons[artifact] = f"The minimum of {artifact} becomes {minimum}."
+    apply_again(session, numbers, reasons)
+
+
+def align_blueprints(
+    session: Session, artifacts: Collection[str], minimums: Mapping[str, int] | None = None
+) -> None:
+    """Write the wanted counts of these slices into their blueprints, maybe with other minimums.
+
+    Otherwise the next leader may go by the blueprint's number (docs/product.md 6).
+    """
+    shown = wanted_numbers(session.last)
+    numbers = dict(shown)
+    reasons = {}
+    for document in read_documents(session) if artifacts else ():
+        for artifact in document.slices.keys() & shown.keys() & set(artifacts):
+            count, minimum = shown[artifact]
+            numbers[artifact] = [count, min(count, (minimums or {}).get(artifact, minimum))]
+            if [document.slices[artifact], minimum] != numbers[artifact]:
+                reasons[artifact] = f"{artifact} has {count} instances."
+    apply_again(session, numbers, reasons)
+
+
+def align_lowered_counts(session: Session) -> None:
+    """Align the blueprints that have higher counts than wanted.
+
+    Only where the cluster keeps the file: else people must show the same file to save_state.
+    """
+    targets = session.last.layout.targets
+    lowered = []
+    for document in read_documents(session):
+        higher = [a for a, count in document.slices.items() if count > targets.get(a, count)]
+        if higher and noted_file(session, document):
+            lowered += higher
+    align_blueprints(session, lowered)
+
+
+def restore_blueprints(
+    session: Session, artifacts: Collection[str], minimums: Mapping[str, int]
+) -> None:
+    """Give the blueprints the counts of these slices back, and the minimums that were lowered."""
+    targets = session.last.layout.targets
+    lowered = set(minimums)
+    for document in read_documents(session) if artifacts else ():
+        lowered.update(a for a, count in document.slices.items() if count < targets.get(a, 0))
+    align_blueprints(session, lowered.intersection(artifacts), minimums)
+
+
+def send_blueprint(
+    session: Session, identity: str, text: str, why: str, took_effect: Callable[[], bool]
+) -> Answer:
+    """Send a blueprint with the requests that the API key's role allows (docs/product.md 7)."""
+    if not key_refusals("ADMIN", session):
+        return write_through(session, session.dialect.apply(text), why, took_effect)
+    # Aether cannot delete an upload, so each blueprint has one name, which no slice can have.
+    digest = hashlib.sha256(identity.encode()).hexdigest()[:16]
+    carrier = f"pragmatica.aether:blueprint-{digest}:1.0.0"
+
+    def send_through(member: str) -> Answer:
+        upload = session.dialect.store(f"{carrier}:blueprint", _as_jar(text))
+        write_through(session, upload, why, lambda: False, only=member)
+        deployment = session.dialect.deploy(carrier)
+        return write_through(session, deployment, why, took_effect, only=member)
+
+    *first_members, last_member = able(session)[:MOST_CARRIERS]
+    for member in first_members:
+        with suppress(WriteFailed):  # an upload can fail on one member alone
+            return send_through(member)
+    return send_through(last_member)
+
+
+def keep_from_removal(session: Session, identity: str, text: str) -> None:
+    """Apply a blueprint a second time, right after the first.
+
+    After a failure, the product goes back to the blueprint that was starting before. That is the
+    same one now, so it removes nothing. An error does no harm: the first one counts.
+    """
+    why = "once more, so that a lost race does not remove it"
+    with suppress(AetherError):
+        send_blueprint(session, identity, text, why, lambda: True)
+
+
+def _as_jar(text: str) -> bytes:
+    """No two are the same, because a node skips bytes that it has stored and may have lost."""
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as jar:
+        jar.writestr(BLUEPRINT, text)
+        jar.comment = os.urandom(8).hex().encode()
+    return content.getvalue()
+
+
+def _apply(session: Session, document: Document, numbers: Numbers, why: str) -> None:
+    """Apply one blueprint, so that no instance starts or unloads on the way."""
+    former = former_blueprint(session, document, numbers)
+    if former.blueprint is None:
+        return
+    blueprint = _with_numbers(former.blueprint, numbers)
+    shown = session.last.layout.minimums
+    send_blueprint(session, blueprint.id, blueprint.text, why, lambda: False)
+    if blueprint != former.blueprint:
+        keep_file(session, blueprint.id, blueprint.text)
+    keep_from_removal(session, blueprint.id, blueprint.text)
+    if not session.check_mode:
+        time.sleep(TAKEN_AFTER)  # else those counts could replace the next one that is set
+        changed = [s for s in blueprint.slices if shown.get(s.artifact) not in (None, 0, s.minimum)]
+        _wait_for_minimums(session, {entry.artifact: entry.minimum for entry in changed})
+    # A blueprint resets the slices that it only calls to one instance.
+    called = {a: numbers[a][0] for a in sorted(document.dependencies) if a in numbers}
+    counts = {a: count for a, count in called.items() if count > 1}
+    counts.update(replace(former, blueprint=blueprint).scaled)
+    for artifact, count in counts.items():
+        request = session.dialect.scale(artifact, count)
+        write_through(session, request, f"{artifact} keeps its count", lambda: False)
+
+
+def _with_numbers(blueprint: Blueprint, numbers: Numbers) -> Blueprint:
+    """Only a file with further sections has other numbers than the wanted ones."""
+    minimums = {artifact: minimum for artifact, (_count, minimum) in numbers.items()}
+    counts = {}
+    for entry in blueprint.slices:
+        count, minimum = numbers.get(entry.artifact, (entry.instances, 0))
+        if entry.with_count(count, minimum) != entry:
+            counts[entry.artifact] = count
+    return with_counts(blueprint, counts, minimums)
+
+
+def _wait_for_minimums(session: Session, minimums: Mapping[str, int]) -> None:
+    """Aether answers before the leader has looked at a blueprint, and the leader may reject it."""
+
+    def poll() -> Polled:
+        shown = session.observe().layout.minimums
+        late = [short(a) for a, minimum in minimums.items() if shown.get(a) not in (0, minimum)]
+        return not late, f"Waiting for the new minimum of {', '.join(late)}."
+
+    if minimums and not session.wait(poll, SHOWN_WITHIN, longest_pause=SOON).met:
+        message = "The members do not show its minimums. The leader's journal has the reason."
+        raise AetherError("not_settled", message)

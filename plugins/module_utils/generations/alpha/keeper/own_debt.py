@@ -1,0 +1,62 @@
+# Copyright: Contributors to the pragmatica.aether project
+# GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+"""A keeper restores the counts of a held drain, once the start of its node has ended that drain.
+
+It cannot end the note on the other hosts, so the next playbook does that. Until then people may
+scale the slice, so the keeper pays only once, and only soon after the start.
+"""
+
+from __future__ import annotations
+
+import json
+from contextlib import suppress
+
+from ....cluster.look import Look
+from ....host.disk import Disk
+from ....operations.state.upkeep import KeeperHost, log
+from ....saving import stored
+from ..instances.applying import restore_blueprints
+from ..instances.intents import FORM, Intent
+from ..instances.owner import owner_of
+
+PAYS_WITHIN = 600.0  # seconds after the start of the node
+
+
+class OwnDebt:
+    def __init__(self, host: KeeperHost):
+        self.host = host
+        self._paid_for: str | None = None  # the start of the node
+
+    def pay(self, look: Look) -> bool:
+        """Returns whether it has changed the cluster. Raises AetherError."""
+        host = self.host
+        has_just_started = look.uptimes.get(host.me, PAYS_WITHIN) < PAYS_WITHIN
+        are_all_on_duty = look.holds("complete") and look.layout.on_duty >= set(look.ids)
+        if not (has_just_started and are_all_on_duty and host.may_change(look)):
+            return False
+        notes = self._open_notes()
+        is_draining = any(note["phase"] != "drained" for note in notes)
+        own = [note for note in notes if note["node"] == host.me and note["hold"]]
+        if is_draining or not own or self._paid_for == host.run_of_node():
+            return False
+        self._paid_for = host.run_of_node()
+        with host.connect() as session:
+            session.look()
+            owner = owner_of(session)
+            payment = owner.debts.due(host.me, own[0]["restore"])
+            for artifact, count in payment.counts.items():
+                log(f"The drain of {host.me} has ended. The keeper raises {artifact} to {count}.")
+                owner.moves.scale(artifact, count)
+            restore_blueprints(session, payment.counts, payment.minimums)
+            return bool(session.actions)
+
+    def _open_notes(self) -> list[Intent]:
+        """Read the notes of drains on this host. One that has ended lacks the fields."""
+        notes = []
+        with suppress(OSError):
+            for text in Disk("", "", "", data=self.host.config.data).read_drains():
+                with suppress(ValueError, RecursionError):
+                    notes.append(json.loads(text))
+        return [note for note in notes if stored.fits(note, FORM)]
