@@ -34,6 +34,7 @@ class Host:
         self.switches = {}
         self.is_reachable = True
         self.is_enabled = False
+        self.was_stopped_with_instances = False  # by a run
         self.invocation = ""
         for folder in ("etc/systemd/system", "opt", "proc/net", "run/systemd/system", "var/lib"):
             (root / folder).mkdir(parents=True)
@@ -91,6 +92,9 @@ class Host:
         (open_files / "3").symlink_to(self.path("/opt/aether/current/aether-node.jar").resolve())
         (open_files / "4").symlink_to("socket:[1]")
 
+    def _runs_instances(self):
+        return bool(self.invocation and self.cluster.nodes[self.name].duties.slices.loaded())
+
     def _command(self):
         line = re.search(r"^ExecStart=(.*)", self.read(UNIT), re.M)[1]
         return [word for word in shlex.split(line) if not word.startswith("$")]
@@ -103,6 +107,7 @@ class Host:
                 return properties.get(re.search(r"--property[ =](\w+)", " ".join(words))[1], "")
             return "\n".join(map("=".join, properties.items()))
         if is_node and command in ("stop", "kill", "restart"):
+            self.was_stopped_with_instances |= self._runs_instances()
             self.stop()
         if is_node and command in ("start", "restart") and not self.invocation:
             self.start()

@@ -33,7 +33,9 @@ from ansible_collections.pragmatica.aether.plugins.plugin_utils.render.node_file
 )
 from host_folder import FOLDER_VARIABLE, PORT_VARIABLE
 from host_services import Host
+from playbook_rules import check_run
 from simnode.testing import SimCluster, free_ports
+from support.clusters.snapshots import snapshot
 from support.files.node_jars import node_jar
 
 HERE = Path(__file__).resolve().parent
@@ -153,7 +155,10 @@ class LocalHosts:
         self.stop_waiting()
 
     def run(self, playbook, *arguments, program="ansible-playbook"):
-        """``playbook``: a list of plays, or the name of a playbook."""
+        """``playbook``: a list of plays, or the name of a playbook.
+
+        Each run must keep the rules of support/clusters/run_rules.py.
+        """
         inventory = {"aether_nodes": {"hosts": self.host_variables, "vars": self.variables}}
         (self.folder / "hosts.json").write_text(json.dumps(inventory))
         (self.folder / "ansible.cfg").write_text(CONFIGURATION)
@@ -162,6 +167,9 @@ class LocalHosts:
             playbook = "play.yml"
         self._results = []
         self._starts.clear()
+        for host in self._hosts.values():
+            host.was_stopped_with_instances = False
+        before = self._snapshot()
         log = self.folder / "output.txt"  # for a run that hangs
         with log.open("w") as file:
             code = subprocess.call(
@@ -178,7 +186,10 @@ class LocalHosts:
         assert not self._before, f"These tasks were not reached: {list(self._before)}"
         assert "Callback dispatch" not in output
         locked = [name for name in self._hosts if self[name].read("/run/aether.lock")]
-        return Run(code, output, self._results, list(self._starts), locked)
+        run = Run(code, output, self._results, list(self._starts), locked)
+        undrained = [name for name in self._hosts if self[name].was_stopped_with_instances]
+        check_run(run, before, self._snapshot(), "--check" in arguments, undrained)
+        return run
 
     # What ansible-playbook asks with host_folder.ask_test
 
@@ -198,6 +209,11 @@ class LocalHosts:
     def note_result(self, *fields):
         self._results.append(Result(*fields))
 
+    def _snapshot(self):
+        on_controller = self.folder.glob("state/pragmatica.aether/*.json")
+        on_hosts = self.folder.glob("*/var/lib/aether/drains/*.json")
+        return snapshot(self.cluster, [*on_controller, *on_hosts])
+
     def _ports(self, name):
         cluster_port, management_port = self.cluster.ports[name]
         return {
@@ -214,6 +230,7 @@ class LocalHosts:
             "ANSIBLE_CONFIG": str(self.folder / "ansible.cfg"),
             "HOME": str(self.folder),
             "PYTHONPATH": os.pathsep.join(paths),
+            "XDG_STATE_HOME": str(self.folder / "state"),
             FOLDER_VARIABLE: str(self.folder),
             PORT_VARIABLE: str(self._server.server_address[1]),
         }

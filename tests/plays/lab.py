@@ -29,6 +29,7 @@ from pathlib import Path
 from typing import Dict, List, Optional, Sequence, Set, Union
 
 import hosts as sandbox
+import lab_rules
 import yaml
 from inventories import as_json
 from sampler import RUNBOOK, V1, Sampler
@@ -212,7 +213,7 @@ class Lab:
         self.speak(secret)
         self.authority = self.folder / "authority" if own_ca else None
         self.tls = self.tls or own_ca
-        self.jar = sandbox.jar(api=api)
+        self.jar = self.simulated_jar = sandbox.jar(api=api)
         if self.authority:
             self.play("authority", self.hosts)
             self.context = ssl.create_default_context(cafile=str(self.authority / "ca.pem"))
@@ -283,6 +284,8 @@ class Lab:
 
     def play(self, name: str, hosts: Optional[Sequence[str]] = None, *arguments: str, ok: Optional[bool] = True, **variables) -> Result:
         """Run the play ``name`` for ``hosts`` in the lab's folder; ``ok`` says how it must end (None: either way)."""
+        is_judged = self.api == V1 and self.jar == self.simulated_jar and "/" not in name
+        before = lab_rules.calm_snapshot(self, hosts or self.hosts) if is_judged else None
         start = time.monotonic()
         done = subprocess.run(
             self.command(playbook(name), hosts or self.hosts, *arguments, **variables),
@@ -293,6 +296,7 @@ class Lab:
         print("    %s %s ended with %d after %.0f s" % (name, " ".join(arguments), result.code, result.seconds), flush=True)
         assert not result.deprecations, result.deprecations
         assert not result.callback_failures, result.callback_failures
+        lab_rules.check_run(self, hosts or self.hosts, result, before, "--check" in arguments)
         if ok is not None:
             assert (result.code == 0) is ok, result.tail()
         return result

@@ -11,6 +11,8 @@ from ansible_collections.pragmatica.aether.plugins.module_utils.generations.alph
 from ansible_collections.pragmatica.aether.plugins.module_utils.generations.session import Session
 from simnode.settings import node_info
 
+from support.clusters.operation_rules import run_by_the_rules
+
 
 def parameters(task, /, **given):
     """The operation's parameters with their defaults, as the argument spec says."""
@@ -23,12 +25,16 @@ def parameters(task, /, **given):
 def run(task, cluster, /, check_mode=False, progress=None, ids=None, on_host=None, from_host=None, folder=None, **given):
     """The result of operation ``task`` for a SimCluster, with short timeouts: it runs at a fraction of the product's time.
 
-    ``on_host``, ``folder``: see Session.
+    ``on_host``, ``folder``: see Session. An operation that changes counts must keep the rules of run_rules.py.
     """
     known = {"endpoints": cluster.endpoint_list(ids), "connect_timeout": 0.5, "read_timeout": 0.7}
     params = parameters(task, **dict(known, **given))
-    with Session(params, check_mode=check_mode, progress=progress, on_host=on_host, from_host=from_host, folder=folder) as session:
-        return task.run(session.params, session)
+
+    def in_session():
+        with Session(params, check_mode=check_mode, progress=progress, on_host=on_host, from_host=from_host, folder=folder) as session:
+            return task.run(session.params, session)
+
+    return run_by_the_rules(task, params, cluster, in_session, check_mode)
 
 
 def host(cluster, node, /, peers=(), **seen):
